@@ -369,7 +369,8 @@ public final class CheckCommand extends ProbeCommand {
             new ClusterChecklist(report).report(tool(), " through the sidecar at " + address);
         return monitors() || Duration.ZERO.equals(since)
             ? present
-            : new PastCheck(SidecarAddress.history(address, cluster.access()), null, period())
+            : new PastCheck(
+                    SidecarAddress.history(address, cluster.access()), null, period(), false)
                 .lookBack(present, verdict, SidecarAddress.url(address, cluster.access()));
       }
     }

@@ -1,31 +1,33 @@
 package io.etcdprobe.cli.sidecar;
 
-import io.etcdprobe.testing.Programs;
-import org.junit.jupiter.api.AfterEach;
-import java.util.ArrayDeque;
-import org.junit.jupiter.api.BeforeEach;
-import java.util.Deque;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.cli.LoopDisk;
+import io.etcdprobe.cli.ProbeProcess;
+import io.etcdprobe.cli.ProbeProcess.Result;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdMember;
-import java.nio.file.Files;
+import io.etcdprobe.testing.MemoryDirectory;
+import io.etcdprobe.testing.Programs;
+import io.etcdprobe.testing.Require;
+import io.etcdprobe.testing.Waits;
 import io.etcdprobe.watch.history.HistoryFiles;
 import java.io.IOException;
 import java.io.InputStream;
-import java.time.Instant;
-import java.util.List;
-import io.etcdprobe.testing.MemoryDirectory;
-import java.util.Objects;
-import java.nio.file.Path;
-import io.etcdprobe.cli.ProbeProcess;
-import io.etcdprobe.testing.Require;
-import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import java.net.URI;
-import io.etcdprobe.testing.Waits;
-import static org.assertj.core.api.Assertions.assertThat;
-import io.etcdprobe.cli.ProbeProcess.Result;
-import io.etcdprobe.cli.LoopDisk;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 /** Tests a real sidecar whose history is on a disk that hangs, fills up and loses its power. */
 class HistoryIT {
 
@@ -85,7 +87,9 @@ class HistoryIT {
     Result result =
         Waits.await("the present is fine")
             .until(
-                () -> ProbeProcess.inside("check", "--endpoints=" + member.url(), "--history=" + recovered),
+                () ->
+                    ProbeProcess.inside(
+                        "check", "--endpoints=" + member.url(), "--history=" + recovered),
                 each -> each.status() == 0 || each.text().contains("It is fine now"));
     assertThat(result.text())
         .startsWith("WARNING")
@@ -101,7 +105,8 @@ class HistoryIT {
     sidecar.until("the directory is created", () -> Files.exists(history.resolve("lock")));
     LoopDisk.run("dd", "if=/dev/zero", "of=" + filler, "bs=1k", "conv=fsync");
     // ext4 releases some reserved blocks after a flush.
-    LoopDisk.run("dd", "if=/dev/zero", "of=" + filler, "bs=1k", "conv=fsync,notrunc", "oflag=append,dsync");
+    LoopDisk.run(
+        "dd", "if=/dev/zero", "of=" + filler, "bs=1k", "conv=fsync,notrunc", "oflag=append,dsync");
 
     stall(sidecar);
     sidecar.until("the log line", () -> sidecar.stderr().contains("history: cannot write"));
@@ -115,7 +120,12 @@ class HistoryIT {
   private ProbeProcess start(Path history) throws IOException {
     ProbeProcess sidecar =
         ProbeProcess.start(
-            scratch, List.of(), "sidecar", "--endpoints=" + member.url(), "--listen=127.0.0.1:0", "--history=" + history);
+            scratch,
+            List.of(),
+            "sidecar",
+            "--endpoints=" + member.url(),
+            "--listen=127.0.0.1:0",
+            "--history=" + history);
     undo.push(() -> {
       if (sidecar.alive()) {
         sidecar.signal("KILL");
@@ -129,7 +139,8 @@ class HistoryIT {
   private void stall(ProbeProcess sidecar) throws Exception {
     member.halt();
     try {
-      sidecar.until("the stall is reported", () -> sidecar.printed().contains("\"kind\":\"stopped\""));
+      sidecar.until(
+          "the stall is reported", () -> sidecar.printed().contains("\"kind\":\"stopped\""));
     } finally {
       member.resume();
     }

@@ -1,14 +1,14 @@
 package io.etcdprobe.core.watch.history;
 
-import java.util.Collections;
-import java.util.Map;
 import io.etcdprobe.core.common.stat.Binomial;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -123,7 +123,8 @@ public final class RiskJudge {
   private boolean watchedAt(Instant time) {
     HistoryInterval moment = new HistoryInterval(time, time, "", Map.of(), null);
     int found =
-        Collections.binarySearch(history.intervals(), moment, Comparator.comparing(HistoryInterval::from));
+        Collections.binarySearch(
+            history.intervals(), moment, Comparator.comparing(HistoryInterval::from));
     int before = -found - 2;
     return found >= 0 || (before >= 0 && time.isBefore(history.intervals().get(before).to()));
   }
@@ -149,8 +150,7 @@ public final class RiskJudge {
                 Math.round((double) Duration.between(latest, each.at()).toSeconds() / window))
             .distinct()
             .count();
-    double p =
-        Math.min(1, (double) hit * window / Math.max(1, watched.toSeconds()));
+    double p = Math.min(1, (double) hit * window / Math.max(1, watched.toSeconds()));
     double repeats = 1 - Binomial.cumulative(repetitions - 2, candidate.days() - 1, p);
     return repeats * p * DAY.toSeconds() / window <= BY_CHANCE;
   }
