@@ -151,6 +151,10 @@ class LayersTest {
               List.of("watch.explain.scrub", "watch.history"),
               "a bundle has the log and the history, in a form that explain can read"),
           new Allowed(
+              Feature.EXPLAIN,
+              List.of("core.watch.history", "watch.history", "export.text.watch.HistoryText"),
+              "explain reads a sidecar's history"),
+          new Allowed(
               Feature.CANSTOP,
               List.of(
                   "watch.live.loop",

@@ -19,7 +19,9 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -91,6 +93,24 @@ public record HistoryFiles(Path directory) {
     }
   }
 
+  /** Returns the trace files that exist, by incident ID. */
+  public Map<String, Path> traces() throws IOException {
+    Map<String, Path> traces = new HashMap<>();
+    for (Path file : list()) {
+      String id = traceId(String.valueOf(file.getFileName()));
+      if (id != null) {
+        traces.put(id, file.toAbsolutePath());
+      }
+    }
+    return Map.copyOf(traces);
+  }
+
+  /** Returns the ID of the incident whose trace a file is, or null if it is another file. */
+  public static @Nullable String traceId(String fileName) {
+    Matcher name = INCIDENT.matcher(fileName);
+    return name.matches() && fileName.endsWith(".gz") ? name.group(1) : null;
+  }
+
   static Matcher matcher(Pattern pattern, Path file) {
     return pattern.matcher(String.valueOf(file.getFileName()));
   }
@@ -144,7 +164,8 @@ public record HistoryFiles(Path directory) {
     return end;
   }
 
-  private static @Nullable History parse(byte[] bytes, int from, int to) {
+  /** Returns the record in a part of an array, or null if it is damaged. */
+  public static @Nullable History parse(byte[] bytes, int from, int to) {
     try {
       return Json.mapper().readValue(bytes, from, to - from, History.class);
     } catch (IOException | RuntimeException invalid) {

@@ -4,10 +4,13 @@ import static io.etcdprobe.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.etcdprobe.core.common.json.Json;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.watch.history.ClusterHistory;
-import io.etcdprobe.export.Heatmaps;
+import io.etcdprobe.core.watch.history.History;
+import io.etcdprobe.core.watch.history.HistoryInterval;
 import io.etcdprobe.export.SidecarReports;
+import io.etcdprobe.export.Weeks;
 import io.etcdprobe.export.html.StatusPage;
 import io.etcdprobe.export.prometheus.SidecarMetrics;
 import java.io.IOException;
@@ -23,6 +26,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -43,6 +47,16 @@ class HttpListenerTest {
   @AfterAll
   static void close() {
     listener.close();
+  }
+
+  @Test
+  void servesTheWeekWithoutHistograms() throws Exception {
+    History served =
+        Json.mapper().readValue(Listeners.get(listener, "/api/v1/history").body(), History.class);
+
+    assertThat(served.incidents()).hasSameSizeAs(Weeks.full().incidents());
+    assertThat(served.intervals())
+        .isEqualTo(Weeks.full().intervals().stream().map(HistoryInterval::withoutCounts).toList());
   }
 
   @Test
@@ -300,7 +314,8 @@ class HttpListenerTest {
         new SidecarPages(
             new SidecarMetrics(ElectionTiming.DEFAULT),
             SidecarReports::healthy,
-            shown -> Heatmaps.day(),
+            Weeks::full,
+            Map::of,
             ClusterHistory::new,
             () -> {}),
         limits);
@@ -428,7 +443,8 @@ class HttpListenerTest {
         new ListenOptions(host, port, null),
         new SidecarMetrics(ElectionTiming.DEFAULT),
         () -> null,
-        shown -> Heatmaps.day(),
+        Weeks::full,
+        Map::of,
         ClusterHistory::new,
         () -> {});
   }
