@@ -10,6 +10,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.ToLongFunction;
 import org.HdrHistogram.Histogram;
+import org.HdrHistogram.PackedHistogram;
 
 /**
  * Keeps the disk samples of the last five minutes and the latest stalls. There are few samples, so
@@ -101,10 +102,11 @@ final class RecentSamples {
     for (DiskSample sample : samples) {
       highest = Math.max(highest, metric.applyAsLong(sample));
     }
-    // Make the histogram only as large as the highest latency requires. It then usually needs only
-    // a third of the memory of a histogram for all possible latencies.
+    // A packed histogram of these few samples takes kilobytes instead of up to 270 kB. That matters
+    // because the history keeps several reports for its traces. A small range keeps quantiles fast.
     Histogram histogram =
-        new Histogram(1, Math.min(highest, LatencyRecorder.MAX_NANOS), LatencyRecorder.DIGITS);
+        new PackedHistogram(
+            1, Math.min(highest, LatencyRecorder.MAX_NANOS), LatencyRecorder.DIGITS);
     long clamped = 0;
     for (DiskSample sample : samples) {
       long nanos = metric.applyAsLong(sample);

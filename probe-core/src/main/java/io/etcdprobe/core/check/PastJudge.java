@@ -10,6 +10,7 @@ import io.etcdprobe.core.explain.MemberLog;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.evidence.ProcessTotals;
+import io.etcdprobe.core.explain.scoring.RecordedCauses;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.watch.history.History;
@@ -24,6 +25,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -38,9 +40,6 @@ import org.jspecify.annotations.Nullable;
  *     ended
  */
 public record PastJudge(History history, LookbackPeriod period) {
-
-  /** How far the times of one incident differ between a log and a history. */
-  private static final Duration SAME_INCIDENT = Duration.ofSeconds(30);
 
   /** The part of a period that a history must cover to show that nothing happened in it. */
   private static final double MOSTLY = 0.9;
@@ -174,21 +173,6 @@ public record PastJudge(History history, LookbackPeriod period) {
         : Stream.of(mostlyWatched() ? problem.asNote() : problem);
   }
 
-  /**
-   * Returns whether the history has the cause of a logged incident. A log shows every wait as a
-   * slow fdatasync, also one for a CPU. But only the log says why etcd exited.
-   */
-  private boolean isRecorded(Incident logged) {
-    Cause cause = logged.culprit().map(Incident.Culprit::cause).orElse(Cause.UNRESPONSIVE);
-
-    return (cause.affectsAllMembers() || cause == Cause.NETWORK_PARTITION)
-        && history.last(period.length()).incidents().stream()
-            .filter(each -> each.main().explains())
-            .anyMatch(each ->
-                each.from().minus(SAME_INCIDENT).isBefore(end(logged))
-                    && each.to().plus(SAME_INCIDENT).isAfter(end(logged)));
-  }
-
   private @Nullable Instant logFrom(MemberLog log) {
     return log.time()
         .map(time -> Collections.max(List.of(MemberLog.instant(time.fromNanos()), from())))
@@ -236,22 +220,26 @@ public record PastJudge(History history, LookbackPeriod period) {
   }
 
   private List<LoggedProblem> logged(MemberLog log, boolean onlyTransfers) {
-    return log.incidents().stream()
-        .filter(incident -> end(incident).isAfter(from()))
-        .filter(incident -> !isRecorded(incident))
-        .filter(incident -> !(onlyTransfers && onlyLeaderChange(incident)))
-        .collect(
-            Collectors.groupingBy(
-                incident -> incident.culprit().map(each -> List.of(each.member(), each.cause()))))
-        .values()
-        .stream()
-        .map(same -> problem(same, log))
-        .sorted(
-            Comparator.comparing((LoggedProblem problem) -> !problem.warning())
-                .thenComparing(problem -> problem.worst().culprit().isEmpty())
-                .thenComparing(LoggedProblem::worst, Incident.WORST_FIRST)
-                .thenComparing(LoggedProblem::last))
-        .toList();
+    List<RecordedIncident> explained =
+        history.incidents().stream().filter(each -> each.main().explains()).toList();
+    // Leaves out the incidents for which the history has a better cause, as explain does.
+    return new RecordedCauses(explained, Map.of())
+        .join(log.incidents(), List.of()).stream()
+            .filter(incident -> incident.recorded() == null)
+            .filter(incident -> end(incident).isAfter(from()))
+            .filter(incident -> !(onlyTransfers && onlyLeaderChange(incident)))
+            .collect(
+                Collectors.groupingBy(incident ->
+                    incident.culprit().map(each -> List.of(each.member(), each.cause()))))
+            .values()
+            .stream()
+            .map(same -> problem(same, log))
+            .sorted(
+                Comparator.comparing((LoggedProblem problem) -> !problem.warning())
+                    .thenComparing(problem -> problem.worst().culprit().isEmpty())
+                    .thenComparing(LoggedProblem::worst, Incident.WORST_FIRST)
+                    .thenComparing(LoggedProblem::last))
+            .toList();
   }
 
   /** Sums up incidents with the same culprit and cause, which are in the order of their start. */
