@@ -26,7 +26,7 @@ import picocli.CommandLine.Mixin;
 public final class HistoryOption {
 
   /** How long a reader waits for the files, which may be on the disk that hangs. */
-  private static final Duration LIMIT = Duration.ofSeconds(3);
+  private static final Duration LIMIT = Duration.ofSeconds(10);
 
   @Mixin private final SettingOptions options = SettingOptions.of(OutputOptions.HISTORY);
 
@@ -49,7 +49,7 @@ public final class HistoryOption {
   /** A read that runs in the background. */
   public interface Reading {
 
-    /** Waits up to 3s for the result. */
+    /** Waits for the result, until 10s after the read began. */
     Found await(Instant now) throws InterruptedException;
   }
 
@@ -95,13 +95,14 @@ public final class HistoryOption {
     FutureTask<Read> task =
         new FutureTask<>(() -> new Read(files.read(Instant.now()), files.traces()));
     Thread.ofPlatform().daemon().name("history").start(task);
-    return now -> await(task, directory, now);
+    long deadline = System.nanoTime() + LIMIT.toNanos();
+ return now -> await(task, deadline, directory, now);
   }
 
-  private static Found await(FutureTask<Read> task, Path directory, Instant now)
+  private static Found await(FutureTask<Read> task, long deadlineNanos, Path directory, Instant now)
       throws InterruptedException {
     try {
-      Read read = task.get(LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+      Read read = task.get(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
       HistoryFiles.Content content = read.content();
       History all = content.history();
       return new Found(
@@ -111,7 +112,7 @@ public final class HistoryOption {
               : "skipped " + Plural.of(content.damaged(), "damaged record") + " in " + directory,
           read.traces());
     } catch (TimeoutException hangs) {
-      return new Found(History.empty(now), "reading " + directory + " timed out after 3s");
+      return new Found(History.empty(now), "reading " + directory + " timed out after 10s");
     } catch (ExecutionException failed) {
       return new Found(
           History.empty(now),
