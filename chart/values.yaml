@@ -36,6 +36,11 @@ etcd:
     # A Secret with ca.crt, tls.crt and tls.key, to use instead of these files.
     secretName: ""
 
+# The node's directory for the sidecar's history (at most 50 MB, in history/) and for the limits of protection.mode.
+# It is created if it is missing, and it stays after `helm uninstall`. Its name must be etcd-probe. With another
+# path, `etcd-probe check` on the node needs --history. Set it to "" to keep nothing on the node.
+stateDir: /var/lib/etcd-probe
+
 # The HTTP server for the status page and the metrics. In a sidecar it is on the node's network.
 listener:
   port: 9579
@@ -83,7 +88,7 @@ resources:
   limits: {memory: 256Mi}
 
 # The sidecar runs as root without capabilities, because only root can read the keys of kubeadm, k3s and RKE2.
-# Another user needs etcd.probeDir, and access to the keys, usually through etcd.tls.secretName.
+# Another user needs etcd.probeDir, a stateDir that it owns, and access to the keys, usually through etcd.tls.secretName.
 # Fleet mode runs as user 65532 unless you set runAsUser.
 podSecurityContext: {}
 

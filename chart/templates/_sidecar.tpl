@@ -21,6 +21,15 @@ the sidecar stops with etcd.
 {{- end -}}
 {{- end }}
 
+{{/*
+The mount path of the volume for the history and the limits of protection. It is empty if there is nothing to keep, or if
+the volume for the test writes is the same directory.
+*/}}
+{{- define "etcd-probe.stateMount" -}}
+{{- $path := .Values.stateDir | default (include "etcd-probe.protection" . | empty | ternary "" "/state") -}}
+{{- if ne $path (include "etcd-probe.probeDir" .) }}{{ $path }}{{ end -}}
+{{- end }}
+
 {{- define "etcd-probe.sidecar" -}}
 {{- $etcd := include "etcd-probe.etcd" . | fromYaml -}}
 {{- $probeDir := include "etcd-probe.probeDir" . -}}
@@ -41,14 +50,15 @@ args:
   - --cert={{ $etcd.tls.certFile }}
   - --key={{ $etcd.tls.keyFile }}
   {{- end }}
-  - --probe-dir={{ $probeDir | default "/var/lib/etcd-probe" }}
+  - --probe-dir={{ $probeDir | default "/probe" }}
+  - --history={{ with .Values.stateDir }}{{ . }}/history{{ else }}off{{ end }}
   - --listen={{ if $listener.nodeAddressOnly }}[$(HOST_IP)]{{ end }}:{{ $listener.port }}
   {{- if $listener.secretName }}
   - --web-config=/etc/etcd-probe/listener/web.yml
   {{- end }}
   {{- if include "etcd-probe.protection" . }}
   - --protect={{ include "etcd-probe.protection" . }}
-  - --state-dir=/var/lib/etcd-probe-state
+  - --state-dir={{ .Values.stateDir | default "/state" }}
   {{- end }}
   {{- with $settings }}{{ include "etcd-probe.options" . | trim | nindent 2 }}{{ end }}
 {{- if $listener.nodeAddressOnly }}
@@ -69,7 +79,7 @@ resources:
 terminationMessagePolicy: FallbackToLogsOnError
 securityContext:
   {{- if eq .Values.mode "kubeadm-patch" }}
-  {{- pick (include "etcd-probe.podSecurity" . | fromYaml) "runAsUser" "runAsGroup" | toYaml | nindent 2 }}
+  {{- pick (include "etcd-probe.podSecurity" . | fromYaml) "runAsUser" "runAsGroup" "seLinuxOptions" | toYaml | nindent 2 }}
   {{- end }}
   {{- include "etcd-probe.confined" . | nindent 2 }}
   {{- if .Values.attribution.enabled }}
@@ -87,12 +97,12 @@ volumeMounts:
   - {name: etcd-client-cert, mountPath: {{ $etcd.tls.certFile }}, readOnly: true}
   - {name: etcd-client-key, mountPath: {{ $etcd.tls.keyFile }}, readOnly: true}
   {{- end }}
-  - {name: probe-dir, mountPath: {{ $probeDir | default "/var/lib/etcd-probe" }}}
+  - {name: probe-dir, mountPath: {{ $probeDir | default "/probe" }}}
   {{- if $listener.secretName }}
   - {name: listener, mountPath: /etc/etcd-probe/listener, readOnly: true}
   {{- end }}
-  {{- if include "etcd-probe.protection" . }}
-  - {name: probe-state, mountPath: /var/lib/etcd-probe-state}
+  {{- with include "etcd-probe.stateMount" . }}
+  - {name: probe-state, mountPath: {{ . }}}
   {{- end }}
   {{- if .Values.attribution.cgroups }}
   - name: cgroups
@@ -132,9 +142,16 @@ volumeMounts:
 - name: listener
   {{ include "etcd-probe.secret" . }}
 {{- end }}
-{{- if include "etcd-probe.protection" . }}
+{{- if include "etcd-probe.stateMount" . }}
 - name: probe-state
+{{- if not .Values.stateDir }}
   emptyDir: {}
+{{- else if eq .Values.mode "kubeadm-patch" }}
+  # No type, because the kubelet would not start etcd if its check failed. The container runtime creates the directory.
+  hostPath: {path: {{ .Values.stateDir }}}
+{{- else }}
+  hostPath: {path: {{ .Values.stateDir }}, type: DirectoryOrCreate}
+{{- end }}
 {{- end }}
 {{- if .Values.attribution.cgroups }}
 - name: cgroups
@@ -170,7 +187,7 @@ initContainers:
       - sidecar
       - --check-config
       - --data-volume=/host{{ $etcd.dataDir }}/member
-      - --probe-dir=/var/lib/etcd-probe
+      - --probe-dir=/probe
     resources:
       {{- toYaml .Values.resources | nindent 6 }}
     terminationMessagePolicy: FallbackToLogsOnError
@@ -183,7 +200,7 @@ initContainers:
         {{- if semverCompare ">=1.31.0-0" .Capabilities.KubeVersion.Version }}
         recursiveReadOnly: IfPossible
         {{- end }}
-      - {name: probe-dir, mountPath: /var/lib/etcd-probe}
+      - {name: probe-dir, mountPath: /probe}
       - {name: probe-tmp, mountPath: /tmp}
 {{- end }}
 containers:

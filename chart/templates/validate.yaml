@@ -39,6 +39,16 @@
       {{- fail "etcd.probeDir would give the sidecar write access to etcd's database or WAL. Create a new directory on the same disk for it." -}}
     {{- end -}}
   {{- end -}}
+  {{- with $v.stateDir -}}
+    {{- $stateDir := printf "%s/" (clean .) -}}
+    {{- $dataDir := printf "%s/" (clean $etcd.dataDir) -}}
+    {{- if or (hasPrefix $dataDir $stateDir) (hasPrefix $stateDir $dataDir) -}}
+      {{- fail "stateDir overlaps etcd's data directory, which a restore or `kubeadm reset` empties. Use a directory outside it, such as /var/lib/etcd-probe." -}}
+    {{- end -}}
+    {{- if ne (base .) "etcd-probe" -}}
+      {{- fail (printf "stateDir must be a directory named etcd-probe, because the sidecar gets write access to all of it. Use %setcd-probe, or \"\" to keep nothing on the node." $stateDir) -}}
+    {{- end -}}
+  {{- end -}}
   {{- if has (int $v.listener.port) (list 2379 2380 2381 2382) -}}
     {{- fail "listener.port is one of etcd's ports, so the sidecar could keep etcd from starting. Use another one, such as 9579." -}}
   {{- end -}}

@@ -52,7 +52,7 @@ spec:
             - sidecar
             - --check-config
             - --data-volume=/host/var/lib/etcd/member
-            - --probe-dir=/var/lib/etcd-probe
+            - --probe-dir=/probe
           resources:
             limits:
               memory: 256Mi
@@ -70,7 +70,7 @@ spec:
               mountPath: /host/var/lib/etcd
               readOnly: true
               recursiveReadOnly: IfPossible
-            - {name: probe-dir, mountPath: /var/lib/etcd-probe}
+            - {name: probe-dir, mountPath: /probe}
             - {name: probe-tmp, mountPath: /tmp}
       containers:
         - name: etcd-probe
@@ -82,7 +82,8 @@ spec:
             - --cacert=/etc/kubernetes/pki/etcd/ca.crt
             - --cert=/etc/kubernetes/pki/etcd/healthcheck-client.crt
             - --key=/etc/kubernetes/pki/etcd/healthcheck-client.key
-            - --probe-dir=/var/lib/etcd-probe
+            - --probe-dir=/probe
+            - --history=/var/lib/etcd-probe/history
             - --listen=:9579
           ports:
             - {name: metrics, containerPort: 9579}
@@ -117,7 +118,8 @@ spec:
             - {name: etcd-ca, mountPath: /etc/kubernetes/pki/etcd/ca.crt, readOnly: true}
             - {name: etcd-client-cert, mountPath: /etc/kubernetes/pki/etcd/healthcheck-client.crt, readOnly: true}
             - {name: etcd-client-key, mountPath: /etc/kubernetes/pki/etcd/healthcheck-client.key, readOnly: true}
-            - {name: probe-dir, mountPath: /var/lib/etcd-probe}
+            - {name: probe-dir, mountPath: /probe}
+            - {name: probe-state, mountPath: /var/lib/etcd-probe}
             - name: cgroups
               mountPath: /host/sys/fs/cgroup
               readOnly: true
@@ -134,6 +136,8 @@ spec:
           hostPath: {path: /etc/kubernetes/pki/etcd/healthcheck-client.key, type: File}
         - name: probe-dir
           emptyDir: {}
+        - name: probe-state
+          hostPath: {path: /var/lib/etcd-probe, type: DirectoryOrCreate}
         - name: cgroups
           hostPath: {path: /sys/fs/cgroup, type: Directory}
         - name: container-names

@@ -23,6 +23,7 @@ spec:
         - --cert=/etc/kubernetes/pki/etcd/healthcheck-client.crt
         - --key=/etc/kubernetes/pki/etcd/healthcheck-client.key
         - --probe-dir=/var/lib/etcd
+        - --history=/var/lib/etcd-probe/history
         - --listen=:9579
       # No port is declared, because the kubelet would reject the whole pod while another pod declares the same port.
       livenessProbe:
@@ -54,6 +55,7 @@ spec:
         - {name: etcd-client-cert, mountPath: /etc/kubernetes/pki/etcd/healthcheck-client.crt, readOnly: true}
         - {name: etcd-client-key, mountPath: /etc/kubernetes/pki/etcd/healthcheck-client.key, readOnly: true}
         - {name: probe-dir, mountPath: /var/lib/etcd}
+        - {name: probe-state, mountPath: /var/lib/etcd-probe}
         - name: cgroups
           mountPath: /host/sys/fs/cgroup
           readOnly: true
@@ -70,6 +72,9 @@ spec:
       hostPath: {path: /etc/kubernetes/pki/etcd/healthcheck-client.key, type: File}
     - name: probe-dir
       hostPath: {path: /var/lib/etcd, type: DirectoryOrCreate}
+    - name: probe-state
+      # No type, because the kubelet would not start etcd if its check failed. The container runtime creates the directory.
+      hostPath: {path: /var/lib/etcd-probe}
     - name: cgroups
       hostPath: {path: /sys/fs/cgroup, type: Directory}
     - name: container-names

@@ -35,6 +35,7 @@ class ChartIT {
         "distribution=k3s,attribution.enabled=true,protection.mode=on",
         "distribution=rke2,attribution.cgroups=false,listener.nodeAddressOnly=true",
         Helm.CUSTOM,
+        "stateDir=,protection.mode=on",
         Helm.NONROOT + "," + Helm.PASSWORD + ",imagePullSecrets[0].name=registry",
         Helm.FLEET + ",listener.secretName=web,nodeSelector.role=ops,tolerations[0].key=ops",
         "mode=static-pod,protection.mode=dry-run,podAnnotations.team=ops");
@@ -114,7 +115,7 @@ class ChartIT {
   @Test
   void rejectsProbeDirOnDifferentDiskThanEtcd(@TempDir Path root) throws Exception {
     List<String> arguments = prepare("", "initContainers", root);
-    Files.createDirectories(root.resolve("var/lib/etcd-probe"));
+    Files.createDirectories(root.resolve("probe"));
     Path wal = Files.createDirectories(root.resolve("host/var/lib/etcd/member/wal"));
 
     Tool.Result sameDisk = probe(arguments);
@@ -152,6 +153,10 @@ class ChartIT {
           etcd.probeDir=/var/lib/etcd                               | write access
           etcd.probeDir=/var/lib                                    | write access
           etcd.probeDir=/var/lib/etcd/member/wal                    | write access
+          stateDir=/var/lib/etcd/etcd-probe                         | overlaps etcd's data
+          stateDir=/var/lib/a/../etcd/etcd-probe                    | overlaps etcd's data
+          stateDir=/var/lib                                         | overlaps etcd's data
+          stateDir=/data                                            | Use /data/etcd-probe
           listener.port=2381                                        | from starting
           image.repository=registry.example.com:5000/probe:1        | image.tag
           mode=fleet                                                | no cluster to watch

@@ -39,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class KubernetesIT {
@@ -151,17 +152,45 @@ class KubernetesIT {
     checkConfined(pod);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "protection.mode=on, /var/lib/etcd-probe",
+    "'protection.mode=on,stateDir=/data/etcd-probe', /data/etcd-probe",
+    "'protection.mode=on,etcd.probeDir=/var/lib/etcd-probe', /var/lib/etcd-probe"
+  })
+  void keepsHistoryAndProtectionLimitsOnNode(String values, String directory) throws Exception {
+    PodSpec pod = daemon(values);
+
+    assertThat(the(pod).getArgs())
+        .contains("--history=" + directory + "/history", "--state-dir=" + directory);
+    assertThat(the(pod).getVolumeMounts())
+        .extracting(VolumeMount::getMountPath)
+        .containsOnlyOnce(directory);
+    assertThat(hostPaths(pod)).contains(directory);
+    checkReferences(pod);
+  }
+
+  @Test
+  void keepsNothingOnNodeWithoutStateDir() throws Exception {
+    PodSpec pod = daemon("stateDir=,protection.mode=on");
+
+    assertThat(the(pod).getArgs()).contains("--history=off");
+    assertThat(hostPaths(pod)).noneMatch(path -> path.contains("etcd-probe"));
+    checkReferences(pod);
+  }
+
   @Test
   void runsWithoutRootWhenConfigured() throws Exception {
     PodSpec pod = daemon(Helm.NONROOT);
 
     assertThat(pod.getSecurityContext().getRunAsNonRoot()).isTrue();
     assertThat(pod.getSecurityContext().getRunAsUser()).isEqualTo(65532);
-    assertThat(pod.getVolumes())
-        .filteredOn(volume -> volume.getHostPath() != null)
-        .extracting(volume -> volume.getHostPath().getPath())
+    assertThat(hostPaths(pod))
         .containsExactlyInAnyOrder(
-            "/var/lib/etcd/etcd-probe", "/sys/fs/cgroup", "/var/log/containers");
+            "/var/lib/etcd/etcd-probe",
+            "/var/lib/etcd-probe",
+            "/sys/fs/cgroup",
+            "/var/log/containers");
     checkConfined(pod);
   }
 
@@ -181,12 +210,11 @@ class KubernetesIT {
         .extracting(NodeSelectorRequirement::getKey)
         .containsExactly("node-role.kubernetes.io/etcd");
     checkToleratesEveryTaint(pod);
-    assertThat(pod.getVolumes())
-        .filteredOn(volume -> volume.getHostPath() != null)
-        .extracting(volume -> volume.getHostPath().getPath())
+    assertThat(hostPaths(pod))
         .containsExactlyInAnyOrder(
             "/sys/fs/cgroup",
             "/var/log/containers",
+            "/var/lib/etcd-probe",
             server + "/db/etcd",
             server + "/tls/etcd/server-ca.crt",
             server + "/tls/etcd/client.crt",
@@ -238,6 +266,11 @@ class KubernetesIT {
     assertThat(pod.getInitContainers())
         .as("init containers could keep etcd from starting")
         .isEmpty();
+    assertThat(pod.getVolumes())
+        .filteredOn(volume -> volume.getName().equals("probe-state"))
+        .as("the kubelet starts no container if the check of a volume's type fails")
+        .singleElement()
+        .satisfies(volume -> assertThat(volume.getHostPath().getType()).isNull());
     assertThat(the(pod).getReadinessProbe()).isNull();
     checkReferences(pod);
     checkConfined(pod);
@@ -373,6 +406,13 @@ class KubernetesIT {
     return the(DaemonSet.class, built(values)).getSpec().getTemplate().getSpec();
   }
 
+  private static List<String> hostPaths(PodSpec pod) {
+    return pod.getVolumes().stream()
+        .filter(volume -> volume.getHostPath() != null)
+        .map(volume -> volume.getHostPath().getPath())
+        .toList();
+  }
+
   private static String kustomized(String directory) throws Exception {
     Require.programs("kubectl");
     Require.that(
@@ -469,6 +509,7 @@ class KubernetesIT {
                 "/etc/kubernetes/pki/etcd/healthcheck-client.crt",
                 "/etc/kubernetes/pki/etcd/healthcheck-client.key",
                 "/var/lib/etcd",
+                "/var/lib/etcd-probe",
                 "/var/lib/etcd/etcd-probe");
         if (volume.getHostPath().getPath().equals("/var/lib/etcd")) {
           assertThat(pod.getContainers())
@@ -481,6 +522,6 @@ class KubernetesIT {
     assertThat(container.getVolumeMounts())
         .filteredOn(mount -> !Boolean.TRUE.equals(mount.getReadOnly()))
         .extracting(VolumeMount::getName)
-        .containsExactlyInAnyOrder("probe-dir", "probe-tmp");
+        .containsExactlyInAnyOrder("probe-dir", "probe-state", "probe-tmp");
   }
 }
