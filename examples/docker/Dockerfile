@@ -20,6 +20,8 @@ RUN TMPDIR=/tmp /opt/etcd-probe/lib/make-caches || echo "the images start withou
 # but it needs a shell. In these images, env does.
 RUN cp /usr/bin/env /opt/etcd-probe/bin/env
 
+RUN mkdir /opt/state
+
 # The arm64 runtime comes from Debian, and needs three libraries that the base image lacks.
 RUN mkdir /opt/libraries && if [ "$(uname -m)" = aarch64 ]; then \
   cd /usr/lib/aarch64-linux-gnu && cp libgcc_s.so.1 libstdc++.so.6 libz.so.1 /opt/libraries; fi
@@ -34,6 +36,8 @@ LABEL org.opencontainers.image.title="etcd-probe" \
       org.opencontainers.image.revision="${REVISION}"
 COPY --from=unpacked /opt/libraries/ /usr/lib/
 COPY --from=unpacked /opt/etcd-probe /opt/etcd-probe
+# For the history. A named volume that is mounted here gets the owner of this directory.
+COPY --from=unpacked --chown=65532:65532 /opt/state /var/lib/etcd-probe
 USER 65532:65532
 STOPSIGNAL SIGTERM
 

@@ -23,14 +23,14 @@ services:
     command:
       - sidecar
       - --endpoints=http://127.0.0.1:2379
-      - --probe-dir=/probe
+      - --probe-dir=/var/lib/etcd-probe
       - --listen=:9579
     # Shares etcd's network namespace, so that the sidecar sees etcd's connections to the other members.
     network_mode: service:etcd
     depends_on:
       - etcd
     volumes:
-      - /var/lib/etcd-probe:/probe
+      - /var/lib/etcd-probe:/var/lib/etcd-probe # for the test writes and the history
       - /sys/fs/cgroup:/host/sys/fs/cgroup:ro # to name the container or unit that disturbs etcd
     read_only: true
     cap_drop: [ALL]

@@ -6,6 +6,8 @@ endpoints: http://127.0.0.1:2379
 probe-dir: /var/lib/etcd
 listen: 127.0.0.1:9579
 events: stdout
+# A week of latencies and incidents, in at most 50 MB. "off" writes nothing.
+# history: /var/lib/etcd-probe/history
 # Move the leadership away from a member with a disk or CPU problem (docs/guides/protect-the-leadership.md). "dry-run"
 # only reports what it would do, and "on" does it. state-dir preserves the limits on moves across restarts.
 # protect: dry-run

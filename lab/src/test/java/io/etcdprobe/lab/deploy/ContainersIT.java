@@ -162,6 +162,8 @@ class ContainersIT {
     Path data = node.resolve("var/lib/etcd");
     Files.createDirectories(data.resolve("member"));
     Files.createDirectories(node.resolve("sys/fs/cgroup"));
+    // Unlike containerd, podman does not create a hostPath that has no type.
+    Files.createDirectories(node.resolve("var/lib/etcd-probe"));
     Certificates.makeAsKubeadm(
         Files.createDirectories(node.resolve("etc/kubernetes/pki/etcd")), NODE);
     // Use free ports, because the default ports of etcd and the sidecar may be in use on this
@@ -187,6 +189,7 @@ class ContainersIT {
 
     checkEnded(container);
     assertThat(data).isDirectoryNotContaining(file -> !file.endsWith("member"));
+    assertThat(node.resolve("var/lib/etcd-probe/history")).isNotEmptyDirectory();
   }
 
   /** Creates a directory that is owned by the user that the images run as. */

@@ -85,11 +85,17 @@ class PackagesIT {
             use
             # What an installation leaves that was ended by force.
             touch /usr/lib/etcd-probe/lib/disk.aot.config
+            id etcd || useradd --system etcd
+            install -d -o etcd /var/lib/etcd-probe /var/lib/etcd-probe/history
             dpkg -r etcd-probe
             left
             dpkg -P etcd-probe
             echo "and purged"
             left
+            # A sidecar in a container runs as another user.
+            mkdir -p /var/lib/etcd-probe/history
+            /tmp/old/files/DEBIAN/postrm purge
+            [ -d /var/lib/etcd-probe/history ]
             """);
 
     assertThat(result.output())
@@ -99,7 +105,8 @@ class PackagesIT {
         .contains("changed: ??5?????? c /etc/etcd-probe/probe.yaml");
     assertThat(result.output().lines().filter(line -> line.startsWith("changed: "))).hasSize(1);
     used(result);
-    assertThat(result.output().split("and purged", 2)[0]).contains("left: ");
+    assertThat(result.output().split("and purged", 2)[0])
+        .contains("/var/upper/lib/etcd-probe/history");
     assertThat(result.output().split("and purged", 2)[1]).doesNotContain("left: ");
     assertThat(result.status()).as(result.output()).isZero();
   }

@@ -25,7 +25,7 @@ public final class Tool {
         tries=$((tries + 1))
         sleep 0.1
       done
-      kill -TERM $pid
+      kill -TERM $pid || true
       status=0
       wait $pid || status=$?
       cat "$3"
