@@ -175,7 +175,11 @@ public final class HistoryRecorder {
 
   private void addLeader(WatchReport report) {
     String now = report.cluster().leader();
-    if (!now.isEmpty() && !leader.isEmpty() && !now.equals(leader)) {
+    // A member goes by its ID until the member list has been read.
+    boolean named =
+        report.members().stream()
+            .anyMatch(member -> member.name().equals(now) && member.id().equals(leader));
+    if (!now.isEmpty() && !leader.isEmpty() && !now.equals(leader) && !named) {
       leaderChanges.addLast(new LeaderChange(report.time(), leader, now, false));
       if (leaderChanges.size() > RECENT_LEADER_CHANGES) {
         leaderChanges.removeFirst();
