@@ -133,7 +133,7 @@ public final class HistoryRecorder {
       from = boundary;
     }
     counted.keySet().retainAll(window.members().stream().map(MemberWindow::endpoint).toList());
-    window.members().forEach(member -> count(member, window.nowNanos()));
+    window.members().forEach(member -> count(member, window));
   }
 
   private static Instant endOfSlot(Instant time) {
@@ -141,12 +141,14 @@ public final class HistoryRecorder {
     return Instant.ofEpochSecond((Math.floorDiv(time.getEpochSecond(), seconds) + 1) * seconds);
   }
 
-  private void count(MemberWindow member, long now) {
+  private void count(MemberWindow member, ClusterWindow window) {
+    long now = window.nowNanos();
     long since = counted.computeIfAbsent(member.endpoint(), _ -> now - GAP.toNanos());
     for (Lookback.Step step : Lookback.steps(member, EtcdMetric.WAL_FSYNC, now, now - since)) {
-      members
-          .computeIfAbsent(member.name(), _ -> new FsyncTally())
-          .add(step.events(), WalSyncs.longestSeconds(member, now, step));
+      double longest = WalSyncs.longestSeconds(member, now, step);
+      members.computeIfAbsent(member.name(), _ -> new FsyncTally()).add(step.events(), longest);
+      Instant end = window.instantAt(step.toNanos());
+      open.forEach(incident -> incident.addFsync(member.name(), longest, end));
       counted.put(member.endpoint(), step.toNanos());
     }
   }

@@ -87,6 +87,17 @@ final class OpenIncident {
     }
   }
 
+  /**
+   * Adds a member's fdatasync. A finding of a slow disk replaces the finding of its stalls, so only
+   * the calls show that the stalls go on.
+   */
+  void addFsync(String member, double seconds, Instant end) {
+    if (open.contains(new Key(member, Cause.DISK_SLOW))) {
+      findings.computeIfPresent(
+          new Key(member, Cause.DISK_STALL), (_, stalls) -> stalls.andFsync(seconds, end));
+    }
+  }
+
   /** Returns whether the incident should be saved now. If so, it counts as saved. */
   boolean due(Instant now) {
     List<?> state =

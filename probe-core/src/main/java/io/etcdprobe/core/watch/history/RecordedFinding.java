@@ -3,6 +3,10 @@ package io.etcdprobe.core.watch.history;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Culprit;
+import io.etcdprobe.core.common.latency.ValueText;
+import io.etcdprobe.core.member.EtcdMetric;
+import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Impact;
 import io.etcdprobe.core.finding.Severity;
@@ -76,6 +80,38 @@ public record RecordedFinding(Finding finding, Instant from, Instant to) {
         kept,
         Collections.min(List.of(from, later.from)),
         lingers || to.isAfter(later.to) ? to : later.to);
+  }
+
+  /**
+   * Returns this record of a stall, continued by a later fdatasync if that took at least half as
+   * long.
+   */
+  RecordedFinding andFsync(double seconds, Instant end) {
+    long nanos = Math.round(seconds * 1e9);
+    StallPeriod period = new StallPeriod(end.minusNanos(nanos), end);
+    // After a pause, a stall can have another culprit.
+    boolean follows =
+        end.isAfter(to) && period.from().isBefore(to.plusNanos(Thresholds.EVENT_WINDOW_NANOS));
+    if (!follows || nanos < finding.stallNanos() / 2) {
+      return this;
+    }
+    if (nanos <= finding.stallNanos()) {
+      return new RecordedFinding(finding, from, end);
+    }
+    Finding longer =
+        new Finding(
+            finding.member(),
+            finding.cause(),
+            finding.severity(),
+            finding.since(),
+            "fsync took " + ValueText.seconds(seconds),
+            finding.impact(),
+            List.of(new Evidence("longest_fsync_seconds", seconds, EtcdMetric.WAL_FSYNC)),
+            List.of(),
+            period,
+            finding.reason(),
+            finding.culprit());
+    return new RecordedFinding(longer, from, end);
   }
 
   /** Returns whether the stalls overlap. A process is never blamed for another stall. */

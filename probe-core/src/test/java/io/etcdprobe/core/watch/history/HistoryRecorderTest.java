@@ -85,6 +85,33 @@ class HistoryRecorderTest implements HistoryRecorder.Listener {
   }
 
   @Test
+  void keepsTheWholeLengthOfStallsThatTurnIntoASlowDisk() {
+    cluster.healthy(20);
+    Instant stalled = cluster.now();
+    cluster.follower.fsync(1.0);
+    cluster.healthy(2);
+    edit =
+        report ->
+            RecordBuilder.from(report)
+                .with("findings", report.findings().stream().map(this::asSlowDisk).toList())
+                .build();
+    for (int i = 0; i < 10; i++) {
+      cluster.follower.fsync(i == 8 ? 1.7 : 1.1);
+      cluster.healthy(2);
+    }
+    cluster.healthy(100);
+
+    RecordedIncident incident = history().incidents().getFirst();
+    assertThat(incident.findings()).anyMatch(each -> each.finding().cause() == Cause.DISK_SLOW);
+    assertThat(incident.main().finding().stallNanos()).isCloseTo(1700 * MS, within(100 * MS));
+    assertThat(incident.main().to()).isCloseTo(stalled.plusSeconds(21), within(2, ChronoUnit.SECONDS));
+  }
+
+  private Finding asSlowDisk(Finding stall) {
+    return RecordBuilder.from(stall).with("cause", Cause.DISK_SLOW).with("evidence", List.of()).build();
+  }
+
+  @Test
   void keepsAShortStallAsANoteAndALaterOneAsAnotherIncident() {
     cluster.healthy(20).stall(0.3).healthy(60).stall(1.5);
 
