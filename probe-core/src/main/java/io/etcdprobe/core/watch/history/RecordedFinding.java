@@ -1,16 +1,16 @@
 package io.etcdprobe.core.watch.history;
 
+import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Culprit;
-import io.etcdprobe.core.common.latency.ValueText;
-import io.etcdprobe.core.member.EtcdMetric;
-import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Impact;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.StallPeriod;
+import io.etcdprobe.core.member.EtcdMetric;
+import io.etcdprobe.core.watch.Thresholds;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
