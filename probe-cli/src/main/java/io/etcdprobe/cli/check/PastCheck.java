@@ -13,12 +13,14 @@ import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.Risk;
+import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
 import io.etcdprobe.export.text.check.PastText;
 import io.etcdprobe.watch.discovery.EtcdFinder;
 import io.etcdprobe.watch.discovery.LocalEtcd;
 import io.etcdprobe.watch.discovery.LogSource;
 import io.etcdprobe.watch.engine.ClusterProbe;
 import io.etcdprobe.watch.explain.local.LocalLog;
+import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -36,8 +38,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param history the history on this machine, which is being read
  * @param local the member on this machine, or null
+ * @param scrubbed whether to remove keys and credentials from the log first
  */
-record PastCheck(HistoryOption.Reading history, @Nullable LocalEtcd local, LookbackPeriod period) {
+record PastCheck(
+    HistoryOption.Reading history,
+    @Nullable LocalEtcd local,
+    LookbackPeriod period,
+    boolean scrubbed) {
 
   private static final Duration LOG_LIMIT = Duration.ofSeconds(3);
 
@@ -70,7 +77,7 @@ record PastCheck(HistoryOption.Reading history, @Nullable LocalEtcd local, Lookb
     MemberLog log =
         local == null || source == null
             ? null
-            : new LocalLog(source, localId, names, local.timing())
+            : new LocalLog(source, localId, names, local.timing(), scrubbed)
                 .read(ZoneId.systemDefault(), LOG_LIMIT);
     return judge(present, all, totals, log, local == null ? "" : probe.watch().localMember());
   }
@@ -84,6 +91,14 @@ record PastCheck(HistoryOption.Reading history, @Nullable LocalEtcd local, Lookb
     WatchReport all =
         Objects.requireNonNullElse(present.watch(), WatchReport.unknown(present.time()));
     return judge(present, all, List.of(), null, member);
+  }
+
+  /** Adds what a sidecar's history shows, with steps for someone who may not be on its node. */
+  CheckReport lookBack(CheckReport present, SidecarVerdict sidecar, URI page)
+      throws InterruptedException {
+    String member = sidecar.member();
+    return new PastText(judge(present, sidecar.watch(), List.of(), null, member))
+        .through(page + "/", member);
   }
 
   private CheckReport judge(
@@ -124,8 +139,8 @@ record PastCheck(HistoryOption.Reading history, @Nullable LocalEtcd local, Lookb
   }
 
   /** Reads the log of a member that is down. */
-  static MemberLog log(LogSource source) throws InterruptedException {
-    return new LocalLog(source, "", Map.of(), null)
+  static MemberLog log(LogSource source, boolean scrubbed) throws InterruptedException {
+    return new LocalLog(source, "", Map.of(), null, scrubbed)
         .readLastProcess(ZoneId.systemDefault(), LOG_LIMIT);
   }
 }
