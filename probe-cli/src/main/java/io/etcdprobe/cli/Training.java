@@ -93,8 +93,9 @@ public final class Training {
           interval: 200ms
         probe-dir: %s
         events: %s
+        history: %s
         """
-            .formatted(port, work, work.resolve("events.jsonl")));
+            .formatted(port, work, work.resolve("events.jsonl"), work.resolve("history")));
     run("sidecar", "--check-config", "--config=" + config);
     Sidecar.Configuration source = () -> Settings.of(config, Map.of(), Map.of());
     try (Sidecar sidecar = Sidecar.open(source)) {
