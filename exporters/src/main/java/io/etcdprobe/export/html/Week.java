@@ -3,6 +3,7 @@ package io.etcdprobe.export.html;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.text.Plural;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.RecordedIncident;
@@ -68,6 +69,8 @@ public final class Week {
 
   private static boolean has(RecordedIncident incident, Finding present) {
     return incident.findings().stream()
+        // A note about the last minute does not continue an outage.
+        .filter(_ -> present.severity() != Severity.INFO || incident.severity() == Severity.INFO)
         .filter(each -> each.finding().member().equals(present.member()))
         .filter(each -> each.finding().cause() == present.cause())
         .anyMatch(each -> present.since().isBefore(each.to().plusSeconds(60)));
