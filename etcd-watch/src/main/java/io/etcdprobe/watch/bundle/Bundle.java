@@ -1,6 +1,5 @@
 package io.etcdprobe.watch.bundle;
 
-import java.io.EOFException;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.etcdprobe.watch.explain.input.BundleEntry;
@@ -8,6 +7,7 @@ import io.etcdprobe.watch.explain.scrub.SafeText;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -231,7 +231,10 @@ public final class Bundle {
       for (String line = in.readLine(); line != null; line = in.readLine()) {
         String changed = lines.change(line);
         if (changed != null) {
-          out.write((changed + "\n").getBytes(UTF_8)); } } } catch (EOFException unfinished) {
+          out.write((changed + "\n").getBytes(UTF_8));
+        }
+      }
+    } catch (EOFException unfinished) {
       // The sidecar is still writing this trace, or was killed. The lines so far can be replayed.
     }
   }

@@ -115,11 +115,15 @@ class HistoryRecorderTest implements HistoryRecorder.Listener {
     RecordedIncident incident = history().incidents().getFirst();
     assertThat(incident.findings()).anyMatch(each -> each.finding().cause() == Cause.DISK_SLOW);
     assertThat(incident.main().finding().stallNanos()).isCloseTo(1700 * MS, within(100 * MS));
-    assertThat(incident.main().to()).isCloseTo(stalled.plusSeconds(21), within(2, ChronoUnit.SECONDS));
+    assertThat(incident.main().to())
+        .isCloseTo(stalled.plusSeconds(21), within(2, ChronoUnit.SECONDS));
   }
 
   private Finding asSlowDisk(Finding stall) {
-    return RecordBuilder.from(stall).with("cause", Cause.DISK_SLOW).with("evidence", List.of()).build();
+    return RecordBuilder.from(stall)
+        .with("cause", Cause.DISK_SLOW)
+        .with("evidence", List.of())
+        .build();
   }
 
   @Test
