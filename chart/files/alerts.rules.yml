@@ -190,6 +190,30 @@ groups:
             {{ range printf "topk(1, sum_over_time(etcd_probe_finding_contributor_ratio{job=%q,namespace=%q,cluster=%q}[10m]))" $labels.job $labels.namespace $labels.cluster | query }}Likely source on {{ .Labels.member }}: {{ or .Labels.place .Labels.process }}. {{ end -}}
             The status page of any sidecar has the numbers and the next step.
           runbook_url: '{{ with query "etcd_probe:runbook:info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcddegraded'
+      # The member's own sidecar is enough, and the others need a majority. EtcdCritical and EtcdDegraded replace this alert.
+      - alert: EtcdMemberAtRisk
+        expr: |-
+          (
+            min by (job, namespace, cluster, member) (
+              etcd_probe_member_headroom_ratio and on (job, namespace, cluster, instance, member) etcd_probe_local_member_info
+            ) <= 0.5
+            or min by (job, namespace, cluster, member) (etcd_probe_member_headroom_ratio)
+              and count by (job, namespace, cluster, member) (etcd_probe_member_headroom_ratio <= 0.5)
+              > count by (job, namespace, cluster, member) (etcd_probe_member_reachable) / 2
+          )
+          unless on (job, namespace, cluster, member) member_cause:etcd_probe_problem:active{kind=~"critical|warning"}
+          unless on (job, namespace, cluster) member:etcd_probe_problem:named{kind=~"critical|warning", member="cluster"}
+        for: 30s
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            etcd {{ if eq $labels.member "cluster" }}cluster{{ else }}member {{ $labels.member }}{{ end }}{{ with $labels.cluster }} ({{ . }}){{ end }}
+            is at risk: it stalled for at least half the election timeout.
+          description: >-
+            Its longest stall of the last day left {{ if gt $value 0.0 }}{{ $value | humanizePercentage }}{{ else }}nothing{{ end }}
+            of the election timeout. A leader that uses it up can lose the leadership. Run etcd-probe check on its node
+            for the time and the reason.
+          runbook_url: '{{ with query "etcd_probe:runbook:info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdmemberatrisk'
       - alert: EtcdNeedsMaintenance
         expr: |-
           group without (kind) (

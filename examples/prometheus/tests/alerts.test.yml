@@ -425,3 +425,84 @@ tests:
                 No other alert of etcd-probe can fire. Add the sidecars to the scrape configuration, or check that the
                 PodMonitor has the labels that your Prometheus selects.
               runbook_url: docs/runbook.md#etcdprobeabsent
+
+  - name: a near miss that three sidecars report is one alert, and a critical finding replaces it
+    interval: 1m
+    input_series:
+      - {series: 'etcd_probe_status{job="control-plane-probe", instance="n1:9579", status="unknown"}', values: '0x40'}
+      - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n1:9579", member="m1"}', values: '1x40'}
+      - {series: 'etcd_probe_member_reachable{job="control-plane-probe", instance="n1:9579", member="m2"}', values: '1x40'}
+      - {series: 'etcd_probe_status{job="control-plane-probe", instance="n2:9579", status="unknown"}', values: '0x40'}
+      - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n2:9579", member="m2"}', values: '1x40'}
+      - {series: 'etcd_probe_member_reachable{job="control-plane-probe", instance="n2:9579", member="m2"}', values: '1x40'}
+      - {series: 'etcd_probe_status{job="control-plane-probe", instance="n3:9579", status="unknown"}', values: '0x40'}
+      - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n3:9579", member="m3"}', values: '1x40'}
+      - {series: 'etcd_probe_member_reachable{job="control-plane-probe", instance="n3:9579", member="m2"}', values: '1x40'}
+      - {series: 'etcd_probe_member_headroom_ratio{job="control-plane-probe", instance="n1:9579", member="m2"}', values: '0.99 0.35x39'}
+      - {series: 'etcd_probe_member_headroom_ratio{job="control-plane-probe", instance="n2:9579", member="m2"}', values: '0.99 0.3x8 -1x30'}
+      - {series: 'etcd_probe_member_headroom_ratio{job="control-plane-probe", instance="n3:9579", member="m2"}', values: '0.99 0.32x39'}
+      - {series: 'etcd_probe_finding_severity{job="control-plane-probe", instance="n2:9579", member="m2", cause="disk-stall"}', values: '0x9 3 0x29'}
+    promql_expr_test:
+      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing"})
+        eval_time: 5m
+        exp_samples:
+          - {labels: '{alertname="EtcdMemberAtRisk", member="m2"}', value: 1}
+      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing"})
+        eval_time: 11m
+        exp_samples:
+          - {labels: '{alertname="EtcdCritical", member="m2"}', value: 1}
+      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{alertname="EtcdMemberAtRisk", member="m2"}', value: 1}
+    alert_rule_test:
+      - {alertname: EtcdMemberAtRisk, eval_time: 1m15s, exp_alerts: []}
+      - alertname: EtcdMemberAtRisk
+        eval_time: 1m30s
+        exp_alerts:
+          - exp_labels: {job: control-plane-probe, member: m2, severity: warning}
+            exp_annotations:
+              summary: "etcd member m2 is at risk: it stalled for at least half the election timeout."
+              description: >-
+                Its longest stall of the last day left 30% of the election timeout. A leader that uses it up can lose
+                the leadership. Run etcd-probe check on its node for the time and the reason.
+              runbook_url: docs/runbook.md#etcdmemberatrisk
+
+  - name: a near miss that the member's own sidecar did not see needs a majority
+    interval: 1m
+    input_series:
+      - {series: 'etcd_probe_status{job="control-plane-probe", instance="n1:9579", status="unknown"}', values: '0x40'}
+      - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n1:9579", member="m1"}', values: '1x40'}
+      - {series: 'etcd_probe_member_reachable{job="control-plane-probe", instance="n1:9579", member="m2"}', values: '1x40'}
+      - {series: 'etcd_probe_status{job="control-plane-probe", instance="n2:9579", status="unknown"}', values: '0x40'}
+      - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n2:9579", member="m2"}', values: '1x40'}
+      - {series: 'etcd_probe_member_reachable{job="control-plane-probe", instance="n2:9579", member="m2"}', values: '1x40'}
+      - {series: 'etcd_probe_status{job="control-plane-probe", instance="n3:9579", status="unknown"}', values: '0x40'}
+      - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n3:9579", member="m3"}', values: '1x40'}
+      - {series: 'etcd_probe_member_reachable{job="control-plane-probe", instance="n3:9579", member="m2"}', values: '1x40'}
+      - {series: 'etcd_probe_member_headroom_ratio{job="control-plane-probe", instance="n1:9579", member="m2"}', values: '0.2x40'}
+      - {series: 'etcd_probe_member_headroom_ratio{job="control-plane-probe", instance="n2:9579", member="m2"}', values: '0.99x40'}
+      - {series: 'etcd_probe_member_headroom_ratio{job="control-plane-probe", instance="n3:9579", member="m2"}', values: '0.51x9 0.5x9 0.99x20'}
+    promql_expr_test:
+      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing"})
+        eval_time: 9m
+        exp_samples: []
+      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing"})
+        eval_time: 11m
+        exp_samples:
+          - {labels: '{alertname="EtcdMemberAtRisk", member="m2"}', value: 1}
+      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing"})
+        eval_time: 21m
+        exp_samples: []
+
+  - name: a fleet reports a near miss without a sidecar
+    interval: 1m
+    input_series:
+      - {series: 'etcd_probe_status{job="control-plane-probe", instance="fleet:9579", cluster="eu", status="unknown"}', values: '0x5'}
+      - {series: 'etcd_probe_member_reachable{job="control-plane-probe", instance="fleet:9579", cluster="eu", member="m2"}', values: '1x5'}
+      - {series: 'etcd_probe_member_headroom_ratio{job="control-plane-probe", instance="fleet:9579", cluster="eu", member="m2"}', values: '0.4x5'}
+    promql_expr_test:
+      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing"})
+        eval_time: 1m
+        exp_samples:
+          - {labels: '{alertname="EtcdMemberAtRisk", cluster="eu", member="m2"}', value: 1}

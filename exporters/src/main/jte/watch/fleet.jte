@@ -39,6 +39,7 @@
             <th scope="col">Cluster</th>
             <th scope="col">Summary</th>
             <th scope="col">Last hour</th>
+            <th scope="col" class="number">Headroom</th>
             <th scope="col">Leader</th>
             <th scope="col" class="number">Responding</th>
           </tr>
@@ -58,6 +59,6 @@
     <a href="metrics">Metrics</a>
     <a href="api/v1/clusters">Clusters as JSON</a>
   </nav>
-  <p class="muted">Each cell of a strip is one minute. Refreshes every ${StatusPage.REFRESH_SECONDS}s.</p>
+  <p class="muted">Each cell of a strip is one minute. Headroom is the part of the election timeout that the longest stall of the last day left unused. Refreshes every ${StatusPage.REFRESH_SECONDS}s.</p>
 </footer>
 `)

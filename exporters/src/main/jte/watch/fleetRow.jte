@@ -24,6 +24,10 @@
     @endif
   </td>
   <td class="history">@template.watch.strip(strip)</td>
+  <td class="number headroom">
+    @if(cluster.lowHeadroom())<b>${row.headroom()}</b>@else${row.headroom()}@endif
+    <span class="under"><bdi>${row.headroomMember()}</bdi></span>
+  </td>
   <td class="wide"><bdi>${row.leader()}</bdi></td>
   <td class="number wide">${row.responding()}</td>
 </tr>

@@ -1,5 +1,9 @@
 package io.etcdprobe.export;
 
+import java.time.Duration;
+import io.etcdprobe.core.watch.history.LongestStalls;
+import io.etcdprobe.testing.RecordBuilder;
+import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
@@ -52,6 +56,24 @@ public final class FleetReports {
         NOW, List.of(new ClusterState("c1", Map.of(), report.withFindings(List.of(named)), "")));
   }
 
+  /** Returns a report on healthy clusters. In c3, m2 stalled for 700ms. Nothing is known of c0. */
+  public static FleetReport nearMiss() {
+    List<ClusterState> states = new ArrayList<>();
+    for (int i : List.of(0, 2, 3)) {
+      LongestStalls stalls =
+          new LongestStalls(
+              i == 0 ? Map.of() : Map.of("m1", 9_000_000L, "m2", i == 3 ? 700_000_000L : 4_000_000L),
+              Duration.ofDays(1));
+      WatchReport report = report(i);
+      List<MemberReport> timed =
+          report.members().stream()
+              .map(each -> RecordBuilder.from(each).with("timing", MemberTiming.ASSUMED).build())
+              .toList();
+      states.add(new ClusterState("c" + i, Map.of(), stalls.addTo(report.withMembers(timed)), ""));
+    }
+    return FleetReport.of(NOW, states);
+  }
+
   private static WatchReport report(int cluster) {
     boolean stalls = cluster == 1;
     List<MemberReport> members = new ArrayList<>();
@@ -70,7 +92,7 @@ public final class FleetReports {
               Map.of("put", 3_000_000L),
               Map.of(),
               null,
-              null));
+              null, null));
     }
     return new WatchReport(
         NOW,

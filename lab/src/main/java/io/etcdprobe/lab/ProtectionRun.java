@@ -219,6 +219,7 @@ final class ProtectionRun {
     Collections.rotate(endpoints, -node);
     List<String> command = new ArrayList<>(List.of(probe, "sidecar", "--protect", mode));
     command.addAll(List.of("--state-dir", Files.createDirectory(file(node, "state")).toString()));
+    command.addAll(List.of("--history", "off"));
     command.addAll(List.of("--endpoints", String.join(",", endpoints)));
     command.addAll(List.of("--listen", "127.0.0.1:" + (FIRST_PORT + node)));
     command.addAll(List.of("--trace", file(node, "trace").toString()));

@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.engine;
 
+import io.etcdprobe.watch.history.HistoryStore;
 import io.etcdprobe.core.canstop.ClusterAvailability;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.text.Etcdctl;
@@ -148,6 +149,12 @@ public final class ClusterProbe implements AutoCloseable {
       if (writer != null) {
         features.add(watch -> watch.traceTo(writer::add));
       }
+      return this;
+    }
+
+    /** Takes the longest stalls from a history, which the caller adds this probe's reports to. */
+    public Builder history(HistoryStore store) {
+      features.add(watch -> watch.takeStallsFrom(store::longestStalls));
       return this;
     }
 

@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.history;
 
+import io.etcdprobe.core.watch.history.LongestStalls;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.text.Plural;
 import io.etcdprobe.core.finding.Severity;
@@ -48,6 +49,9 @@ public final class HistoryStore implements AutoCloseable {
   /** The most intervals that wait for the disk. They cover a day. */
   private static final int WAITING_INTERVALS = 288;
 
+  /** How long the longest stalls are cached while no finding reports a stall. */
+  private static final Duration STALLS_AGE = Duration.ofMinutes(1);
+
   private static final Duration RETRY = Duration.ofSeconds(10);
   private static final Duration CLOSING = Duration.ofMillis(500);
 
@@ -71,6 +75,8 @@ public final class HistoryStore implements AutoCloseable {
   private @Nullable String tracing;
   private long traceEndNanos;
   private long nowNanos;
+  private @Nullable LongestStalls stalls;
+  private long stallsNanos;
 
   // Only the store's thread uses these.
   private @Nullable HistoryWriter writer;
@@ -104,6 +110,10 @@ public final class HistoryStore implements AutoCloseable {
   public synchronized void add(WatchReadings readings, WatchReport report) {
     nowNanos = readings.window().nowNanos();
     recorder.add(readings.window(), report);
+    if (nowNanos - stallsNanos >= STALLS_AGE.toNanos()
+        || report.findings().stream().anyMatch(finding -> finding.stallNanos() > 0)) {
+      stalls = null;
+    }
     if (files == null) {
       return;
     }
@@ -124,6 +134,15 @@ public final class HistoryStore implements AutoCloseable {
   /** Returns the last week, including what has not been saved yet. */
   public History snapshot() {
     return recorder.snapshot(clock.instant());
+  }
+
+  /** Returns the longest stalls of the last day. */
+  public synchronized LongestStalls longestStalls() {
+    if (stalls == null) {
+      stalls = LongestStalls.of(snapshot());
+      stallsNanos = nowNanos;
+    }
+    return stalls;
   }
 
   /** Queues the recorder's records. The recorder calls it while this store is locked. */
@@ -231,6 +250,9 @@ public final class HistoryStore implements AutoCloseable {
     if (!loaded && Files.isDirectory(target.directory())) {
       HistoryFiles.Content content = target.read(clock.instant());
       recorder.restore(content.history());
+      synchronized (this) {
+        stalls = null;
+      }
       if (content.damaged() > 0) {
         notices.accept(
             "skipped %s in %s"

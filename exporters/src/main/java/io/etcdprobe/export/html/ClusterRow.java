@@ -1,5 +1,7 @@
 package io.etcdprobe.export.html;
 
+import io.etcdprobe.export.text.watch.FleetText;
+import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.finding.Severity;
@@ -42,6 +44,16 @@ public record ClusterRow(ClusterState cluster) {
   public String responding() {
     WatchReport report = cluster.report();
     return report == null ? Formats.UNKNOWN : report.respondingCount() + " of " + report.known();
+  }
+
+  /** Returns the least headroom of any member, such as "30%", or a dash if it is unknown. */
+  public String headroom() {
+    return cluster.leastHeadroom().isEmpty() ? Formats.UNKNOWN : FleetText.headroom(cluster);
+  }
+
+  /** Returns the name of the member with the least headroom, or an empty string. */
+  public String headroomMember() {
+    return cluster.leastHeadroom().map(MemberReport::name).orElse("");
   }
 
   /** Returns the most urgent finding, or empty if the cluster is healthy or unreachable. */

@@ -199,6 +199,13 @@ public enum MetricCatalog {
           + " histogram.",
       "member",
       "operation"),
+  MEMBER_HEADROOM(
+      "etcd_probe_member_headroom_ratio",
+      GAUGE,
+      "Part of the election timeout that the member's longest stall of the last day left unused."
+          + " Negative if the stall was longer. Absent for a single member, and until the member"
+          + " has stalled or has been watched for 10 minutes.",
+      "member"),
   MEMBER_DATABASE(
       "etcd_probe_member_database_bytes", GAUGE, "Size of the member's database.", "member"),
   MEMBER_QUOTA("etcd_probe_member_quota_bytes", GAUGE, "Quota of the member's database.", "member"),

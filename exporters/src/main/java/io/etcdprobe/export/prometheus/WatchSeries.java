@@ -153,7 +153,7 @@ final class WatchSeries {
 
   private void canStop() {
     Map<String, StopVerdict> verdicts = new LinkedHashMap<>();
-    StopJudge.all(report.time(), report.availability(), StopPurpose.RESTART).stream()
+    StopJudge.all(report.time(), report.availability(), StopPurpose.RESTART, report.ranking()).stream()
         .limit(MAX_MEMBERS)
         .forEach(answer ->
             verdicts.merge(
@@ -269,6 +269,7 @@ final class WatchSeries {
         .forEach((operation, nanos) ->
             families.putSeconds(
                 MetricCatalog.MEMBER_LATENCY, nanos, name, LabelText.of(operation)));
+    families.put(MetricCatalog.MEMBER_HEADROOM, member.headroom(), name);
     families.put(MetricCatalog.MEMBER_DATABASE, known(member.dbBytes()), name);
     families.put(MetricCatalog.MEMBER_QUOTA, known(member.quotaBytes()), name);
   }

@@ -72,6 +72,14 @@ class FleetPagesTest {
   }
 
   @Test
+  void showsTheLeastHeadroomAndItsMember() {
+    FleetReport report = FleetReports.nearMiss();
+
+    assertThat(new FleetPage(report, name -> new ClusterHistory(), "", FleetReports.NOW).render())
+        .containsPattern("(?s)>c3<.*>30%<.*>m2<.*>c0<.*>c2<.*99%");
+  }
+
+  @Test
   void namesTheProcessThatSlowsAMember() throws Exception {
     FleetReport report = FleetReports.disturbed();
     String user = "tar (backup.service) wrote 31 MB/s to the same device, 94% of the total";

@@ -238,7 +238,7 @@ final class SidecarPage implements AutoCloseable {
             8 * MILLI),
         Map.of(),
         null,
-        null);
+        MemberTiming.ASSUMED, 300 * MILLI);
   }
 
   private static @Nullable HostReading host(long scrape) {

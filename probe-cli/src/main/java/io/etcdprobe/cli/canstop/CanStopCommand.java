@@ -1,5 +1,7 @@
 package io.etcdprobe.cli.canstop;
 
+import java.time.Instant;
+import io.etcdprobe.cli.settings.HistoryOption;
 import io.etcdprobe.cli.common.Choices;
 import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.common.Display;
@@ -151,6 +153,8 @@ public final class CanStopCommand extends ProbeCommand {
       SettingOptions.of(
           ClusterOptions.ENDPOINTS, ClusterOptions.CANARY_KEY, ClusterOptions.NO_WRITES);
 
+  @Mixin private final HistoryOption history = new HistoryOption();
+
   @Mixin private final AccessOptions access = new AccessOptions();
 
   @Mixin private final FormatOption format = FormatOption.textOrJson();
@@ -282,6 +286,7 @@ public final class CanStopCommand extends ProbeCommand {
                 !cluster.isOn(ClusterOptions.NO_WRITES)),
             true,
             null);
+    HistoryOption.Reading reading = history.start();
     MemberSources sources = access.sources(settings);
     try (ClusterProbe probe = AccessOptions.probe(settings, options, sources).start();
         Holds holds = new Holds(sources, endpoints, holding.holder(), InstantSource.system())) {
@@ -289,8 +294,12 @@ public final class CanStopCommand extends ProbeCommand {
         AccessOptions.checkConnection(settings, sources);
       }
       AccessOptions.announce(settings);
+      HistoryOption.Found past = reading.await(Instant.now());
+      if (moveLeader && past.problem() != null) {
+        System.err.println("history: " + past.problem());
+      }
       StopGate gate =
-          gate(new Reports.OfProbe(probe), moveLeader ? Handover.through(sources) : null);
+          gate(new Reports.OfProbe(probe, past.history()), moveLeader ? Handover.through(sources) : null);
       Duration hold = holding.time();
       return hold == null ? gate.await(wait) : gate.awaitHolding(wait, holds, hold);
     }

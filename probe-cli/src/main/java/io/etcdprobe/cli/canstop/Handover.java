@@ -39,6 +39,9 @@ final class Handover {
   /** The name of the new leader, or null before a successful move. */
   private @Nullable String movedTo;
 
+  /** Why the new leader was preferred, as the end of a sentence. */
+  private String choice = "";
+
   private boolean failed;
 
   /** Whether the leadership was given back to the member that is to be stopped. */
@@ -107,11 +110,12 @@ final class Handover {
    *     if it failed
    */
   StopAnswer move(StopAnswer yes, WatchReport report) {
-    MemberAvailability successor =
+    StopJudge.Successor chosen =
         Objects.requireNonNull(
             StopJudge.successor(
                 Objects.requireNonNull(report.availability()),
-                Objects.requireNonNull(leader(yes, report))));
+                Objects.requireNonNull(leader(yes, report)), report.ranking()));
+    MemberAvailability successor = chosen.member();
     String endpoint = endpoint(report, yes.id());
     if (endpoint == null) {
       return fail(yes, successor, "its client URL is not reachable from here", List.of());
@@ -127,6 +131,7 @@ final class Handover {
               : List.of());
     }
     movedTo = successor.name();
+    choice = chosen.reason().isEmpty() ? "" : ", because " + chosen.reason();
     return yes;
   }
 
@@ -173,12 +178,12 @@ final class Handover {
    * output always shows it.
    */
   StopAnswer reported(StopAnswer answer) {
-    String back = movedBack ? " and back, because a member stopped serving under " + movedTo : "";
+    String why = movedBack ? " and back, because a member stopped serving under " + movedTo : choice;
     return movedTo == null
         ? answer
         : answer.with(
             new StopReason(
-                answer.verdict(), "the leadership was moved to " + movedTo + back, List.of()));
+                answer.verdict(), "the leadership was moved to " + movedTo + why, List.of()));
   }
 
   private StopAnswer fail(

@@ -1,5 +1,7 @@
 package io.etcdprobe.cli.canstop;
 
+import io.etcdprobe.core.watch.history.History;
+import io.etcdprobe.core.watch.history.LongestStalls;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.settings.AccessOptions;
 import io.etcdprobe.cli.settings.SidecarAddress;
@@ -37,11 +39,17 @@ interface Reports {
   /** Returns whether the cluster has been observed long enough to notice any problem. */
   boolean mature();
 
-  /** Provides reports from the engine in this process. */
-  record OfProbe(ClusterProbe probe) implements Reports {
+  /**
+   * Provides reports from the engine in this process.
+   *
+   * @param history the history on this machine, which adds the members' earlier stalls
+   */
+  record OfProbe(ClusterProbe probe, History history) implements Reports {
     @Override
     public WatchReport next() {
-      return probe.evaluateForStop();
+      WatchReport report = probe.evaluateForStop();
+      String cluster = report.cluster().id();
+      return cluster.isEmpty() ? report : LongestStalls.of(history.of(cluster)).addTo(report);
     }
 
     @Override

@@ -294,6 +294,7 @@ final class SidecarComponents implements AutoCloseable {
               .host(host)
               .protect(wanted.protect(), true, what -> log.write("protect", what))
               .whenUnusual(timer::wake)
+              .history(history)
               .trace(trace);
       return (given.keys() ? builder.nameKeys(true) : builder).start();
     } catch (IllegalArgumentException refused) {

@@ -1,5 +1,15 @@
 package io.etcdprobe.cli.canstop;
 
+import java.nio.charset.StandardCharsets;
+import java.io.InputStream;
+import java.util.Map;
+import java.time.ZoneOffset;
+import java.time.LocalDate;
+import java.time.Instant;
+import io.etcdprobe.export.json.DocumentType;
+import io.etcdprobe.core.watch.history.History;
+import io.etcdprobe.core.watch.history.HistoryInterval;
+import io.etcdprobe.core.watch.history.Fsyncs;
 import static io.etcdprobe.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -238,6 +248,52 @@ class CanStopIT {
       assertThat(cluster.member(successor - 1).ctl("endpoint", "status"))
           .contains(", true, false, ");
       assertThat(cluster.member(0).ctl("get", "etcd-probe/hold")).contains("m1");
+    }
+  }
+
+  @Concurrent
+  @Test
+  void doesNotMoveLeadershipToAMemberThatStalledEarlier() throws Exception {
+    Instant then = Instant.now().minus(Duration.ofHours(3));
+    Fsyncs stall = new Fsyncs(1, 30_000_000_000L, 30_000_000_000L, List.of());
+    HistoryInterval interval =
+        new HistoryInterval(then, then.plusSeconds(60), "", Map.of("m2", stall), null);
+    Path history = Files.createTempDirectory(data, "history");
+    Files.writeString(
+        history.resolve("latency-" + LocalDate.ofInstant(then, ZoneOffset.UTC) + ".jsonl"),
+        DocumentType.HISTORY.line(new History(then, List.of(interval), List.of())) + "\n");
+    try (EtcdCluster cluster = new EtcdCluster(data, 3)) {
+      cluster.lead(0);
+      int port = FreePorts.one();
+      ProbeProcess sidecar =
+          ProbeProcess.start(
+              data,
+              List.of(),
+              "sidecar",
+              "--listen=127.0.0.1:" + port,
+              "--history=" + history,
+              "--endpoints=" + cluster.url(0));
+      try {
+        sidecar.until(
+            "the sidecar's report has the stall",
+            () -> sidecar(port).text().contains("It is preferred, because m2 stalled for 30s"));
+        try (InputStream metrics =
+            URI.create("http://127.0.0.1:" + port + "/metrics").toURL().openStream()) {
+          assertThat(metrics)
+              .asString(StandardCharsets.UTF_8)
+              .containsPattern("\netcd_probe_member_headroom_ratio.member=\"m2\",?. -29");
+        }
+      } finally {
+        sidecar.signal("TERM");
+        sidecar.await();
+      }
+
+      Result result = ask(cluster, "m1", "--move-leader", "--wait=1m", "--history=" + history);
+
+      assertThat(result.status()).as(result.out()).isZero();
+      assertThat(result.text())
+          .contains("The leadership was moved to m3, because m2 stalled for 30s in the last day.");
+      assertThat(cluster.member(2).ctl("endpoint", "status")).contains(", true, false, ");
     }
   }
 

@@ -1,5 +1,7 @@
 package io.etcdprobe.cli.canstop;
 
+import java.time.Instant;
+import io.etcdprobe.core.watch.history.History;
 import static io.etcdprobe.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -281,7 +283,7 @@ final class TroubledCluster implements AutoCloseable {
         ClusterProbe probe = ClusterProbe.of(options, sources).start()) {
       StopGate gate =
           new StopGate(
-              new Reports.OfProbe(probe),
+              new Reports.OfProbe(probe, History.empty(Instant.EPOCH)),
               member,
               StopPurpose.RESTART,
               hold == null ? null : Handover.through(sources),

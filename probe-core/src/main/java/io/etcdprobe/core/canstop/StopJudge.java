@@ -1,5 +1,6 @@
 package io.etcdprobe.core.canstop;
 
+import io.etcdprobe.core.common.timing.StallRanking;
 import io.etcdprobe.core.common.text.Step;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -19,10 +20,11 @@ public final class StopJudge {
    *
    * @param time the time of the cluster state
    * @param member a member of the cluster
+   * @param ranking helps to choose a successor for the leader, and never changes the verdict
    */
   public static StopAnswer judge(
-      Instant time, ClusterAvailability cluster, MemberAvailability member, StopPurpose purpose) {
-    return judge(time, cluster, member, purpose, Instant.MIN);
+      Instant time, ClusterAvailability cluster, MemberAvailability member, StopPurpose purpose, StallRanking ranking) {
+    return judge(time, cluster, member, purpose, Instant.MIN, ranking);
   }
 
   /**
@@ -30,10 +32,10 @@ public final class StopJudge {
    * are left running. Returns an empty list if the cluster state is unknown.
    */
   public static List<StopAnswer> all(
-      Instant time, @Nullable ClusterAvailability cluster, StopPurpose purpose) {
+      Instant time, @Nullable ClusterAvailability cluster, StopPurpose purpose, StallRanking ranking) {
     return cluster == null
         ? List.of()
-        : cluster.members().stream().map(member -> judge(time, cluster, member, purpose)).toList();
+        : cluster.members().stream().map(member -> judge(time, cluster, member, purpose, ranking)).toList();
   }
 
   /**
@@ -49,8 +51,8 @@ public final class StopJudge {
       ClusterAvailability cluster,
       MemberAvailability member,
       StopPurpose purpose,
-      Instant requestTime) {
-    StopAnswer answer = judge(time, cluster, member, purpose, requestTime);
+      Instant requestTime, StallRanking ranking) {
+    StopAnswer answer = judge(time, cluster, member, purpose, requestTime, ranking);
     ClusterAvailability.HoldReading reading = cluster.hold();
     StopHold hold = reading == null ? null : reading.held();
     if (hold != null && !hold.member().equals(member.id())) {
@@ -72,7 +74,7 @@ public final class StopJudge {
       ClusterAvailability cluster,
       MemberAvailability member,
       StopPurpose purpose,
-      Instant notBefore) {
+      Instant notBefore, StallRanking ranking) {
     QuorumCheck quorum = new QuorumCheck(cluster, member, purpose, notBefore);
     List<StopReason> reasons = new ArrayList<>(quorum.check());
     if (cluster.listError() == null) {
@@ -84,15 +86,18 @@ public final class StopJudge {
       reasons.addAll(FlagCheck.check(member, purpose));
       reasons.addAll(VolumeSpaceCheck.check(member, purpose));
     }
-    MemberAvailability successor = member.leader() ? successor(cluster, member) : null;
+    Successor successor = member.leader() ? successor(cluster, member, ranking) : null;
     if (successor != null) {
       reasons.add(
           StopReason.note(
               "it is the leader",
               Step.of(
                   "To move the leadership to "
-                      + successor.name()
-                      + " before the stop, add --move-leader.")));
+                      + successor.member().name()
+                      + " before the stop, add --move-leader."
+                      + (successor.reason().isEmpty()
+                          ? ""
+                          : " It is preferred, because " + successor.reason() + "."))));
     }
     StopVerdict verdict =
         reasons.stream()
@@ -111,24 +116,40 @@ public final class StopJudge {
         purpose.versionText(),
         verdict,
         reasons,
-        successor == null ? null : successor.name(),
+        successor == null ? null : successor.member().name(),
         null);
   }
 
   /**
-   * Returns the best member to take over the leadership, or null if none can. Prefers the voter
-   * that reaches the most peers. If there is a tie, prefers a voter without a known slowdown.
+   * The member that should take over the leadership.
+   *
+   * @param reason the stalls for which other members were passed over; empty if none was
    */
-  public static @Nullable MemberAvailability successor(
-      ClusterAvailability cluster, MemberAvailability leader) {
-    return cluster.voters().stream()
-        .filter(voter -> !voter.equals(leader) && voter.keepsUp())
-        .filter(voter -> !DataCheck.isOutlier(cluster, voter))
-        .min(
-            Comparator.comparingInt(StopJudge::peers)
-                .reversed()
-                .thenComparing(voter -> voter.impairment() != null))
-        .orElse(null);
+  public record Successor(MemberAvailability member, String reason) {}
+
+  /**
+   * Returns the best member to take over the leadership, or null if none can. Prefers the voter
+   * that reaches the most peers, then a voter without a known slowdown, and then the better record.
+   */
+  public static @Nullable Successor successor(
+      ClusterAvailability cluster, MemberAvailability leader, StallRanking ranking) {
+    Comparator<MemberAvailability> present =
+        Comparator.comparingInt(StopJudge::peers)
+            .reversed()
+            .thenComparing(voter -> voter.impairment() != null);
+    List<MemberAvailability> able =
+        cluster.voters().stream()
+            .filter(voter -> !voter.equals(leader) && voter.keepsUp())
+            .filter(voter -> !DataCheck.isOutlier(cluster, voter))
+            .sorted(present)
+            .toList();
+    List<MemberAvailability> tied =
+        able.stream().filter(voter -> present.compare(voter, able.getFirst()) == 0).toList();
+    return tied.isEmpty()
+        ? null
+        : new Successor(
+            ranking.best(tied, MemberAvailability::name).getFirst(),
+            ranking.reason(tied, MemberAvailability::name));
   }
 
   private static int peers(MemberAvailability voter) {

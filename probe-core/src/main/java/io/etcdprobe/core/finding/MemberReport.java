@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * @param note the most notable fact about the member
  * @param timing the heartbeat interval and election timeout that were used to evaluate the member;
  *     null if the member was not evaluated
+ * @param longestStallNanos the longest stall or WAL fdatasync in the watched part of the last day,
+ *     in nanoseconds. Null in a cluster with one voter, and until the member has stalled or has
+ *     been watched for 10 minutes
  */
 public record MemberReport(
     String name,
@@ -41,7 +44,8 @@ public record MemberReport(
     Map<String, Long> latency,
     Map<String, String> errors,
     @Nullable String note,
-    @Nullable MemberTiming timing) {
+    @Nullable MemberTiming timing,
+    @Nullable Long longestStallNanos) {
 
   /**
    * The key for the WAL fdatasync latency in the {@code latency} and {@code errors} maps. This
@@ -53,6 +57,24 @@ public record MemberReport(
   public MemberReport {
     latency = Collections.unmodifiableMap(new TreeMap<>(latency));
     errors = Collections.unmodifiableMap(new TreeMap<>(errors));
+  }
+
+  /** Returns a copy with the given stall, unless it already has a longer one. */
+  public MemberReport withStall(long nanos) {
+    long longest = longestStallNanos == null ? nanos : Math.max(longestStallNanos, nanos);
+    return new MemberReport(name, id, endpoint, role, reachable, version, term, dbBytes, quotaBytes, latency, errors, note, timing, longest);
+  }
+
+  /**
+   * Returns the part of the election timeout that the longest stall left unused, or null if it is
+   * unknown. It is at most 1, and negative if the stall was longer than the timeout.
+   */
+  public @Nullable Double headroom() {
+    if (longestStallNanos == null || timing == null) {
+      return null;
+    }
+    long election = timing.timing().election().toNanos();
+    return (double) (election - longestStallNanos) / election;
   }
 
   /** Returns whether the member responds but has no disk metrics. */

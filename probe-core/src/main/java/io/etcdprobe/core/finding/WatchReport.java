@@ -1,5 +1,9 @@
 package io.etcdprobe.core.finding;
 
+import java.util.Objects;
+import java.util.Optional;
+import java.util.HashMap;
+import io.etcdprobe.core.common.timing.StallRanking;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.etcdprobe.core.canstop.ClusterAvailability;
@@ -188,6 +192,11 @@ public record WatchReport(
     return with(members, unwatched, same, doubts, status, peers);
   }
 
+  /** Returns a copy with other reports on the same members. */
+  public WatchReport withMembers(List<MemberReport> same) {
+    return with(same, unwatched, findings, doubts, status, peers);
+  }
+
   /** Returns a copy with additional doubts. */
   public WatchReport withDoubts(List<Doubt> more) {
     return with(
@@ -312,6 +321,26 @@ public record WatchReport(
   /** Returns the suspected problems that have not yet lasted long enough to be findings. */
   public List<Finding> unconfirmed() {
     return doubts.stream().flatMap(doubt -> Stream.ofNullable(doubt.suspected())).toList();
+  }
+
+  /** Returns the member with the least headroom, if any member's headroom is known. */
+  public Optional<MemberReport> leastHeadroom() {
+    return members.stream()
+        .filter(member -> member.headroom() != null)
+        .min(Comparator.comparingDouble(member -> Objects.requireNonNull(member.headroom())));
+  }
+
+  /** Returns the members' longest stalls, for choosing a new leader. */
+  public StallRanking ranking() {
+    Map<String, Long> stalls = new HashMap<>();
+    long heartbeatNanos = StallRanking.NONE.heartbeatNanos();
+    for (MemberReport member : members) {
+      if (member.longestStallNanos() != null && member.timing() != null) {
+        stalls.put(member.name(), member.longestStallNanos());
+        heartbeatNanos = member.timing().timing().heartbeatNanos();
+      }
+    }
+    return new StallRanking(stalls, heartbeatNanos);
   }
 
   /** Returns the number of watched members that respond. */

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.canstop;
 
+import io.etcdprobe.core.common.timing.StallRanking;
 import static io.etcdprobe.core.canstop.Clusters.change;
 import static io.etcdprobe.core.canstop.Clusters.healthy;
 import static io.etcdprobe.core.canstop.Clusters.with;
@@ -74,7 +75,7 @@ class ApiServerCheckTest {
     ClusterAvailability cluster = cluster(live(1), server(2, 0, NOW));
 
     StopAnswer answer =
-        StopJudge.judge(NOW, cluster, cluster.find("m1").getFirst(), StopPurpose.parse(purpose));
+        StopJudge.judge(NOW, cluster, cluster.find("m1").getFirst(), StopPurpose.parse(purpose), StallRanking.NONE);
 
     assertThat(answer.verdict()).isEqualTo(StopVerdict.NO);
     assertThat(answer.reasons().getFirst().text())

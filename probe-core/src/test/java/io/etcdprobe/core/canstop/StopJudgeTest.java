@@ -1,5 +1,6 @@
 package io.etcdprobe.core.canstop;
 
+import io.etcdprobe.core.common.timing.StallRanking;
 import static io.etcdprobe.core.canstop.Clusters.change;
 import static io.etcdprobe.core.canstop.Clusters.healthy;
 import static io.etcdprobe.core.canstop.Clusters.member;
@@ -42,7 +43,7 @@ class StopJudgeTest {
   private static String judge(ClusterAvailability cluster, String member, String purpose) {
     return text(
         StopJudge.judge(
-            Instant.EPOCH, cluster, cluster.find(member).getFirst(), StopPurpose.parse(purpose)));
+            Instant.EPOCH, cluster, cluster.find(member).getFirst(), StopPurpose.parse(purpose), StallRanking.NONE));
   }
 
   private static String text(StopAnswer answer) {
@@ -87,7 +88,7 @@ class StopJudgeTest {
                 Instant.EPOCH,
                 cluster,
                 cluster.members().get(stopped),
-                StopPurpose.parse(removed ? "remove" : "restart"))
+                StopPurpose.parse(removed ? "remove" : "restart"), StallRanking.NONE)
             .verdict();
 
     switch (verdict) {
@@ -354,7 +355,7 @@ class StopJudgeTest {
             with(cluster, "hold", hold),
             cluster.find(member).getFirst(),
             StopPurpose.RESTART,
-            Instant.EPOCH));
+            Instant.EPOCH, StallRanking.NONE));
   }
 
   @Test

@@ -1,5 +1,7 @@
 package io.etcdprobe.watch.live.fleet;
 
+import java.util.stream.Stream;
+import java.util.List;
 import io.etcdprobe.core.attribution.host.SidecarUsers;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.MemberReport;
@@ -19,13 +21,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Queries the sidecars of a cluster's members to find out which processes used the disk, CPU or
- * memory. A sidecar is queried only while its member has a finding about one of these resources.
+ * memory, and for the member's longest stall in the sidecar's history. A sidecar is queried often
+ * only while its member has a finding about one of these resources.
  * This class is not thread-safe.
  */
 final class Sidecars implements AutoCloseable {
 
-  /** The interval between two requests to a sidecar. */
+  /** The interval between two requests to a sidecar whose member has a finding. */
   static final long INTERVAL_NANOS = 10_000_000_000L;
+
+  /** The interval between two requests to any other sidecar. */
+  private static final long QUIET_INTERVAL_NANOS = 60 * INTERVAL_NANOS;
 
   /**
    * The error shown if a sidecar requires a login. The cluster's user name and password are sent
@@ -55,7 +61,7 @@ final class Sidecars implements AutoCloseable {
   private final SleepClock clock;
   private final Source source;
 
-  /** The sidecars that are currently being queried, by member name. */
+  /** The sidecars, by member name. */
   private final Map<String, Sidecar> active = new HashMap<>();
 
   Sidecars(ClusterPlan plan, SleepClock clock, Source source) {
@@ -71,6 +77,9 @@ final class Sidecars implements AutoCloseable {
    */
   private record Response(WatchReport report, Instant received) {}
 
+  /** A member's longest stall according to its sidecar, and the monotonic time of that response. */
+  private record Stall(long nanos, long receivedNanos) {}
+
   /** Tracks the requests to one sidecar and its latest response. */
   private final class Sidecar {
 
@@ -78,26 +87,46 @@ final class Sidecars implements AutoCloseable {
     private @Nullable Thread thread;
     private long requestedAt;
 
+    /** Whether the member has a finding that the sidecar may know more about. */
+    private volatile boolean concerned;
+
     // These fields are written by the request thread.
     private volatile @Nullable Response latest;
+    private volatile @Nullable Stall stall;
     private volatile String trouble = "";
 
     private Sidecar(URI address) {
       this.address = address;
     }
 
-    private void requestIfDue(Runnable onResponse) {
+    private void requestIfDue(String memberId, boolean hasFinding, Runnable onResponse) {
       long now = clock.nanoTime();
-      if (thread == null || now - requestedAt >= INTERVAL_NANOS) {
+      boolean began = hasFinding && !concerned;
+      concerned = hasFinding;
+      if (began || !concerned) {
+        latest = null;
+        trouble = "";
+      }
+      if (thread == null
+          || began
+          || now - requestedAt >= (concerned ? INTERVAL_NANOS : QUIET_INTERVAL_NANOS)) {
         end();
         requestedAt = now;
-        thread = clock.start(Thread.ofVirtual().name("sidecar"), () -> request(onResponse));
+        thread = clock.start(Thread.ofVirtual().name("sidecar"), () -> request(memberId, onResponse));
       }
     }
 
-    private void request(Runnable onResponse) {
+    private void request(String memberId, Runnable onResponse) {
       try {
-        latest = new Response(source.latest(plan, address), clock.instant());
+        WatchReport report = source.latest(plan, address);
+        latest = concerned ? new Response(report, clock.instant()) : null;
+        stall =
+            report.members().stream()
+                .filter(member -> member.id().equals(memberId))
+                .flatMap(member -> Stream.ofNullable(member.longestStallNanos()))
+                .map(nanos -> new Stall(nanos, clock.nanoTime()))
+                .findFirst()
+                .orElse(null);
         trouble = "";
       } catch (SourceException failed) {
         trouble =
@@ -108,6 +137,13 @@ final class Sidecars implements AutoCloseable {
         return;
       }
       onResponse.run();
+    }
+
+    private MemberReport complete(MemberReport member) {
+      Stall known = stall;
+      return known != null && clock.nanoTime() - known.receivedNanos() < 3 * QUIET_INTERVAL_NANOS
+          ? member.withStall(known.nanos())
+          : member;
     }
 
     private Finding complete(Finding finding) {
@@ -133,7 +169,7 @@ final class Sidecars implements AutoCloseable {
 
   /**
    * Returns a copy of the report with process names added to its findings. These are the processes
-   * that used the disk, CPU or memory. Uses only the sidecar responses that have already arrived.
+   * that used the disk, CPU or memory. The members get the stalls that their sidecars know. Uses only the sidecar responses that have already arrived.
    *
    * @param onResponse a callback that runs on another thread when a request to a sidecar completes
    */
@@ -143,30 +179,39 @@ final class Sidecars implements AutoCloseable {
             .filter(SidecarUsers::mayKnow)
             .map(Finding::member)
             .collect(Collectors.toSet());
+    List<String> names = report.members().stream().map(MemberReport::name).toList();
     active
         .entrySet()
         .removeIf(each -> {
-          boolean over = !concerned.contains(each.getKey());
+          boolean over = !names.contains(each.getKey());
           if (over) {
             each.getValue().end();
           }
           return over;
         });
     for (MemberReport member : report.members()) {
-      URI address =
-          concerned.contains(member.name())
-              ? plan.sidecars().of(URI.create(member.endpoint()))
-              : null;
-      if (address != null) {
+      URI address = plan.sidecars().of(URI.create(member.endpoint()));
+      boolean hasFinding = concerned.contains(member.name());
+      if (address != null && (hasFinding || !member.id().isEmpty())) {
         Sidecar known = active.get(member.name());
+        if (known != null && !known.address.equals(address)) {
+          known.end();
+          known = null;
+        }
         Sidecar sidecar = known == null ? new Sidecar(address) : known;
         active.put(member.name(), sidecar);
-        sidecar.requestIfDue(onResponse);
+        sidecar.requestIfDue(member.id(), hasFinding, onResponse);
       }
     }
     return active.isEmpty()
         ? report
-        : report.withFindings(report.findings().stream().map(this::complete).toList());
+        : report.withFindings(report.findings().stream().map(this::complete).toList())
+            .withMembers(report.members().stream().map(this::complete).toList());
+  }
+
+  private MemberReport complete(MemberReport member) {
+    Sidecar sidecar = active.get(member.name());
+    return sidecar == null ? member : sidecar.complete(member);
   }
 
   private Finding complete(Finding finding) {

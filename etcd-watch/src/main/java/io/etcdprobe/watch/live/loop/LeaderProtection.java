@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.live.loop;
 
+import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.canstop.StopHold;
 import io.etcdprobe.core.finding.Protection;
 import io.etcdprobe.core.member.ReadError;
@@ -74,9 +75,10 @@ final class LeaderProtection implements AutoCloseable {
    * Uses the latest evaluation to decide whether to move the leadership to another member. Returns
    * the state of leader protection, which is shown in the report.
    *
-   * @param cluster the cluster ID, or an empty string if it is unknown
+   * @param report the report on that evaluation
    */
-  Protection update(Evaluation evaluation, String cluster) {
+  Protection update(Evaluation evaluation, WatchReport report) {
+    String cluster = report.cluster().id();
     long nowNanos = evaluation.facts().window().nowNanos();
     Instant now = startedAt.plusNanos(nowNanos - startNanos);
     // Some etcd releases show the cluster ID only to root. In that case, use a placeholder ID, so
@@ -89,7 +91,7 @@ final class LeaderProtection implements AutoCloseable {
     if (current == null) {
       return new Protector(options.mode(), ProtectionState.EMPTY).report();
     }
-    Situation situation = SituationReader.read(evaluation, now, hold(nowNanos));
+    Situation situation = SituationReader.read(evaluation, now, hold(nowNanos), report.ranking());
     current.update(situation, localOnly ? members.first().id : null).ifPresent(this::request);
     ReadResult<String> result = move == null ? null : move.latest();
     if (result != null) {

@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.live.loop;
 
+import io.etcdprobe.core.watch.history.LongestStalls;
 import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Doubt;
@@ -63,6 +64,7 @@ public final class Watch implements AutoCloseable {
   private final LeaderLog leaders = new LeaderLog();
   private final HeatmapRecorder heatmap;
   private final ClusterHistory history = new ClusterHistory();
+  private Supplier<LongestStalls> stalls = history::longestStalls;
   private final ClockJumpDetector wallClock = new ClockJumpDetector();
   private final ClusterJudge judge;
   private final LocalSampler local;
@@ -190,6 +192,16 @@ public final class Watch implements AutoCloseable {
    */
   public void traceTo(Consumer<WatchReadings> trace) {
     this.trace = trace;
+  }
+
+  /**
+   * Takes the members' longest stalls from a history that records this watch, and so knows more
+   * than it. Call this from the thread that calls {@link #judge}.
+   *
+   * @param recorded is called for each report, and must not block
+   */
+  public void takeStallsFrom(Supplier<LongestStalls> recorded) {
+    stalls = recorded;
   }
 
   /**
@@ -416,9 +428,11 @@ public final class Watch implements AutoCloseable {
       quiet.suspect();
     }
     history.add(window, report.status());
+    history.addStalls(report.findings());
+    report = stalls.get().addTo(report);
     return protection == null
         ? report
-        : report.withProtection(protection.update(evaluation, report.cluster().id()));
+        : report.withProtection(protection.update(evaluation, report));
   }
 
   /** Returns {@link WatchReadings#awaited}. */

@@ -53,6 +53,8 @@ class SidecarsTest {
   /** The findings that each sidecar returns, or null if no sidecar responds. */
   private @Nullable List<Finding> found;
 
+  private List<MemberReport> recorded = List.of();
+  private int requests;
   private SourceException fault = REFUSED;
 
   @AfterEach
@@ -62,10 +64,11 @@ class SidecarsTest {
   }
 
   private WatchReport answer(ClusterPlan plan, URI address) throws SourceException {
+    requests++;
     if (found == null) {
       throw fault;
     }
-    return WatchReport.unknown(clock.instant()).withFindings(found);
+    return WatchReport.unknown(clock.instant()).withFindings(found).withMembers(recorded);
   }
 
   private static Finding finding(String member, Cause cause, Severity severity, Instant since) {
@@ -86,7 +89,7 @@ class SidecarsTest {
         Map.of(),
         Map.of(),
         null,
-        null);
+        null, null);
   }
 
   /** Returns a report with these findings, after the sidecars' responses have been added to it. */
@@ -147,5 +150,20 @@ class SidecarsTest {
         .isEqualTo(
             "the sidecar of m2: it requires a password, but a fleet sends none. Require a"
                 + " client certificate instead (client_auth_type)");
+  }
+
+  @Test
+  void takesEarlierStallsFromTheSidecarsOfAHealthyClusterWithFewRequests() {
+    found = List.of();
+    recorded = List.of(member("m1").withStall(700));
+
+    assertThat(completed().members().getFirst().longestStallNanos()).isEqualTo(700);
+    clock.run(HOUR / 12);
+    assertThat(completed().members().getFirst().longestStallNanos()).isEqualTo(700);
+    assertThat(requests).isEqualTo(2);
+
+    found = null;
+    clock.run(HOUR);
+    assertThat(completed().members().getFirst().longestStallNanos()).isNull();
   }
 }

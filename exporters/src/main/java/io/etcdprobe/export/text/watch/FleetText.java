@@ -1,5 +1,8 @@
 package io.etcdprobe.export.text.watch;
 
+import java.util.Objects;
+import io.etcdprobe.core.common.latency.ValueText;
+import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
@@ -35,13 +38,25 @@ public record FleetText(FleetReport report) implements View {
    */
   private static final int SUMMARY_ROWS = 8;
 
+  private static final String HEADROOM = "HEADROOM";
+
+  /** Returns a cluster's least headroom, such as "30%", or a dash if it is unknown. */
+  public static String headroom(ClusterState cluster) {
+    return cluster
+        .leastHeadroom()
+        .map(MemberReport::headroom)
+        .map(ratio -> Math.round(100 * Math.max(0, ratio)) + "%")
+        .orElse("-");
+  }
+
   @Override
   public Frame frame(Style style) {
     int nameWidth = nameWidth(style);
+    boolean headroom = showsHeadroom();
     return Frame.of(
         style,
         this::head,
-        page -> report.clusters().forEach(cluster -> row(page, cluster, nameWidth)),
+        page -> report.clusters().forEach(cluster -> row(page, cluster, nameWidth, headroom)),
         report.time());
   }
 
@@ -51,11 +66,12 @@ public record FleetText(FleetReport report) implements View {
     Page page = new Page(out, style);
     head(page);
     int nameWidth = nameWidth(style);
+    boolean headroom = showsHeadroom();
     int rows = 0;
     for (ClusterState cluster : report.clusters()) {
       boolean healthy = cluster.status() == Status.OK && cluster.error().isEmpty();
       if (!healthy || rows < SUMMARY_ROWS || style.verbose()) {
-        row(page, cluster, nameWidth);
+        row(page, cluster, nameWidth, headroom);
         rows++;
       }
     }
@@ -87,7 +103,12 @@ public record FleetText(FleetReport report) implements View {
             TextWidth.padded("CLUSTER", nameWidth(page.style())),
             TextWidth.padded("STATUS", STATUS_WIDTH),
             TextWidth.padded("UP", UP_WIDTH),
-            "PROBLEM"));
+            (showsHeadroom() ? HEADROOM + GAP : "") + "PROBLEM"));
+  }
+
+  /** Returns whether any headroom is known, which is rare after a short check. */
+  private boolean showsHeadroom() {
+    return report.clusters().stream().anyMatch(cluster -> cluster.leastHeadroom().isPresent());
   }
 
   private String reason(ClusterState first) {
@@ -109,7 +130,7 @@ public record FleetText(FleetReport report) implements View {
             .collect(Collectors.joining(", "));
   }
 
-  private static void row(Page page, ClusterState cluster, int nameWidth) {
+  private static void row(Page page, ClusterState cluster, int nameWidth, boolean headroom) {
     Style style = page.style();
     WatchReport latest = cluster.report();
     String status = cluster.status().name();
@@ -121,6 +142,10 @@ public record FleetText(FleetReport report) implements View {
             TextWidth.padded(
                 latest == null ? "-" : latest.respondingCount() + "/" + latest.known(), UP_WIDTH));
     int width = nameWidth + STATUS_WIDTH + UP_WIDTH + 2 * GAP.length();
+    if (headroom) {
+      cells += GAP + TextWidth.padded(headroom(cluster), HEADROOM.length());
+      width += GAP.length() + HEADROOM.length();
+    }
     String problem = problem(cluster);
     // Never truncate a configuration error, because the user needs it to fix the problem.
     boolean onlyError = !problem.isEmpty() && problem.equals(cluster.error());
@@ -148,7 +173,18 @@ public record FleetText(FleetReport report) implements View {
     if (!cluster.error().isEmpty()) {
       return cluster.error();
     }
-    return cluster.status() == Status.OK ? "" : title(cluster);
+    if (cluster.status() != Status.OK) {
+      return title(cluster);
+    }
+    return cluster
+        .leastHeadroom()
+        .filter(_ -> cluster.lowHeadroom())
+        .map(member ->
+            "%s stalled for %s in the last day"
+                .formatted(
+                    member.name(),
+                    ValueText.nanos(Objects.requireNonNull(member.longestStallNanos()))))
+        .orElse("");
   }
 
   private static String title(ClusterState cluster) {

@@ -86,4 +86,16 @@ class FleetTextTest {
         .startsWith("CRITICAL  Cluster c1, No leader. m1: disk stalls\n")
         .contains("No leader. m1: disk stalls - ");
   }
+
+  @Test
+  void listsTheClusterWithTheLeastHeadroomFirstAndNamesItsMember() {
+    assertThat(new FleetText(FleetReports.nearMiss()).summary(PLAIN))
+        .endsWith(
+            """
+            CLUSTER  STATUS    UP     HEADROOM  PROBLEM
+            c3       OK        3/3    30%       m2 stalled for 700ms in the last day
+            c0       OK        3/3    -
+            c2       OK        3/3    99%
+            """);
+  }
 }

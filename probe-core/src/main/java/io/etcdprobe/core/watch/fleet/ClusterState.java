@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.fleet;
 
+import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
@@ -23,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 public record ClusterState(
     String name, Map<String, String> labels, @Nullable WatchReport report, String error) {
 
+  /** A headroom above this many tenths is normal. It allows two heartbeats at etcd's defaults. */
+  private static final int NORMAL_TENTHS = 8;
+
   /** Copies the labels and sorts them by name. */
   public ClusterState {
     labels = Collections.unmodifiableMap(new TreeMap<>(labels));
@@ -31,6 +35,25 @@ public record ClusterState(
   /** Returns the status of the latest report, or {@link Status#UNKNOWN} before the first report. */
   public Status status() {
     return report == null ? Status.UNKNOWN : report.status();
+  }
+
+  /** Returns the member with the least headroom, if any member's headroom is known. */
+  public Optional<MemberReport> leastHeadroom() {
+    return Optional.ofNullable(report).flatMap(WatchReport::leastHeadroom);
+  }
+
+  /** Returns whether a member's headroom is lower than normal, which ranks the cluster higher. */
+  public boolean lowHeadroom() {
+    return headroomRank() <= NORMAL_TENTHS;
+  }
+
+  /**
+   * Returns the least headroom in tenths, rounded up. All normal and unknown values have the same
+   * rank, so that healthy clusters keep their order.
+   */
+  int headroomRank() {
+    double headroom = leastHeadroom().map(MemberReport::headroom).orElse(1.0);
+    return (int) Math.clamp(Math.ceil(10 * headroom), 0, NORMAL_TENTHS + 1);
   }
 
   /** Returns the worst finding that needs action. */

@@ -14,7 +14,7 @@ import java.util.Optional;
  * The states of many clusters, most urgent first.
  *
  * <p>Among equally urgent clusters, those that cannot be watched properly come first. The rest are
- * sorted by name.
+ * sorted by headroom, least first, and then by name.
  *
  * @param time the wall-clock time of the report
  * @param clusters the clusters, each with a unique name
@@ -28,6 +28,7 @@ public record FleetReport(Instant time, List<ClusterState> clusters) {
           .thenComparing(
               cluster -> cluster.report() == null || cluster.report().respondingCount() == 0)
           .thenComparing(cluster -> cluster.error().isEmpty())
+          .thenComparingInt(ClusterState::headroomRank)
           .thenComparing(ClusterState::name);
 
   /** Copies the list. */

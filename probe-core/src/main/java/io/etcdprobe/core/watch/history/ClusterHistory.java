@@ -1,5 +1,7 @@
 package io.etcdprobe.core.watch.history;
 
+import org.jspecify.annotations.Nullable;
+import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.ReadResult;
@@ -18,8 +20,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Records the latencies of a cluster's members for ten minutes, and its status for an hour. It
- * takes less than 4 KB for each member. Thread-safe.
+ * Records the latencies of a cluster's members for ten minutes, its status for an hour, and their
+ * longest stalls for a day. It takes less than 5 KB for each member. Thread-safe.
  */
 public final class ClusterHistory {
 
@@ -50,6 +52,7 @@ public final class ClusterHistory {
 
   private boolean testsWrites;
   private long nowNanos;
+  private @Nullable Long firstNanos;
 
   /**
    * Adds the measurements that have arrived since the last call. Also records the cluster's current
@@ -57,6 +60,9 @@ public final class ClusterHistory {
    */
   public synchronized void add(ClusterWindow window, Status status) {
     nowNanos = window.nowNanos();
+    if (firstNanos == null && window.members().stream().anyMatch(MemberWindow::diskSeen)) {
+      firstNanos = nowNanos;
+    }
     statuses.add(nowNanos, BEST_FIRST.indexOf(status) + 1f);
     members.keySet().retainAll(window.members().stream().map(MemberWindow::endpoint).toList());
     for (MemberWindow member : window.members()) {
@@ -65,6 +71,29 @@ public final class ClusterHistory {
           .computeIfAbsent(member.endpoint(), endpoint -> new Member(nowNanos))
           .add(member, nowNanos);
     }
+  }
+
+  /** Adds the stalls that findings report. Call this after {@link #add}. */
+  public synchronized void addStalls(List<Finding> findings) {
+    for (Finding finding : findings) {
+      members.values().stream()
+          .filter(member -> member.name.equals(finding.member()))
+          .forEach(member -> member.stalls.add(nowNanos, (float) finding.stallNanos()));
+    }
+  }
+
+  /** Returns the longest stalls of the last day. A stall is forgotten up to 15 minutes early. */
+  public synchronized LongestStalls longestStalls() {
+    Map<String, Long> longest = new HashMap<>();
+    for (Member member : members.values()) {
+      for (float peak : member.stalls.peaks(nowNanos)) {
+        if (peak > 0) {
+          longest.merge(member.name, (long) peak, Math::max);
+        }
+      }
+    }
+    return new LongestStalls(
+        longest, Duration.ofNanos(firstNanos == null ? 0 : nowNanos - firstNanos));
   }
 
   /** Returns whether any test write was sent. With {@code --no-writes} there are only reads. */
@@ -116,6 +145,7 @@ public final class ClusterHistory {
     final PeakRing writes = new PeakRing(LATENCY_SLOT, LATENCY_SPAN);
     final PeakRing reads = new PeakRing(LATENCY_SLOT, LATENCY_SPAN);
     final PeakRing fsyncs = new PeakRing(LATENCY_SLOT, LATENCY_SPAN);
+    final PeakRing stalls = new PeakRing(Duration.ofMinutes(15), Duration.ofDays(1));
     String name = "";
 
     /** The arrival time of the newest metrics that have been added. */
@@ -136,6 +166,7 @@ public final class ClusterHistory {
           Lookback.steps(member, EtcdMetric.WAL_FSYNC, now, now - metricsNanos)) {
         double seconds = WalSyncs.longestSeconds(member, now, step);
         fsyncs.add(step.toNanos(), (float) (seconds * 1e9));
+        stalls.add(step.toNanos(), (float) (seconds * 1e9));
         metricsNanos = step.toNanos();
       }
       if (!member.metrics().isEmpty() && !member.metrics().getLast().ok()) {

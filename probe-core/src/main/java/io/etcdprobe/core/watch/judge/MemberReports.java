@@ -81,7 +81,7 @@ final class MemberReports {
         latencies,
         errors,
         note,
-        window.knownTiming(member));
+        window.knownTiming(member), null);
   }
 
   static boolean reachable(MemberWindow member, long now) {

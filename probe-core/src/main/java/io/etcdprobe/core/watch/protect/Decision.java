@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param target the member that should become the leader; null if the leadership is not moved
  * @param problem the text that describes the member's problem. It is printed after the member's
  *     name
- * @param obstacle the text that says why the leadership is not moved; empty if it is moved
+ * @param why the text that says why the leadership is not moved, or why other targets were passed
+ *     over; empty if none was
  */
 public record Decision(
-    Reason reason, Member member, @Nullable Member target, String problem, String obstacle) {}
+    Reason reason, Member member, @Nullable Member target, String problem, String why) {}

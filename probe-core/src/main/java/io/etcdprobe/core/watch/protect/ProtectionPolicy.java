@@ -158,9 +158,10 @@ public final class ProtectionPolicy {
     if (candidates.isEmpty()) {
       return stay(Reason.NO_TARGET, "the other voters are in their recovery periods");
     }
+    List<Member> eligible =
+        candidates.stream().filter(other -> reachesQuorum(other, healthy)).toList();
     Member target =
-        candidates.stream()
-            .filter(other -> reachesQuorum(other, healthy))
+        situation.ranking().best(eligible, Member::name).stream()
             .min(Comparator.comparingLong(other -> delays(other).meanFsyncNanos()))
             .orElse(null);
     if (target == null) {
@@ -181,7 +182,7 @@ public final class ProtectionPolicy {
                   leader,
                   target,
                   text(),
-                  ""));
+                  situation.ranking().reason(eligible, Member::name)));
     };
   }
 

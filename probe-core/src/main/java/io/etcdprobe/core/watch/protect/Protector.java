@@ -168,17 +168,21 @@ public final class Protector {
     Case current = new Case(decision.reason(), member, situation.writeNanosExcept(member.id()));
     String subject = member.name() + " " + decision.problem();
     Instant now = situation.now();
+    String choice =
+        target == null || decision.why().isEmpty()
+            ? ""
+            : " %s is preferred, because %s.".formatted(target.name(), decision.why());
     if (target != null && mode == Mode.ON) {
       moving = decision;
       requested = current;
       String text = "Moving the leadership to %s, because %s.".formatted(target.name(), subject);
-      add(now, Kind.MOVING, current, target.name(), text + writes(current), null);
+      add(now, Kind.MOVING, current, target.name(), text + choice + writes(current), null);
     } else if (reported.add(new Reported(member.id(), decision.reason()))) {
       String text =
           target == null
-              ? "%s. Not moving the leadership, because %s.".formatted(subject, decision.obstacle())
+              ? "%s. Not moving the leadership, because %s.".formatted(subject, decision.why())
               : "Would move the leadership to %s, because %s.%s"
-                  .formatted(target.name(), subject, writes(current));
+                  .formatted(target.name(), subject, choice + writes(current));
       Kind kind = target == null ? Kind.NOT_MOVING : Kind.WOULD_MOVE;
       add(now, kind, current, target == null ? null : target.name(), text, null);
     }

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.protect;
 
+import io.etcdprobe.core.common.timing.StallRanking;
 import io.etcdprobe.core.finding.ProtectionEvent.Reason;
 import java.time.Instant;
 import java.util.List;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param probeLate whether etcd-probe itself was delayed in the last few seconds
  * @param planned whether there is proof that a MoveLeader request caused the latest leader change
  * @param hold whether {@code can-stop --hold} is blocking leadership moves
+ * @param ranking the members' longest stalls of the last day
  */
 public record Situation(
     Instant now,
@@ -29,7 +31,8 @@ public record Situation(
     List<Member> members,
     boolean probeLate,
     boolean planned,
-    Hold hold) {
+    Hold hold,
+    StallRanking ranking) {
 
   /**
    * Whether {@code can-stop --hold} is blocking leadership moves. That command blocks them by

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.protect;
 
+import io.etcdprobe.core.common.timing.StallRanking;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.ProtectionEvent.Reason;
@@ -68,11 +69,11 @@ public final class SituationReader {
    *
    * @param time the time of the evaluation, from a clock that does not jump
    */
-  public static Situation read(Evaluation evaluation, Instant time, Situation.Hold hold) {
-    return new SituationReader(evaluation).situation(time, hold);
+  public static Situation read(Evaluation evaluation, Instant time, Situation.Hold hold, StallRanking ranking) {
+    return new SituationReader(evaluation).situation(time, hold, ranking);
   }
 
-  private Situation situation(Instant time, Situation.Hold hold) {
+  private Situation situation(Instant time, Situation.Hold hold, StallRanking ranking) {
     List<Member> members =
         facts.members().stream()
             .filter(member -> !member.member().id().isEmpty())
@@ -92,7 +93,7 @@ public final class SituationReader {
         members,
         facts.probe().explains(now - Thresholds.FRESH_NANOS, now, 2 * lateNanos),
         !changes.isEmpty() && cluster.leaderMovesNanos().contains(changes.getLast()),
-        hold);
+        hold, ranking);
   }
 
   /**

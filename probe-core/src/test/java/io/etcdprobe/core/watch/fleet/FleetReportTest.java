@@ -1,5 +1,8 @@
 package io.etcdprobe.core.watch.fleet;
 
+import java.util.Objects;
+import io.etcdprobe.testing.RecordBuilder;
+import io.etcdprobe.core.common.timing.MemberTiming;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.limit.Status;
@@ -32,7 +35,7 @@ class FleetReportTest {
             Map.of(),
             Map.of(),
             null,
-            null);
+            null, null);
     return new ClusterState(
         name,
         Map.of(),
@@ -98,5 +101,34 @@ class FleetReportTest {
   @Test
   void reportsUnknownForAnEmptyFleet() {
     assertThat(FleetReport.of(NOW, List.of()).status()).isEqualTo(Status.UNKNOWN);
+  }
+
+  private static ClusterState stalled(String name, Status status, long millis) {
+    WatchReport report = Objects.requireNonNull(cluster(name, name, status).report());
+    MemberReport member =
+        RecordBuilder.from(report.members().getFirst())
+            .with("timing", MemberTiming.ASSUMED)
+            .build()
+            .withStall(millis * 1_000_000);
+    return new ClusterState(name, Map.of(), report.withMembers(List.of(member)), "");
+  }
+
+  @Test
+  void ranksClustersOfEqualStatusByHeadroomAndIgnoresSmallDifferences() {
+    FleetReport report =
+        FleetReport.of(
+            NOW,
+            List.of(
+                stalled("a", Status.OK, 3),
+                cluster("b", "b", Status.OK),
+                stalled("c", Status.OK, 150),
+                stalled("d", Status.OK, 310),
+                stalled("e", Status.OK, 390),
+                stalled("f", Status.OK, 2000),
+                stalled("g", Status.WARNING, 3)));
+
+    assertThat(report.clusters())
+        .extracting(ClusterState::name)
+        .containsExactly("g", "f", "d", "e", "a", "b", "c");
   }
 }

@@ -1,5 +1,12 @@
 package io.etcdprobe.core.watch.history;
 
+import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
+import java.time.Instant;
+import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.finding.MemberReport;
+import io.etcdprobe.testing.RecordBuilder;
+import io.etcdprobe.core.common.timing.MemberTiming;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.limit.Status;
@@ -82,5 +89,40 @@ class ClusterHistoryTest {
             Optional.of(Status.CRITICAL),
             Optional.empty(),
             Optional.of(Status.OK));
+  }
+
+  private static WatchReport report(int voters) {
+    List<MemberReport> members =
+        Stream.of("m1", "m2", "m3")
+            .limit(voters)
+            .map(name ->
+                RecordBuilder.of(MemberReport.class)
+                    .with("name", name)
+                    .with("timing", MemberTiming.ASSUMED)
+                    .build())
+            .toList();
+    return WatchReport.unknown(Instant.EPOCH).withMembers(members);
+  }
+
+  private @Nullable Double headroom(int voters) {
+    return history.longestStalls().addTo(report(voters)).members().getFirst().headroom();
+  }
+
+  @Test
+  void givesAHealthyMemberAHeadroomOnlyAfterTenMinutes() {
+    Samples member = Samples.leader().healthy(20);
+    history.add(Samples.cluster(member), Status.OK);
+    assertThat(headroom(3)).isNull();
+
+    history.add(Samples.cluster(member.healthy(600)), Status.OK);
+    assertThat(headroom(3)).isBetween(0.98, 1.0);
+  }
+
+  @Test
+  void lowersTheHeadroomAtOnceAfterAStallUnlessTheMemberIsAlone() {
+    history.add(Samples.cluster(Samples.leader().healthy(20).fsync(0.7).healthy(2)), Status.OK);
+
+    assertThat(headroom(3)).isBetween(0.25, 0.35);
+    assertThat(headroom(1)).isNull();
   }
 }

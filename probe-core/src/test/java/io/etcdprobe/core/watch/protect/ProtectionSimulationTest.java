@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.protect;
 
+import io.etcdprobe.core.common.timing.StallRanking;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.finding.Protection.Mode;
@@ -192,7 +193,7 @@ class ProtectionSimulationTest {
           members,
           random.nextInt(30) == 0,
           planned,
-          random.nextInt(30) == 0 ? Hold.ACTIVE : Hold.NONE);
+          random.nextInt(30) == 0 ? Hold.ACTIVE : Hold.NONE, StallRanking.NONE);
     }
 
     private Member member(int i, boolean seen) {

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.protect;
 
+import io.etcdprobe.core.common.timing.StallRanking;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.finding.Protection.Mode;
@@ -55,6 +56,7 @@ class ProtectorTest {
   private long writeNanos = 400 * MILLI;
   private boolean late;
   private boolean planned;
+  private StallRanking ranking = StallRanking.NONE;
   private Hold hold = Hold.NONE;
   private @Nullable String local;
 
@@ -81,7 +83,7 @@ class ProtectorTest {
       int voters = (int) members.stream().filter(member -> !member.learner()).count();
       Decision move =
           protector
-              .update(new Situation(now, leader, term, voters, members, late, planned, hold), local)
+              .update(new Situation(now, leader, term, voters, members, late, planned, hold, ranking), local)
               .orElse(null);
       collect();
       if (move != null) {
@@ -151,6 +153,36 @@ class ProtectorTest {
     m2.delays = new Delays(3 * MILLI, 3 * MILLI, 0);
 
     assertThat(run(1)).isEqualTo("m3");
+  }
+
+  @Test
+  void prefersTheTargetWithTheBetterRecordAndSaysWhy() {
+    m1.problem = SLOW;
+    m3.delays = new Delays(3 * MILLI, 3 * MILLI, 0);
+    ranking = new StallRanking(Map.of("m2", 700 * MILLI, "m3", 9 * MILLI), 100 * MILLI);
+
+    assertThat(run(1)).isEqualTo("m3");
+    assertThat(events.getFirst().text())
+        .contains(" m3 is preferred, because m2 stalled for 700ms in the last day. ");
+  }
+
+  @Test
+  void ignoresRecordsThatDifferByLessThanAHeartbeatInterval() {
+    m1.problem = SLOW;
+    m3.delays = new Delays(3 * MILLI, 3 * MILLI, 0);
+    ranking = new StallRanking(Map.of("m2", 108 * MILLI, "m3", 9 * MILLI), 100 * MILLI);
+
+    assertThat(run(1)).isEqualTo("m2");
+    assertThat(events.getFirst().text()).doesNotContain("preferred");
+  }
+
+  @Test
+  void movesToTheWorseRecordIfTheOtherVoterCannotReachAQuorum() {
+    m1.problem = SLOW;
+    m3.heard = 1;
+    ranking = new StallRanking(Map.of("m2", 700 * MILLI), 100 * MILLI);
+
+    assertThat(run(1)).isEqualTo("m2");
   }
 
   @Test
