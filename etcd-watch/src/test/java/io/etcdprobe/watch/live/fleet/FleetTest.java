@@ -203,7 +203,8 @@ class FleetTest {
     sidecarReport = WatchReport.unknown(clock.instant()).withFindings(List.of(stalls));
     follow(0, 1);
     seconds(35);
-    assertThat(queriedSidecars).as("sidecars queried while all clusters are healthy").isEmpty();
+    assertThat(queriedSidecars).as("one request to each healthy member's sidecar").hasSize(3);
+    queriedSidecars.clear();
 
     member("c0", "2").stall(1.2);
     seconds(20);
