@@ -1,11 +1,8 @@
 package io.etcdprobe.export;
 
-import java.time.Duration;
-import io.etcdprobe.core.watch.history.LongestStalls;
-import io.etcdprobe.testing.RecordBuilder;
-import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Contributor;
 import io.etcdprobe.core.finding.Contributor.Use;
@@ -16,6 +13,9 @@ import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.fleet.ClusterState;
 import io.etcdprobe.core.watch.fleet.FleetReport;
+import io.etcdprobe.core.watch.history.LongestStalls;
+import io.etcdprobe.testing.RecordBuilder;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,7 +62,9 @@ public final class FleetReports {
     for (int i : List.of(0, 2, 3)) {
       LongestStalls stalls =
           new LongestStalls(
-              i == 0 ? Map.of() : Map.of("m1", 9_000_000L, "m2", i == 3 ? 700_000_000L : 4_000_000L),
+              i == 0
+                  ? Map.of()
+                  : Map.of("m1", 9_000_000L, "m2", i == 3 ? 700_000_000L : 4_000_000L),
               Duration.ofDays(1));
       WatchReport report = report(i);
       List<MemberReport> timed =
@@ -92,7 +94,8 @@ public final class FleetReports {
               Map.of("put", 3_000_000L),
               Map.of(),
               null,
-              null, null));
+              null,
+              null));
     }
     return new WatchReport(
         NOW,

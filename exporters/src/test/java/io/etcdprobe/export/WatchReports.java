@@ -98,7 +98,8 @@ public final class WatchReports {
             Map.of(
                 "status", "10.0.0.1:2379: certificate signed by an authority that is not trusted"),
             null,
-            null, null);
+            null,
+            null);
     return RecordBuilder.from(WatchReport.unknown(NOW)).with("members", List.of(unknown)).build();
   }
 
@@ -133,7 +134,8 @@ public final class WatchReports {
               Map.of("put", Long.MAX_VALUE, evil, 0L),
               Map.of("status", evil, evil, evil),
               evil,
-              null, null));
+              null,
+              null));
       unwatched.add(
           new UnwatchedMember(
               evil,
@@ -264,7 +266,8 @@ public final class WatchReports {
             "fsync-p99", 4 * MILLI),
         Map.of(),
         null,
-        MemberTiming.configured(ElectionTiming.DEFAULT), null);
+        MemberTiming.configured(ElectionTiming.DEFAULT),
+        null);
   }
 
   /**
@@ -319,7 +322,8 @@ public final class WatchReports {
             "status", "m3.example:2379: connection refused",
             "metrics", "m3.example:2379: connection refused"),
         null,
-        null, null);
+        null,
+        null);
   }
 
   /** Returns a critical finding that the leader's disk stalls. */

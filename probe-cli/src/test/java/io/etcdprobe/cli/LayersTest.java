@@ -151,10 +151,11 @@ class LayersTest {
               List.of(
                   "watch.live.loop",
                   "watch.engine",
+                  "core.watch.history",
                   "core.watch.sidecar",
                   "core.watch.fleet",
                   "cli.fleet"),
-              "can-stop runs a short watch, or asks the sidecars for their reports"),
+              "can-stop runs a short watch and reads the history, or asks the sidecars"),
           new Allowed(
               Feature.WATCH,
               List.of("core.canstop"),

@@ -1,6 +1,5 @@
 package io.etcdprobe.watch.engine;
 
-import io.etcdprobe.watch.history.HistoryStore;
 import io.etcdprobe.core.canstop.ClusterAvailability;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.text.Etcdctl;
@@ -22,6 +21,7 @@ import io.etcdprobe.watch.discovery.EtcdFinder;
 import io.etcdprobe.watch.discovery.LocalEndpoint;
 import io.etcdprobe.watch.discovery.LocalEtcd;
 import io.etcdprobe.watch.discovery.LocalMembers;
+import io.etcdprobe.watch.history.HistoryStore;
 import io.etcdprobe.watch.live.loop.Canary;
 import io.etcdprobe.watch.live.loop.MemberSource;
 import io.etcdprobe.watch.live.loop.MemberSources;

@@ -1,6 +1,5 @@
 package io.etcdprobe.watch.history;
 
-import io.etcdprobe.core.watch.history.LongestStalls;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.text.Plural;
 import io.etcdprobe.core.finding.Severity;
@@ -8,6 +7,7 @@ import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.HistoryInterval;
 import io.etcdprobe.core.watch.history.HistoryRecorder;
+import io.etcdprobe.core.watch.history.LongestStalls;
 import io.etcdprobe.core.watch.history.RecordedIncident;
 import io.etcdprobe.core.watch.sidecar.DiskSample;
 import io.etcdprobe.core.watch.window.WatchReadings;

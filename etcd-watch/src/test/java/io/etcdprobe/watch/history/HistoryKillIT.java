@@ -1,18 +1,20 @@
 package io.etcdprobe.watch.history;
 
-import io.etcdprobe.core.watch.history.WeekBuilder;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.HistoryRecorder;
-import java.time.Instant;
+import io.etcdprobe.core.watch.history.WatchedCluster;
+import io.etcdprobe.core.watch.history.WeekBuilder;
+import io.etcdprobe.testing.Waits;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Random;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import java.util.concurrent.TimeUnit;
-import io.etcdprobe.testing.Waits;
-import io.etcdprobe.core.watch.history.WatchedCluster;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 /** Kills a process that saves incidents as fast as it can. Use {@code -Dkills=100} for more. */
 class HistoryKillIT {
 
@@ -21,7 +23,8 @@ class HistoryKillIT {
   /** Records one stall after another, on a simulated clock that starts at the given hour. */
   public static void main(String[] arguments) {
     Instant start = WeekBuilder.at(Integer.parseInt(arguments[1]));
-    try (HistoryStore store = new HistoryStore(Path.of(arguments[0]), () -> start, System.out::println)) {
+    try (HistoryStore store =
+        new HistoryStore(Path.of(arguments[0]), () -> start, System.out::println)) {
       WatchedCluster cluster = new WatchedCluster(start.plusSeconds(260), store::add);
       // The limit ends this process even if the test is killed.
       for (int stalls = 0; stalls < 100; stalls++) {
@@ -54,7 +57,9 @@ class HistoryKillIT {
       try {
         Waits.await("an incident is saved")
             .ignoreException(NoSuchFileException.class)
-            .until(() -> files.read(start).history().incidents().stream().anyMatch(each -> each.from().isAfter(start)));
+            .until(() ->
+                files.read(start).history().incidents().stream()
+                    .anyMatch(each -> each.from().isAfter(start)));
         writer.waitFor(random.nextInt(300), TimeUnit.MILLISECONDS);
       } finally {
         writer.destroyForcibly().waitFor();

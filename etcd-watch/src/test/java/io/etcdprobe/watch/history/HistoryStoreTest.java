@@ -1,29 +1,31 @@
 package io.etcdprobe.watch.history;
 
-import io.etcdprobe.core.watch.history.WeekBuilder;
-import org.junit.jupiter.api.AfterEach;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.time.Duration;
-import java.nio.file.Files;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.watch.history.History;
-import java.io.IOException;
-import java.util.stream.IntStream;
-import java.util.List;
+import io.etcdprobe.core.watch.history.WatchedCluster;
+import io.etcdprobe.core.watch.history.WeekBuilder;
 import io.etcdprobe.testing.MemoryDirectory;
+import io.etcdprobe.testing.Waits;
+import io.etcdprobe.watch.trace.Replay;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.io.RandomAccessFile;
-import io.etcdprobe.watch.trace.Replay;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Set;
-import io.etcdprobe.core.common.limit.Status;
-import org.junit.jupiter.api.io.TempDir;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import io.etcdprobe.testing.Waits;
-import io.etcdprobe.core.watch.history.WatchedCluster;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.io.TempDir;
+
 class HistoryStoreTest {
 
   @TempDir(factory = MemoryDirectory.class)
@@ -32,7 +34,8 @@ class HistoryStoreTest {
   private final List<String> notices = new CopyOnWriteArrayList<>();
   private final List<HistoryStore> stores = new ArrayList<>();
   private final WatchedCluster cluster =
-      new WatchedCluster(WeekBuilder.START, (readings, report) -> stores.getLast().add(readings, report));
+      new WatchedCluster(
+          WeekBuilder.START, (readings, report) -> stores.getLast().add(readings, report));
 
   @AfterEach
   void closeStores() {
@@ -86,11 +89,13 @@ class HistoryStoreTest {
     HistoryStore store = open(directory());
     cluster.healthy(11);
 
-    Waits.await("the history is loaded").until(() -> store.snapshot().incidents().equals(before.incidents()));
+    Waits.await("the history is loaded")
+        .until(() -> store.snapshot().incidents().equals(before.incidents()));
     assertThat(before.incidents()).hasSize(1);
     assertThat(store.snapshot().watched(History.WEEK)).isEqualTo(Duration.ofSeconds(59 + 10));
     assertThat(notices).isEmpty();
-    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(directory()))).isEqualTo("rwx------");
+    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(directory())))
+        .isEqualTo("rwx------");
   }
 
   @Test
@@ -118,9 +123,11 @@ class HistoryStoreTest {
       byte[] both = Files.readAllBytes(file);
       for (int cut = first; cut < both.length - 1; cut++) {
         // XFS can leave the file at its new size, with zeros in place of the data.
-        Files.write(file, Arrays.copyOf(Arrays.copyOf(both, cut), cut % 2 == 0 ? cut : both.length));
+        Files.write(
+            file, Arrays.copyOf(Arrays.copyOf(both, cut), cut % 2 == 0 ? cut : both.length));
         writer.write(week.intervals().get(2));
-        assertThat(read().history().intervals()).containsExactly(week.intervals().get(0), week.intervals().get(2));
+        assertThat(read().history().intervals())
+            .containsExactly(week.intervals().get(0), week.intervals().get(2));
       }
     }
   }
@@ -128,7 +135,8 @@ class HistoryStoreTest {
   @Test
   void skipsDamagedRecordsWithOneNotice() throws IOException {
     History before = recordAStall();
-    Files.writeString(directory().resolve("incident-20261130T010203Z.json"), "{\"time\":7}\nnull\n[]\n{}");
+    Files.writeString(
+        directory().resolve("incident-20261130T010203Z.json"), "{\"time\":7}\nnull\n[]\n{}");
     Files.write(directory().resolve("latency-2026-99-99.jsonl"), new byte[3_000_000]);
     Files.writeString(directory().resolve("notes.txt"), "mine");
 
@@ -183,18 +191,23 @@ class HistoryStoreTest {
     HistoryFiles files = new HistoryFiles(directory());
     try (HistoryWriter writer = new HistoryWriter(files)) {
       for (int day : new int[] {0, 1, 2, 3, 4, 5, 4000, 6, 7, 8}) {
-        History hour = new WeekBuilder().watched(24.0 * day, 24.0 * day + 0.05).until(24.0 * day + 1);
+        History hour =
+            new WeekBuilder().watched(24.0 * day, 24.0 * day + 0.05).until(24.0 * day + 1);
         writer.write(hour.intervals().getFirst());
         writer.prune(hour.time(), Set.of());
       }
     }
-    assertThat(files.list()).hasSize(8).startsWith(files.latency(WeekBuilder.at(24))).endsWith(files.latency(WeekBuilder.at(8 * 24)));
+    assertThat(files.list())
+        .hasSize(8)
+        .startsWith(files.latency(WeekBuilder.at(24)))
+        .endsWith(files.latency(WeekBuilder.at(8 * 24)));
   }
 
   @Test
   void deletesTheOldestTracesAndTheFilesOfDroppedIncidents() throws IOException {
     HistoryFiles files = new HistoryFiles(directory());
-    List<String> ids = IntStream.range(10, 50).mapToObj(minute -> "20261201T00" + minute + "00Z").toList();
+    List<String> ids =
+        IntStream.range(10, 50).mapToObj(minute -> "20261201T00" + minute + "00Z").toList();
     try (HistoryWriter writer = new HistoryWriter(files)) {
       for (String id : ids) {
         Files.createFile(files.incident(id));
@@ -204,7 +217,9 @@ class HistoryStoreTest {
       }
       writer.prune(WeekBuilder.START, Set.copyOf(ids.subList(1, ids.size())));
     }
-    assertThat(ids).filteredOn(id -> Files.exists(files.incident(id))).isEqualTo(ids.subList(1, 40));
+    assertThat(ids)
+        .filteredOn(id -> Files.exists(files.incident(id)))
+        .isEqualTo(ids.subList(1, 40));
     assertThat(ids).filteredOn(id -> Files.exists(files.trace(id))).isEqualTo(ids.subList(12, 40));
   }
 }

@@ -1,12 +1,12 @@
 package io.etcdprobe.export.html;
 
-import io.etcdprobe.export.text.watch.FleetText;
-import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
+import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.fleet.ClusterState;
+import io.etcdprobe.export.text.watch.FleetText;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;

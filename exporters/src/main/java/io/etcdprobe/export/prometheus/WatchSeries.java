@@ -153,7 +153,8 @@ final class WatchSeries {
 
   private void canStop() {
     Map<String, StopVerdict> verdicts = new LinkedHashMap<>();
-    StopJudge.all(report.time(), report.availability(), StopPurpose.RESTART, report.ranking()).stream()
+    StopJudge.all(report.time(), report.availability(), StopPurpose.RESTART, report.ranking())
+        .stream()
         .limit(MAX_MEMBERS)
         .forEach(answer ->
             verdicts.merge(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.stall.StallOrigin;
 import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.CertificateExpiry;
 import io.etcdprobe.core.finding.Finding;
@@ -63,6 +64,15 @@ class SidecarMetricsTest {
     List<Finding> findings = SidecarReports.named("m1").watch().findings();
     WatchReport watch =
         RecordBuilder.from(partly.watch().withFindings(findings))
+            .with(
+                "members",
+                partly.watch().members().stream()
+                    .map(each ->
+                        RecordBuilder.from(each)
+                            .with("timing", MemberTiming.ASSUMED)
+                            .build()
+                            .withStall(1))
+                    .toList())
             .with("protection", WatchReports.protection(List.of("m2")))
             .with(
                 "certificates",

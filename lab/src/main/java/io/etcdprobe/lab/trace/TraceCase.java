@@ -99,7 +99,9 @@ public record TraceCase(Path trace) {
         // The command "can-stop --hold" can temporarily block leadership transfers. A trace does
         // not record this, so assume that transfers were allowed.
         Instant now = Instant.EPOCH.plusNanos(step.elapsedNanos());
-        protector.update(SituationReader.read(step.evaluation(), now, Situation.Hold.NONE, StallRanking.NONE), null);
+        protector.update(
+            SituationReader.read(step.evaluation(), now, Situation.Hold.NONE, StallRanking.NONE),
+            null);
         for (ProtectionEvent event : protector.report().events()) {
           if (event.event() == ProtectionEvent.Kind.WOULD_MOVE) {
             String target = Objects.requireNonNull(event.target());

@@ -238,7 +238,8 @@ final class SidecarPage implements AutoCloseable {
             8 * MILLI),
         Map.of(),
         null,
-        MemberTiming.ASSUMED, 300 * MILLI);
+        MemberTiming.ASSUMED,
+        300 * MILLI);
   }
 
   private static @Nullable HostReading host(long scrape) {

@@ -1,35 +1,37 @@
 package io.etcdprobe.lab.trace;
 
-import java.util.ArrayList;
-import org.junit.jupiter.api.BeforeAll;
-import java.util.Collection;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.member.EtcdMetric;
-import java.nio.file.Files;
+import io.etcdprobe.core.watch.fact.WalSyncs;
 import io.etcdprobe.core.watch.history.Fsyncs;
-import java.util.HashMap;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.HistoryInterval;
-import java.io.IOException;
-import java.time.Instant;
-import java.util.stream.IntStream;
-import java.util.List;
-import io.etcdprobe.core.watch.window.Lookback;
-import java.util.Map;
-import io.etcdprobe.core.watch.window.MemberWindow;
-import java.util.NavigableMap;
-import java.nio.file.Path;
-import java.util.Random;
 import io.etcdprobe.core.watch.history.Risk;
 import io.etcdprobe.core.watch.history.RiskJudge;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import io.etcdprobe.core.watch.window.WatchReadings;
+import io.etcdprobe.watch.trace.TraceReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import io.etcdprobe.watch.trace.TraceReader;
-import java.util.TreeMap;
-import io.etcdprobe.core.watch.fact.WalSyncs;
-import io.etcdprobe.core.watch.window.WatchReadings;
-import static org.assertj.core.api.Assertions.assertThat;
+
 /**
  * Tests the rules for members at risk on weeks that are drawn from the healthy traces. Those last
  * only minutes, so most weeks also get harmless stalls of 50 to 450ms at random times, as a shared
@@ -56,7 +58,8 @@ class SimulatedWeeksTest {
   static void readTraces() throws IOException {
     Random random = new Random(1);
     try (Stream<Path> files = Files.list(Path.of("traces"))) {
-      for (Path file : files.filter(each -> each.toString().matches(".*healthy.*xz")).sorted().toList()) {
+      for (Path file :
+          files.filter(each -> each.toString().matches(".*healthy.*xz")).sorted().toList()) {
         RECORDED.add(
             steps(file).stream()
                 .map(steps -> Stream.generate(() -> interval(steps, random)).limit(300).toList())
@@ -74,7 +77,8 @@ class SimulatedWeeksTest {
         long now = each.window().nowNanos();
         for (MemberWindow member : each.window().members()) {
           long since = counted.computeIfAbsent(member.endpoint(), _ -> now - 30_000 * MS);
-          for (Lookback.Step step : Lookback.steps(member, EtcdMetric.WAL_FSYNC, now, now - since)) {
+          for (Lookback.Step step :
+              Lookback.steps(member, EtcdMetric.WAL_FSYNC, now, now - since)) {
             counted.put(member.endpoint(), step.toNanos());
             steps
                 .computeIfAbsent(member.endpoint(), _ -> new ArrayList<>())
@@ -106,7 +110,8 @@ class SimulatedWeeksTest {
   }
 
   /** Returns a week, in which the load changes to that of another trace about once a day. */
-  private static List<HistoryInterval> week(double stallsPerDay, Map<Integer, Long> stallsOfM2, Random random) {
+  private static List<HistoryInterval> week(
+      double stallsPerDay, Map<Integer, Long> stallsOfM2, Random random) {
     List<HistoryInterval> week = new ArrayList<>();
     List<List<Fsyncs>> trace = RECORDED.get(random.nextInt(RECORDED.size()));
     for (int i = 0; i < INTERVALS; i++) {
@@ -115,11 +120,18 @@ class SimulatedWeeksTest {
       for (int member = 0; member < MEMBERS.size(); member++) {
         List<Fsyncs> drawn = trace.get(member % trace.size());
         Fsyncs usual = drawn.get(random.nextInt(drawn.size()));
-        long stall = random.nextDouble() < stallsPerDay / 288 ? Math.round(50 * MS * Math.pow(9, random.nextDouble())) : 0;
+        long stall =
+            random.nextDouble() < stallsPerDay / 288
+                ? Math.round(50 * MS * Math.pow(9, random.nextDouble()))
+                : 0;
         stall = Math.max(stall, member == 1 ? stallsOfM2.getOrDefault(i, 0L) : 0);
         members.put(
             MEMBERS.get(member),
-            new Fsyncs(usual.count(), usual.meanNanos() + stall / usual.count(), Math.max(usual.longestNanos(), stall), List.of()));
+            new Fsyncs(
+                usual.count(),
+                usual.meanNanos() + stall / usual.count(),
+                Math.max(usual.longestNanos(), stall),
+                List.of()));
       }
       Instant from = START.plus(HistoryInterval.LENGTH.multipliedBy(i));
       week.add(new HistoryInterval(from, from.plus(HistoryInterval.LENGTH), "", members, null));
@@ -141,7 +153,10 @@ class SimulatedWeeksTest {
       List<HistoryInterval> week = week(rate, Map.of(), random);
       // A risk can appear right after a stall, and slowly otherwise.
       IntStream.range(0, INTERVALS)
-          .filter(i -> i % 72 == 71 || week.get(i).members().values().stream().anyMatch(each -> each.longestNanos() >= 200 * MS))
+          .filter(i ->
+              i % 72 == 71
+                  || week.get(i).members().values().stream()
+                      .anyMatch(each -> each.longestNanos() >= 200 * MS))
           .mapToObj(i -> risks(week, i))
           .flatMap(List::stream)
           .findFirst()
@@ -164,10 +179,15 @@ class SimulatedWeeksTest {
         long nanos = Math.round(250 * MS * Math.pow(8, random.nextDouble()));
         NavigableMap<Integer, Long> stalls = new TreeMap<>();
         for (int day = 0; day < 3; day++) {
-          stalls.put(first + 288 * day + random.nextInt(3), Math.round(nanos * random.nextDouble(0.8, 1.25)));
+          stalls.put(
+              first + 288 * day + random.nextInt(3),
+              Math.round(nanos * random.nextDouble(0.8, 1.25)));
         }
         List<Risk> risks = risks(week(rate, stalls, random), stalls.lastKey());
-        recognized += risks.stream().anyMatch(risk -> risk.member().equals("m2") && risk.recurrence() != null) ? 1 : 0;
+        recognized +=
+            risks.stream().anyMatch(risk -> risk.member().equals("m2") && risk.recurrence() != null)
+                ? 1
+                : 0;
       }
       shares.put(rate, (double) recognized / weeks);
     }

@@ -1,7 +1,5 @@
 package io.etcdprobe.cli.canstop;
 
-import java.time.Instant;
-import io.etcdprobe.cli.settings.HistoryOption;
 import io.etcdprobe.cli.common.Choices;
 import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.common.Display;
@@ -14,6 +12,7 @@ import io.etcdprobe.cli.common.StopSignals;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.settings.AccessOptions;
 import io.etcdprobe.cli.settings.ClusterOptions;
+import io.etcdprobe.cli.settings.HistoryOption;
 import io.etcdprobe.cli.settings.SettingOptions;
 import io.etcdprobe.cli.settings.Settings;
 import io.etcdprobe.cli.settings.StoppedMember;
@@ -34,6 +33,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
@@ -299,7 +299,9 @@ public final class CanStopCommand extends ProbeCommand {
         System.err.println("history: " + past.problem());
       }
       StopGate gate =
-          gate(new Reports.OfProbe(probe, past.history()), moveLeader ? Handover.through(sources) : null);
+          gate(
+              new Reports.OfProbe(probe, past.history()),
+              moveLeader ? Handover.through(sources) : null);
       Duration hold = holding.time();
       return hold == null ? gate.await(wait) : gate.awaitHolding(wait, holds, hold);
     }

@@ -54,7 +54,9 @@ final class FleetAnswers {
   private static List<StopAnswer> of(ClusterState cluster, Instant time, StopPurpose purpose) {
     WatchReport report = cluster.report();
     List<StopAnswer> answers =
-        report == null ? List.of() : StopJudge.all(report.time(), report.availability(), purpose, report.ranking());
+        report == null
+            ? List.of()
+            : StopJudge.all(report.time(), report.availability(), purpose, report.ranking());
     List<StopAnswer> known =
         answers.isEmpty()
             ? List.of(

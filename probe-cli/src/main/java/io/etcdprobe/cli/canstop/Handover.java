@@ -114,7 +114,8 @@ final class Handover {
         Objects.requireNonNull(
             StopJudge.successor(
                 Objects.requireNonNull(report.availability()),
-                Objects.requireNonNull(leader(yes, report)), report.ranking()));
+                Objects.requireNonNull(leader(yes, report)),
+                report.ranking()));
     MemberAvailability successor = chosen.member();
     String endpoint = endpoint(report, yes.id());
     if (endpoint == null) {
@@ -178,7 +179,8 @@ final class Handover {
    * output always shows it.
    */
   StopAnswer reported(StopAnswer answer) {
-    String why = movedBack ? " and back, because a member stopped serving under " + movedTo : choice;
+    String why =
+        movedBack ? " and back, because a member stopped serving under " + movedTo : choice;
     return movedTo == null
         ? answer
         : answer.with(

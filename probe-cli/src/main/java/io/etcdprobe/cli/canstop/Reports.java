@@ -1,11 +1,11 @@
 package io.etcdprobe.cli.canstop;
 
-import io.etcdprobe.core.watch.history.History;
-import io.etcdprobe.core.watch.history.LongestStalls;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.settings.AccessOptions;
 import io.etcdprobe.cli.settings.SidecarAddress;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.watch.history.History;
+import io.etcdprobe.core.watch.history.LongestStalls;
 import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.engine.ClusterProbe;

@@ -25,7 +25,9 @@ record StopQuery(String member, StopPurpose purpose) {
    */
   StopAnswer estimate(WatchReport report) {
     return answer(
-        report, (cluster, found) -> StopJudge.judge(report.time(), cluster, found, purpose, report.ranking()));
+        report,
+        (cluster, found) ->
+            StopJudge.judge(report.time(), cluster, found, purpose, report.ranking()));
   }
 
   /**
@@ -37,7 +39,8 @@ record StopQuery(String member, StopPurpose purpose) {
   StopAnswer confirm(WatchReport report, Instant since) {
     return answer(
         report,
-        (cluster, found) -> StopJudge.confirm(report.time(), cluster, found, purpose, since, report.ranking()));
+        (cluster, found) ->
+            StopJudge.confirm(report.time(), cluster, found, purpose, since, report.ranking()));
   }
 
   private StopAnswer answer(

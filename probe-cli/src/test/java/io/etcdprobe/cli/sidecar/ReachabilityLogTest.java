@@ -36,7 +36,8 @@ class ReachabilityLogTest {
             Map.of(),
             errors,
             null,
-            null, null);
+            null,
+            null);
     for (int i = 0; i < times; i++) {
       answering.logChanges(List.of(member), log);
     }

@@ -1,7 +1,7 @@
 package io.etcdprobe.core.canstop;
 
-import io.etcdprobe.core.common.timing.StallRanking;
 import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.common.timing.StallRanking;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -23,7 +23,11 @@ public final class StopJudge {
    * @param ranking helps to choose a successor for the leader, and never changes the verdict
    */
   public static StopAnswer judge(
-      Instant time, ClusterAvailability cluster, MemberAvailability member, StopPurpose purpose, StallRanking ranking) {
+      Instant time,
+      ClusterAvailability cluster,
+      MemberAvailability member,
+      StopPurpose purpose,
+      StallRanking ranking) {
     return judge(time, cluster, member, purpose, Instant.MIN, ranking);
   }
 
@@ -32,10 +36,15 @@ public final class StopJudge {
    * are left running. Returns an empty list if the cluster state is unknown.
    */
   public static List<StopAnswer> all(
-      Instant time, @Nullable ClusterAvailability cluster, StopPurpose purpose, StallRanking ranking) {
+      Instant time,
+      @Nullable ClusterAvailability cluster,
+      StopPurpose purpose,
+      StallRanking ranking) {
     return cluster == null
         ? List.of()
-        : cluster.members().stream().map(member -> judge(time, cluster, member, purpose, ranking)).toList();
+        : cluster.members().stream()
+            .map(member -> judge(time, cluster, member, purpose, ranking))
+            .toList();
   }
 
   /**
@@ -51,7 +60,8 @@ public final class StopJudge {
       ClusterAvailability cluster,
       MemberAvailability member,
       StopPurpose purpose,
-      Instant requestTime, StallRanking ranking) {
+      Instant requestTime,
+      StallRanking ranking) {
     StopAnswer answer = judge(time, cluster, member, purpose, requestTime, ranking);
     ClusterAvailability.HoldReading reading = cluster.hold();
     StopHold hold = reading == null ? null : reading.held();
@@ -74,7 +84,8 @@ public final class StopJudge {
       ClusterAvailability cluster,
       MemberAvailability member,
       StopPurpose purpose,
-      Instant notBefore, StallRanking ranking) {
+      Instant notBefore,
+      StallRanking ranking) {
     QuorumCheck quorum = new QuorumCheck(cluster, member, purpose, notBefore);
     List<StopReason> reasons = new ArrayList<>(quorum.check());
     if (cluster.listError() == null) {

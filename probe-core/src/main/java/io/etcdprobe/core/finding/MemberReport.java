@@ -62,7 +62,21 @@ public record MemberReport(
   /** Returns a copy with the given stall, unless it already has a longer one. */
   public MemberReport withStall(long nanos) {
     long longest = longestStallNanos == null ? nanos : Math.max(longestStallNanos, nanos);
-    return new MemberReport(name, id, endpoint, role, reachable, version, term, dbBytes, quotaBytes, latency, errors, note, timing, longest);
+    return new MemberReport(
+        name,
+        id,
+        endpoint,
+        role,
+        reachable,
+        version,
+        term,
+        dbBytes,
+        quotaBytes,
+        latency,
+        errors,
+        note,
+        timing,
+        longest);
   }
 
   /**

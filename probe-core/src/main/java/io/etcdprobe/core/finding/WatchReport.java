@@ -1,19 +1,19 @@
 package io.etcdprobe.core.finding;
 
-import java.util.Objects;
-import java.util.Optional;
-import java.util.HashMap;
-import io.etcdprobe.core.common.timing.StallRanking;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.etcdprobe.core.canstop.ClusterAvailability;
 import io.etcdprobe.core.common.json.MaybeUnknown;
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.timing.StallRanking;
 import io.etcdprobe.core.member.ApiServer;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,5 @@
 package io.etcdprobe.core.canstop;
 
-import io.etcdprobe.core.common.timing.StallRanking;
 import static io.etcdprobe.core.canstop.Clusters.change;
 import static io.etcdprobe.core.canstop.Clusters.healthy;
 import static io.etcdprobe.core.canstop.Clusters.with;
@@ -8,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.canstop.ClusterAvailability.KubernetesState;
 import io.etcdprobe.core.canstop.MemberAvailability.Service;
+import io.etcdprobe.core.common.timing.StallRanking;
 import io.etcdprobe.core.member.Alarm;
 import io.etcdprobe.core.member.ApiServer;
 import java.time.Instant;
@@ -75,7 +75,12 @@ class ApiServerCheckTest {
     ClusterAvailability cluster = cluster(live(1), server(2, 0, NOW));
 
     StopAnswer answer =
-        StopJudge.judge(NOW, cluster, cluster.find("m1").getFirst(), StopPurpose.parse(purpose), StallRanking.NONE);
+        StopJudge.judge(
+            NOW,
+            cluster,
+            cluster.find("m1").getFirst(),
+            StopPurpose.parse(purpose),
+            StallRanking.NONE);
 
     assertThat(answer.verdict()).isEqualTo(StopVerdict.NO);
     assertThat(answer.reasons().getFirst().text())

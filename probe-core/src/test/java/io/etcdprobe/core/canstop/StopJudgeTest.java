@@ -1,6 +1,5 @@
 package io.etcdprobe.core.canstop;
 
-import io.etcdprobe.core.common.timing.StallRanking;
 import static io.etcdprobe.core.canstop.Clusters.change;
 import static io.etcdprobe.core.canstop.Clusters.healthy;
 import static io.etcdprobe.core.canstop.Clusters.member;
@@ -17,6 +16,7 @@ import io.etcdprobe.core.canstop.ClusterAvailability.HoldReading;
 import io.etcdprobe.core.canstop.MemberAvailability.Impairment;
 import io.etcdprobe.core.canstop.MemberAvailability.Links;
 import io.etcdprobe.core.canstop.MemberAvailability.Service;
+import io.etcdprobe.core.common.timing.StallRanking;
 import io.etcdprobe.core.member.Alarm;
 import io.etcdprobe.core.member.EtcdVersion;
 import io.etcdprobe.core.member.PeerCertificate;
@@ -43,7 +43,11 @@ class StopJudgeTest {
   private static String judge(ClusterAvailability cluster, String member, String purpose) {
     return text(
         StopJudge.judge(
-            Instant.EPOCH, cluster, cluster.find(member).getFirst(), StopPurpose.parse(purpose), StallRanking.NONE));
+            Instant.EPOCH,
+            cluster,
+            cluster.find(member).getFirst(),
+            StopPurpose.parse(purpose),
+            StallRanking.NONE));
   }
 
   private static String text(StopAnswer answer) {
@@ -88,7 +92,8 @@ class StopJudgeTest {
                 Instant.EPOCH,
                 cluster,
                 cluster.members().get(stopped),
-                StopPurpose.parse(removed ? "remove" : "restart"), StallRanking.NONE)
+                StopPurpose.parse(removed ? "remove" : "restart"),
+                StallRanking.NONE)
             .verdict();
 
     switch (verdict) {
@@ -355,7 +360,8 @@ class StopJudgeTest {
             with(cluster, "hold", hold),
             cluster.find(member).getFirst(),
             StopPurpose.RESTART,
-            Instant.EPOCH, StallRanking.NONE));
+            Instant.EPOCH,
+            StallRanking.NONE));
   }
 
   @Test

@@ -1,7 +1,5 @@
 package io.etcdprobe.watch.live.fleet;
 
-import java.util.stream.Stream;
-import java.util.List;
 import io.etcdprobe.core.attribution.host.SidecarUsers;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.MemberReport;
@@ -14,16 +12,17 @@ import io.etcdprobe.watch.live.timer.SleepClock;
 import java.net.URI;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Queries the sidecars of a cluster's members to find out which processes used the disk, CPU or
  * memory, and for the member's longest stall in the sidecar's history. A sidecar is queried often
- * only while its member has a finding about one of these resources.
- * This class is not thread-safe.
+ * only while its member has a finding about one of these resources. This class is not thread-safe.
  */
 final class Sidecars implements AutoCloseable {
 
@@ -112,7 +111,8 @@ final class Sidecars implements AutoCloseable {
           || now - requestedAt >= (concerned ? INTERVAL_NANOS : QUIET_INTERVAL_NANOS)) {
         end();
         requestedAt = now;
-        thread = clock.start(Thread.ofVirtual().name("sidecar"), () -> request(memberId, onResponse));
+        thread =
+            clock.start(Thread.ofVirtual().name("sidecar"), () -> request(memberId, onResponse));
       }
     }
 
@@ -169,7 +169,8 @@ final class Sidecars implements AutoCloseable {
 
   /**
    * Returns a copy of the report with process names added to its findings. These are the processes
-   * that used the disk, CPU or memory. The members get the stalls that their sidecars know. Uses only the sidecar responses that have already arrived.
+   * that used the disk, CPU or memory. The members get the stalls that their sidecars know. Uses
+   * only the sidecar responses that have already arrived.
    *
    * @param onResponse a callback that runs on another thread when a request to a sidecar completes
    */
@@ -205,7 +206,8 @@ final class Sidecars implements AutoCloseable {
     }
     return active.isEmpty()
         ? report
-        : report.withFindings(report.findings().stream().map(this::complete).toList())
+        : report
+            .withFindings(report.findings().stream().map(this::complete).toList())
             .withMembers(report.members().stream().map(this::complete).toList());
   }
 

@@ -1,8 +1,8 @@
 package io.etcdprobe.watch.live.loop;
 
-import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.canstop.StopHold;
 import io.etcdprobe.core.finding.Protection;
+import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.Thresholds;

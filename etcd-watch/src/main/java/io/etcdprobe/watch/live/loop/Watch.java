@@ -1,6 +1,5 @@
 package io.etcdprobe.watch.live.loop;
 
-import io.etcdprobe.core.watch.history.LongestStalls;
 import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Doubt;
@@ -11,6 +10,7 @@ import io.etcdprobe.core.member.Alarm;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.heatmap.HeatmapRecorder;
 import io.etcdprobe.core.watch.history.ClusterHistory;
+import io.etcdprobe.core.watch.history.LongestStalls;
 import io.etcdprobe.core.watch.judge.AvailabilityFacts;
 import io.etcdprobe.core.watch.judge.ClusterJudge;
 import io.etcdprobe.core.watch.judge.ClusterReport;

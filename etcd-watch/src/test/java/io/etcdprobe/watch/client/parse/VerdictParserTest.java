@@ -96,7 +96,8 @@ public class VerdictParserTest {
                             Map.of("put", 3_210_000L),
                             Map.of("health", "late"),
                             null,
-                            MemberTiming.ASSUMED, null)),
+                            MemberTiming.ASSUMED,
+                            null)),
                     List.of(
                         new UnwatchedMember(
                             "m3", "", false, UnwatchedMember.Kind.NEVER_STARTED, "it never came")),

@@ -89,7 +89,8 @@ class SidecarsTest {
         Map.of(),
         Map.of(),
         null,
-        null, null);
+        null,
+        null);
   }
 
   /** Returns a report with these findings, after the sidecars' responses have been added to it. */

@@ -1,11 +1,10 @@
 package io.etcdprobe.export.text.watch;
 
-import java.util.Objects;
 import io.etcdprobe.core.common.latency.ValueText;
-import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
+import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.fleet.ClusterState;
@@ -18,6 +17,7 @@ import io.etcdprobe.export.text.Style;
 import io.etcdprobe.export.text.TextWidth;
 import io.etcdprobe.export.text.screen.Frame;
 import io.etcdprobe.export.text.screen.View;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

@@ -1,26 +1,28 @@
 package io.etcdprobe.export.text.check;
 
-import io.etcdprobe.core.watch.history.WeekBuilder;
-import io.etcdprobe.core.finding.Cause;
+import static io.etcdprobe.core.watch.history.WeekBuilder.MS;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.etcdprobe.core.check.CheckReport;
-import java.time.Duration;
-import io.etcdprobe.core.common.timing.ElectionTiming;
-import org.junit.jupiter.params.provider.EnumSource;
-import java.util.stream.IntStream;
-import java.util.List;
-import io.etcdprobe.core.explain.LookbackPeriod;
-import java.util.Map;
-import org.junit.jupiter.params.ParameterizedTest;
 import io.etcdprobe.core.check.PastJudge;
-import io.etcdprobe.core.watch.history.Risk;
-import io.etcdprobe.core.common.stall.StallReason;
-import io.etcdprobe.core.common.limit.Status;
-import org.junit.jupiter.api.Test;
 import io.etcdprobe.core.common.json.Tool;
+import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.WaitDetail;
 import io.etcdprobe.core.common.stall.WaitReason;
-import static org.assertj.core.api.Assertions.assertThat;
-import static io.etcdprobe.core.watch.history.WeekBuilder.MS;
+import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.explain.LookbackPeriod;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.watch.history.Risk;
+import io.etcdprobe.core.watch.history.WeekBuilder;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
 /** Tests what a check says if a sidecar has recorded a history. */
 class RecordedPastTest {
 
@@ -28,7 +30,17 @@ class RecordedPastTest {
 
   private CheckReport check(double hours, LookbackPeriod period) {
     CheckReport present =
-        new CheckReport(Tool.version("test"), WeekBuilder.at(hours), Status.OK, "All 3 members are healthy", "", List.of(), "", List.of(), null, null);
+        new CheckReport(
+            Tool.version("test"),
+            WeekBuilder.at(hours),
+            Status.OK,
+            "All 3 members are healthy",
+            "",
+            List.of(),
+            "",
+            List.of(),
+            null,
+            null);
     PastJudge judge = new PastJudge(week.until(hours), period);
     List<Risk> risks = judge.risks(WeekBuilder.MEMBERS, ElectionTiming.DEFAULT);
     return new PastText(present).with(judge.judge(List.of(), 3, null, risks), null, "m2");
@@ -39,7 +51,9 @@ class RecordedPastTest {
   }
 
   private static List<String> rows(CheckReport report) {
-    return report.items().stream().map(item -> item.status() + " " + item.topic().title() + " " + item.text()).toList();
+    return report.items().stream()
+        .map(item -> item.status() + " " + item.topic().title() + " " + item.text())
+        .toList();
   }
 
   @Test
@@ -56,8 +70,10 @@ class RecordedPastTest {
     assertThat(report.headline()).isEqualTo("m2: disk stalls, 29m35s ago. It is fine now");
     assertThat(rows(report))
         .containsExactly(
-            "WARNING Earlier stalled for 25s at 03:00:00 UTC, while pod backup/nightly wrote 28 MB/s to the same device");
-    assertThat(report.next().getFirst().text()).isEqualTo("Limit pod backup/nightly, or move it to another disk.");
+            "WARNING Earlier stalled for 25s at 03:00:00 UTC, while pod backup/nightly wrote 28"
+                + " MB/s to the same device");
+    assertThat(report.next().getFirst().text())
+        .isEqualTo("Limit pod backup/nightly, or move it to another disk.");
   }
 
   @Test
@@ -66,10 +82,15 @@ class RecordedPastTest {
 
     CheckReport report = check(9);
 
-    assertThat(report.headline()).isEqualTo("m2's longest stall in the last day used 70% of the election timeout. It is fine now");
+    assertThat(report.headline())
+        .isEqualTo(
+            "m2's longest stall in the last day used 70% of the election timeout. It is fine now");
     assertThat(rows(report))
-        .contains("WARNING Risk 700ms of 1s at 03:00:00 UTC, while pod backup/nightly wrote 28 MB/s to the same device");
-    assertThat(check(9, new LookbackPeriod(Duration.ofHours(5), true)).status()).isEqualTo(Status.OK);
+        .contains(
+            "WARNING Risk 700ms of 1s at 03:00:00 UTC, while pod backup/nightly wrote 28 MB/s to"
+                + " the same device");
+    assertThat(check(9, new LookbackPeriod(Duration.ofHours(5), true)).status())
+        .isEqualTo(Status.OK);
   }
 
   @Test
@@ -80,7 +101,9 @@ class RecordedPastTest {
 
     assertThat(report.headline()).startsWith("m2 stalls every day at about 03:00 UTC");
     assertThat(rows(report))
-        .contains("WARNING Risk on 5 of the last 5 days, for up to 300ms, while pod backup/nightly wrote 28 MB/s to the same device");
+        .contains(
+            "WARNING Risk on 5 of the last 5 days, for up to 300ms, while pod backup/nightly wrote"
+                + " 28 MB/s to the same device");
   }
 
   @Test
@@ -91,7 +114,9 @@ class RecordedPastTest {
 
     assertThat(report.headline()).startsWith("m3's disk has become slower");
     assertThat(rows(report))
-        .contains("WARNING Risk mean fsync 5ms in the last day, 1ms at a similar load 1 day ago, and at most 1ms on its peers");
+        .contains(
+            "WARNING Risk mean fsync 5ms in the last day, 1ms at a similar load 1 day ago, and at"
+                + " most 1ms on its peers");
     assertThat(report.next().getFirst().text()).isEqualTo("Measure the disk on m3 at a quiet time");
   }
 
@@ -100,17 +125,29 @@ class RecordedPastTest {
   void onlyNotesPlannedWorkAndAProblemThatSomeoneHasFixed(Cause cause) {
     week.incident(WeekBuilder.finding("m1", cause, 3, 0));
 
-    assertThat(rows(check(3.1))).singleElement().asString().startsWith("OK Earlier nothing to act on").contains("Note: m1: " + cause.text());
+    assertThat(rows(check(3.1)))
+        .singleElement()
+        .asString()
+        .startsWith("OK Earlier nothing to act on")
+        .contains("Note: m1: " + cause.text());
   }
 
   @Test
   void keepsTheMeasuredReasonAfterTheFaultHasEnded() {
-    StallReason limit = new StallReason(WaitReason.CPU_LIMIT, new WaitDetail("/system.slice/etcd.service/cpu.max", "0.1 CPUs", "max", false), 0, Map.of());
-    week.incident(WeekBuilder.finding("m2", Cause.CPU_STARVED, 3, 900 * MS).withReason(Cause.CPU_STARVED, limit));
+    StallReason limit =
+        new StallReason(
+            WaitReason.CPU_LIMIT,
+            new WaitDetail("/system.slice/etcd.service/cpu.max", "0.1 CPUs", "max", false),
+            0,
+            Map.of());
+    week.incident(
+        WeekBuilder.finding("m2", Cause.CPU_STARVED, 3, 900 * MS)
+            .withReason(Cause.CPU_STARVED, limit));
 
     CheckReport report = check(3.1);
 
     assertThat(report.headline()).startsWith("m2: etcd hit its CPU limit of 0.1 CPUs");
-    assertThat(report.next().getFirst().text()).isEqualTo("The limit is set on etcd.service. Raise or remove it.");
+    assertThat(report.next().getFirst().text())
+        .isEqualTo("The limit is set on etcd.service. Raise or remove it.");
   }
 }

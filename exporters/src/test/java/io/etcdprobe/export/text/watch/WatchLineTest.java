@@ -170,7 +170,8 @@ class WatchLineTest {
             known.latency(),
             known.errors(),
             null,
-            null, null);
+            null,
+            null);
 
     assertThat(WatchLine.changes(of(unknown), of(known))).isEmpty();
     assertThat(WatchLine.changes(of(known), of(unknown))).isEmpty();

@@ -1,8 +1,8 @@
 package io.etcdprobe.core.watch.fleet;
 
-import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import java.time.Instant;

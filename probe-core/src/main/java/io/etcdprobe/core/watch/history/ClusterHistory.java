@@ -1,8 +1,7 @@
 package io.etcdprobe.core.watch.history;
 
-import org.jspecify.annotations.Nullable;
-import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.fact.WalSyncs;
@@ -18,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Records the latencies of a cluster's members for ten minutes, its status for an hour, and their

@@ -81,7 +81,8 @@ final class MemberReports {
         latencies,
         errors,
         note,
-        window.knownTiming(member), null);
+        window.knownTiming(member),
+        null);
   }
 
   static boolean reachable(MemberWindow member, long now) {

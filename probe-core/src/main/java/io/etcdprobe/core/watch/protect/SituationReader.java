@@ -69,7 +69,8 @@ public final class SituationReader {
    *
    * @param time the time of the evaluation, from a clock that does not jump
    */
-  public static Situation read(Evaluation evaluation, Instant time, Situation.Hold hold, StallRanking ranking) {
+  public static Situation read(
+      Evaluation evaluation, Instant time, Situation.Hold hold, StallRanking ranking) {
     return new SituationReader(evaluation).situation(time, hold, ranking);
   }
 
@@ -93,7 +94,8 @@ public final class SituationReader {
         members,
         facts.probe().explains(now - Thresholds.FRESH_NANOS, now, 2 * lateNanos),
         !changes.isEmpty() && cluster.leaderMovesNanos().contains(changes.getLast()),
-        hold, ranking);
+        hold,
+        ranking);
   }
 
   /**

@@ -1,19 +1,19 @@
 package io.etcdprobe.core.watch.fleet;
 
-import java.util.Objects;
-import io.etcdprobe.testing.RecordBuilder;
-import io.etcdprobe.core.common.timing.MemberTiming;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.testing.RecordBuilder;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 class FleetReportTest {
@@ -35,7 +35,8 @@ class FleetReportTest {
             Map.of(),
             Map.of(),
             null,
-            null, null);
+            null,
+            null);
     return new ClusterState(
         name,
         Map.of(),

@@ -1,21 +1,21 @@
 package io.etcdprobe.core.watch.history;
 
-import org.jspecify.annotations.Nullable;
-import java.util.stream.Stream;
-import java.time.Instant;
-import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.finding.MemberReport;
-import io.etcdprobe.testing.RecordBuilder;
-import io.etcdprobe.core.common.timing.MemberTiming;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.timing.MemberTiming;
+import io.etcdprobe.core.finding.MemberReport;
+import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.watch.history.LatencySeries.Point;
 import io.etcdprobe.core.watch.judge.Samples;
+import io.etcdprobe.testing.RecordBuilder;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class ClusterHistoryTest {

@@ -1,33 +1,35 @@
 package io.etcdprobe.core.watch.history;
 
-import java.util.ArrayList;
-import io.etcdprobe.core.finding.Cause;
-import java.time.temporal.ChronoUnit;
-import io.etcdprobe.core.finding.Culprit;
-import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
-import io.etcdprobe.core.watch.sidecar.DiskSample;
-import java.time.Duration;
-import io.etcdprobe.core.common.timing.ElectionTiming;
-import io.etcdprobe.core.finding.Finding;
-import io.etcdprobe.core.watch.heatmap.Heatmap;
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.etcdprobe.core.watch.heatmap.PastFinding;
-import io.etcdprobe.core.watch.sidecar.ProbeState;
-import io.etcdprobe.testing.RecordBuilder;
-import io.etcdprobe.core.finding.Severity;
-import io.etcdprobe.core.common.stall.StallOrigin;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
-import java.util.function.UnaryOperator;
-import org.junit.jupiter.params.provider.ValueSource;
-import io.etcdprobe.core.finding.WatchReport;
-import static org.assertj.core.api.Assertions.assertThat;
 import static io.etcdprobe.core.watch.history.WeekBuilder.MS;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
+
+import io.etcdprobe.core.common.stall.StallOrigin;
+import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Culprit;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.watch.heatmap.Heatmap;
+import io.etcdprobe.core.watch.heatmap.PastFinding;
+import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
+import io.etcdprobe.core.watch.sidecar.DiskSample;
+import io.etcdprobe.core.watch.sidecar.ProbeState;
+import io.etcdprobe.testing.RecordBuilder;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 class HistoryRecorderTest implements HistoryRecorder.Listener {
 
   private final List<HistoryInterval> intervals = new ArrayList<>();
@@ -36,7 +38,9 @@ class HistoryRecorderTest implements HistoryRecorder.Listener {
   private final HistoryRecorder recorder = new HistoryRecorder(this);
   private UnaryOperator<WatchReport> edit = UnaryOperator.identity();
   private final WatchedCluster cluster =
-      new WatchedCluster(WeekBuilder.START, (readings, report) -> recorder.add(readings.window(), edit.apply(report)));
+      new WatchedCluster(
+          WeekBuilder.START,
+          (readings, report) -> recorder.add(readings.window(), edit.apply(report)));
 
   @Override
   public void interval(HistoryInterval interval) {
@@ -64,7 +68,11 @@ class HistoryRecorderTest implements HistoryRecorder.Listener {
     assertThat(intervals).hasSize(1);
     assertThat(history().intervals()).hasSize(2);
     assertThat(history().watched(History.WEEK)).isEqualTo(Duration.ofSeconds(399));
-    assertThat(history().intervals().stream().mapToLong(each -> each.members().get("m2").count()).sum()).isEqualTo(3990);
+    assertThat(
+            history().intervals().stream()
+                .mapToLong(each -> each.members().get("m2").count())
+                .sum())
+        .isEqualTo(3990);
     assertThat(history().incidents()).isEmpty();
   }
 
@@ -78,9 +86,12 @@ class HistoryRecorderTest implements HistoryRecorder.Listener {
     assertThat(history().incidents()).containsExactly(saved.getLast());
     RecordedFinding main = saved.getLast().main();
     assertThat(saved.getLast().ended()).isTrue();
-    assertThat(main.finding()).returns("m2", Finding::member).returns(Cause.DISK_STALL, Finding::cause);
+    assertThat(main.finding())
+        .returns("m2", Finding::member)
+        .returns(Cause.DISK_STALL, Finding::cause);
     assertThat(main.finding().stallNanos()).isCloseTo(1500 * MS, within(50 * MS));
-    assertThat(List.of(main.from(), main.to())).allSatisfy(time -> assertThat(time).isCloseTo(stalled, within(3, ChronoUnit.SECONDS)));
+    assertThat(List.of(main.from(), main.to()))
+        .allSatisfy(time -> assertThat(time).isCloseTo(stalled, within(3, ChronoUnit.SECONDS)));
     assertThat(history().longestStalls().get("m2")).isEqualTo(main.finding().stallNanos());
   }
 
@@ -88,13 +99,18 @@ class HistoryRecorderTest implements HistoryRecorder.Listener {
   void keepsAShortStallAsANoteAndALaterOneAsAnotherIncident() {
     cluster.healthy(20).stall(0.3).healthy(60).stall(1.5);
 
-    assertThat(history().incidents()).extracting(RecordedIncident::severity).containsExactly(Severity.INFO, Severity.WARNING);
+    assertThat(history().incidents())
+        .extracting(RecordedIncident::severity)
+        .containsExactly(Severity.INFO, Severity.WARNING);
   }
 
   @Test
   void keepsAStallApartFromAProblemThatBeganLongBefore() {
     Finding full = WeekBuilder.finding("m1", Cause.QUOTA, 0, 0);
-    edit = report -> report.withFindings(Stream.concat(report.findings().stream(), Stream.of(full)).toList());
+    edit =
+        report ->
+            report.withFindings(
+                Stream.concat(report.findings().stream(), Stream.of(full)).toList());
 
     cluster.healthy(90).stall(1.5);
 
@@ -111,7 +127,9 @@ class HistoryRecorderTest implements HistoryRecorder.Listener {
     Finding another = WeekBuilder.finding("m2", Cause.DISK_STALL, 1.01, 5000 * MS);
 
     assertThat(merged(first, named, first).contributors()).containsExactly(WeekBuilder.BACKUP);
-    assertThat(merged(named, longer)).returns(5000 * MS, Finding::stallNanos).returns(List.of(WeekBuilder.BACKUP), Finding::contributors);
+    assertThat(merged(named, longer))
+        .returns(5000 * MS, Finding::stallNanos)
+        .returns(List.of(WeekBuilder.BACKUP), Finding::contributors);
     assertThat(merged(named, another).contributors()).isEmpty();
     assertThat(merged(first.withSeverity(Severity.CRITICAL), longer))
         .returns(Severity.CRITICAL, Finding::severity)
@@ -119,17 +137,27 @@ class HistoryRecorderTest implements HistoryRecorder.Listener {
   }
 
   private static Finding merged(Finding... versions) {
-    return Stream.of(versions).map(each -> RecordedFinding.of(each, each.since())).reduce(RecordedFinding::and).orElseThrow().finding();
+    return Stream.of(versions)
+        .map(each -> RecordedFinding.of(each, each.since()))
+        .reduce(RecordedFinding::and)
+        .orElseThrow()
+        .finding();
   }
 
   @Test
   void recordsTheElectionOfAnIncident() {
     cluster.healthy(20).follower.fsync(1.5);
     cluster.healthy(2);
-    edit = report -> RecordBuilder.from(report).with("cluster", RecordBuilder.from(report.cluster()).with("leader", "m3").build()).build();
+    edit =
+        report ->
+            RecordBuilder.from(report)
+                .with("cluster", RecordBuilder.from(report.cluster()).with("leader", "m3").build())
+                .build();
     cluster.healthy(40);
 
-    assertThat(saved.getLast().leaderChanges()).extracting(LeaderChange::from, LeaderChange::to).containsExactly(tuple("m1", "m3"));
+    assertThat(saved.getLast().leaderChanges())
+        .extracting(LeaderChange::from, LeaderChange::to)
+        .containsExactly(tuple("m1", "m3"));
     assertThat(saved.getLast().elections()).isEqualTo(1);
   }
 
@@ -179,12 +207,16 @@ class HistoryRecorderTest implements HistoryRecorder.Listener {
     for (StallOrigin origin : StallOrigin.values()) {
       recorder.add(new DiskSample(cluster.now(), 0, 0, MS, 301 * MS, origin));
     }
-    DiskProbeReport probe = DiskProbeReport.withoutSamples(ProbeState.RUNNING, "", "/var/lib/etcd", 0);
+    DiskProbeReport probe =
+        DiskProbeReport.withoutSamples(ProbeState.RUNNING, "", "/var/lib/etcd", 0);
 
     Heatmap own = history().heatmap("m1", ElectionTiming.DEFAULT, probe);
     Heatmap members = history().heatmap("m1", ElectionTiming.DEFAULT, DiskProbeReport.off());
 
-    assertThat(own.columns()).singleElement().returns(1.0, Heatmap.Column::total).returns(300 * MS, Heatmap.Column::longestNanos);
+    assertThat(own.columns())
+        .singleElement()
+        .returns(1.0, Heatmap.Column::total)
+        .returns(300 * MS, Heatmap.Column::longestNanos);
     assertThat(members.columns()).singleElement().returns(1181.0, Heatmap.Column::total);
     assertThat(members.pastFindings()).extracting(PastFinding::member).containsExactly("m2");
   }
@@ -193,9 +225,13 @@ class HistoryRecorderTest implements HistoryRecorder.Listener {
   void drawsALongHangInEveryColumnThatItLasted() {
     long hang = Duration.ofMinutes(12).toNanos();
     Fsyncs ended = new Fsyncs(1, hang, hang, List.of(1L));
-    HistoryInterval last = new HistoryInterval(WeekBuilder.at(1), WeekBuilder.at(1.01), "", Map.of("m1", ended), null);
+    HistoryInterval last =
+        new HistoryInterval(WeekBuilder.at(1), WeekBuilder.at(1.01), "", Map.of("m1", ended), null);
 
-    assertThat(new History(last.to(), List.of(last), List.of()).heatmap("m1", ElectionTiming.DEFAULT, DiskProbeReport.off()).columns())
+    assertThat(
+            new History(last.to(), List.of(last), List.of())
+                .heatmap("m1", ElectionTiming.DEFAULT, DiskProbeReport.off())
+                .columns())
         .extracting(Heatmap.Column::longestNanos)
         .containsExactly(hang, hang, hang);
   }

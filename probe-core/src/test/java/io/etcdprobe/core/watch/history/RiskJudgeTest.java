@@ -1,14 +1,16 @@
 package io.etcdprobe.core.watch.history;
 
-import java.time.Duration;
-import io.etcdprobe.core.common.timing.ElectionTiming;
-import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
 import static io.etcdprobe.core.watch.history.WeekBuilder.MS;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
+
+import io.etcdprobe.core.common.timing.ElectionTiming;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 class RiskJudgeTest {
 
   private final WeekBuilder week = new WeekBuilder().watched(0, 168);
@@ -27,7 +29,9 @@ class RiskJudgeTest {
   void reportsAStallOfHalfTheElectionTimeoutForOneDay() {
     week.counted("m1", 3, 490 * MS).counted("m2", 3, 700 * MS);
 
-    assertThat(risks(week, 26.9)).extracting(Risk::member, risk -> risk.nearMiss().stall().nanos()).containsExactly(tuple("m2", 700 * MS));
+    assertThat(risks(week, 26.9))
+        .extracting(Risk::member, risk -> risk.nearMiss().stall().nanos())
+        .containsExactly(tuple("m2", 700 * MS));
     assertThat(risks(week, 27.2)).isEmpty();
   }
 
@@ -35,7 +39,10 @@ class RiskJudgeTest {
   void comparesAStallWithTheClustersOwnTimeout() {
     ElectionTiming patient = new ElectionTiming(Duration.ofMillis(500), Duration.ofSeconds(5));
 
-    assertThat(new RiskJudge(week.counted("m2", 3, 700 * MS).until(4), patient).judge(WeekBuilder.MEMBERS)).isEmpty();
+    assertThat(
+            new RiskJudge(week.counted("m2", 3, 700 * MS).until(4), patient)
+                .judge(WeekBuilder.MEMBERS))
+        .isEmpty();
   }
 
   @Test
@@ -55,7 +62,9 @@ class RiskJudgeTest {
   @ParameterizedTest
   @ValueSource(doubles = {3, 23.97})
   void recognizesADailyStallAtItsThirdOccurrenceAndForgetsItADayAfterTheFix(double hour) {
-    week.stall("m2", hour, 300 * MS).stall("m2", hour + 24.05, 250 * MS).stall("m2", hour + 47.95, 300 * MS);
+    week.stall("m2", hour, 300 * MS)
+        .stall("m2", hour + 24.05, 250 * MS)
+        .stall("m2", hour + 47.95, 300 * MS);
 
     assertThat(risks(week, hour + 47)).isEmpty();
     assertThat(risks(week, hour + 48.2))
@@ -80,7 +89,9 @@ class RiskJudgeTest {
     assertThat(risks(week, 72)).as("an hourly stall is not a daily one").isEmpty();
 
     week.stall("m2", 3, 480 * MS).stall("m2", 27, 470 * MS).stall("m2", 51, 460 * MS);
-    assertThat(risks(week, 52)).singleElement().satisfies(risk -> assertThat(risk.recurrence()).isNotNull());
+    assertThat(risks(week, 52))
+        .singleElement()
+        .satisfies(risk -> assertThat(risk.recurrence()).isNotNull());
   }
 
   @Test
@@ -88,7 +99,8 @@ class RiskJudgeTest {
     week.latency("m2", 72, 168, 5 * MS, 10);
 
     assertThat(risks(week, 84)).isEmpty();
-    assertThat(risks(week, 92)).containsExactly(new Risk("m2", null, null, new Risk.Decline(5 * MS, MS, 1, MS)));
+    assertThat(risks(week, 92))
+        .containsExactly(new Risk("m2", null, null, new Risk.Decline(5 * MS, MS, 1, MS)));
   }
 
   @Test
@@ -112,6 +124,7 @@ class RiskJudgeTest {
     }
     harmless.latency("m2", 72, 168, MS, 10);
 
-    assertThat(List.of(all, busier, always, harmless)).allSatisfy(each -> assertThat(risks(each, 120)).isEmpty());
+    assertThat(List.of(all, busier, always, harmless))
+        .allSatisfy(each -> assertThat(risks(each, 120)).isEmpty());
   }
 }

@@ -1,17 +1,17 @@
 package io.etcdprobe.core.watch.history;
 
-import java.util.function.BiConsumer;
+import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.judge.ClusterJudge;
 import io.etcdprobe.core.watch.judge.ClusterReport;
-import io.etcdprobe.core.watch.window.ClusterWindow;
-import java.time.Duration;
 import io.etcdprobe.core.watch.judge.Evaluation;
+import io.etcdprobe.core.watch.judge.Samples;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.WatchReadings;
+import io.etcdprobe.testing.RecordBuilder;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import io.etcdprobe.testing.RecordBuilder;
-import io.etcdprobe.core.watch.judge.Samples;
-import io.etcdprobe.core.watch.window.WatchReadings;
-import io.etcdprobe.core.finding.WatchReport;
+import java.util.function.BiConsumer;
 
 /** A simulated leader m1 and follower m2, which the real rules judge every second. */
 public final class WatchedCluster {

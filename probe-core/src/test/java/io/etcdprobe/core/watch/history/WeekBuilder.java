@@ -1,19 +1,19 @@
 package io.etcdprobe.core.watch.history;
 
-import java.util.ArrayList;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Contributor;
 import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
-import java.util.HashMap;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.finding.StallPeriod;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
-import io.etcdprobe.core.finding.Severity;
-import io.etcdprobe.core.finding.StallPeriod;
 import java.util.TreeMap;
 
 /** Builds the histories of a healthy cluster of m1, m2 and m3, with stalls added to order. */
@@ -25,7 +25,16 @@ public final class WeekBuilder {
 
   public static final Contributor BACKUP =
       new Contributor(
-          Contributor.Use.DISK_WRITES, null, null, null, null, "backup/nightly", 28e6, 1.0, null, null);
+          Contributor.Use.DISK_WRITES,
+          null,
+          null,
+          null,
+          null,
+          "backup/nightly",
+          28e6,
+          1.0,
+          null,
+          null);
 
   private final NavigableMap<Instant, Map<String, Fsyncs>> intervals = new TreeMap<>();
   private final List<RecordedIncident> incidents = new ArrayList<>();
@@ -42,8 +51,11 @@ public final class WeekBuilder {
   }
 
   /** Sets a member's latency and its calls per second. */
-  public WeekBuilder latency(String member, double fromHours, double toHours, long nanos, int rate) {
-    for (Instant from = at(fromHours); from.isBefore(at(toHours)); from = from.plus(HistoryInterval.LENGTH)) {
+  public WeekBuilder latency(
+      String member, double fromHours, double toHours, long nanos, int rate) {
+    for (Instant from = at(fromHours);
+        from.isBefore(at(toHours));
+        from = from.plus(HistoryInterval.LENGTH)) {
       intervals
           .computeIfAbsent(from, _ -> new HashMap<>())
           .put(member, new Fsyncs(300L * rate, nanos, 2 * nanos, List.of()));
@@ -55,14 +67,17 @@ public final class WeekBuilder {
   public WeekBuilder counted(String member, double hours, long nanos) {
     Objects.requireNonNull(intervals.floorEntry(at(hours)))
         .getValue()
-        .computeIfPresent(member, (_, usual) -> new Fsyncs(usual.count(), usual.meanNanos(), nanos, List.of()));
+        .computeIfPresent(
+            member, (_, usual) -> new Fsyncs(usual.count(), usual.meanNanos(), nanos, List.of()));
     return this;
   }
 
   /** Adds a disk stall during which the pod {@link #BACKUP} wrote. */
   public WeekBuilder stall(String member, double hours, long nanos) {
     return counted(member, hours, nanos)
-        .incident(finding(member, Cause.DISK_STALL, hours, nanos).withCulprit(Culprit.of(List.of(BACKUP))));
+        .incident(
+            finding(member, Cause.DISK_STALL, hours, nanos)
+                .withCulprit(Culprit.of(List.of(BACKUP))));
   }
 
   /** Adds an incident with one finding. */
@@ -87,7 +102,8 @@ public final class WeekBuilder {
             "it is bad",
             List.of(new Evidence("longest_fsync_seconds", nanos / 1e9, "test")),
             List.of())
-        .withLatestStall(nanos == 0 ? null : new StallPeriod(at(hours), at(hours).plusNanos(nanos)));
+        .withLatestStall(
+            nanos == 0 ? null : new StallPeriod(at(hours), at(hours).plusNanos(nanos)));
   }
 
   /** Returns the week that ends some hours after {@link #START}. */
@@ -96,7 +112,8 @@ public final class WeekBuilder {
     intervals
         .headMap(at(hours))
         .forEach((from, members) ->
-            all.add(new HistoryInterval(from, from.plus(HistoryInterval.LENGTH), "c1", members, null)));
+            all.add(
+                new HistoryInterval(from, from.plus(HistoryInterval.LENGTH), "c1", members, null)));
     return new History(at(hours), all, incidents).last(History.WEEK);
   }
 }

@@ -66,7 +66,20 @@ class WatchReportTest {
 
   private static MemberReport member(String name, boolean reachable) {
     return new MemberReport(
-        name, "", "http://" + name, "", reachable, "", 7, 0, 0, Map.of(), Map.of(), null, null, null);
+        name,
+        "",
+        "http://" + name,
+        "",
+        reachable,
+        "",
+        7,
+        0,
+        0,
+        Map.of(),
+        Map.of(),
+        null,
+        null,
+        null);
   }
 
   private static Finding finding(String member, Severity severity) {

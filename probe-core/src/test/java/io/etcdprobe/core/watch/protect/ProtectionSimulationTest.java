@@ -1,8 +1,8 @@
 package io.etcdprobe.core.watch.protect;
 
-import io.etcdprobe.core.common.timing.StallRanking;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.common.timing.StallRanking;
 import io.etcdprobe.core.finding.Protection.Mode;
 import io.etcdprobe.core.finding.ProtectionEvent.Reason;
 import io.etcdprobe.core.watch.protect.Situation.Delays;
@@ -193,7 +193,8 @@ class ProtectionSimulationTest {
           members,
           random.nextInt(30) == 0,
           planned,
-          random.nextInt(30) == 0 ? Hold.ACTIVE : Hold.NONE, StallRanking.NONE);
+          random.nextInt(30) == 0 ? Hold.ACTIVE : Hold.NONE,
+          StallRanking.NONE);
     }
 
     private Member member(int i, boolean seen) {

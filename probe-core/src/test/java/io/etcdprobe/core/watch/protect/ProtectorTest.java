@@ -1,8 +1,8 @@
 package io.etcdprobe.core.watch.protect;
 
-import io.etcdprobe.core.common.timing.StallRanking;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.common.timing.StallRanking;
 import io.etcdprobe.core.finding.Protection.Mode;
 import io.etcdprobe.core.finding.ProtectionEvent;
 import io.etcdprobe.core.finding.ProtectionEvent.Kind;
@@ -83,7 +83,9 @@ class ProtectorTest {
       int voters = (int) members.stream().filter(member -> !member.learner()).count();
       Decision move =
           protector
-              .update(new Situation(now, leader, term, voters, members, late, planned, hold, ranking), local)
+              .update(
+                  new Situation(now, leader, term, voters, members, late, planned, hold, ranking),
+                  local)
               .orElse(null);
       collect();
       if (move != null) {
