@@ -47,7 +47,9 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -77,7 +79,7 @@ import picocli.CommandLine.Spec;
     task = CommandHelp.Task.DIAGNOSE,
     examples = {
       "sudo etcd-probe check # finds etcd and its certificates",
-      "sudo etcd-probe check --output ticket.html # also saves a page for a ticket",
+      "sudo etcd-probe check --output case.tar.gz # also saves evidence for a ticket",
       "etcd-probe check --endpoints 10.0.0.1:2379 # checks a remote cluster"
     },
     options = {
@@ -104,7 +106,15 @@ public final class CheckCommand extends ProbeCommand {
 
   private static final Set<String> WITH_SIDECAR =
       Stream.concat(
-              Stream.of("--sidecar", "--local", "--format", "--output", "--no-color", "--verbose"),
+              Stream.of(
+                  "--sidecar",
+                  "--local",
+                  "--since",
+                  "--format",
+                  "--output",
+                  "--redact",
+                  "--no-color",
+                  "--verbose"),
               AccessOptions.CREDENTIALS.stream())
           .collect(Collectors.toUnmodifiableSet());
 
@@ -134,13 +144,21 @@ public final class CheckCommand extends ProbeCommand {
   private final ResultOutput<CheckReport> output =
       new ResultOutput<>(DocumentType.CHECK, CheckChapter::new);
 
+  @Option(
+      names = "--redact",
+      description = {
+        "replace host names and addresses in --output FILE.tar.gz",
+        "That file has the report, flags, metrics, log and history, and never keys or passwords."
+      })
+  private boolean redact;
+
   @Mixin private final FormatOption format = FormatOption.all();
 
   @Option(
       names = "--sidecar",
       paramLabel = "URL",
       description = {
-        "print a sidecar's latest result instead",
+        "print a sidecar's latest result and history instead",
         "For example http://127.0.0.1:9579. The certificates and the user then apply to the"
             + " sidecar."
       })
@@ -172,7 +190,11 @@ public final class CheckCommand extends ProbeCommand {
       return check(fleet);
     }
     if (sidecar != null) {
-      allowOnly(WITH_SIDECAR, "--sidecar, because the sidecar has its own settings");
+      Set<String> allowed = new HashSet<>(WITH_SIDECAR);
+      if (output.isBundle()) {
+        allowed.add("--history");
+      }
+      allowOnly(allowed, "--sidecar, because the sidecar has its own settings");
     }
     if (duration != null && duration.isZero()) {
       throw new UsageException("--duration must be more than 0, for example 10s.");
@@ -190,12 +212,28 @@ public final class CheckCommand extends ProbeCommand {
               + (since != null ? "--since." : "--history."));
     }
 
+    if (redact && !output.isBundle()) {
+      throw new UsageException("--redact applies only to a bundle. Add --output case.tar.gz.");
+    }
     try (Deadline deadline = Deadline.start(format.get(), stop::countDown, this::knownSoFar);
         ResultOutput<CheckReport> file = output.open()) {
-      CheckReport report = sidecar != null ? ask(sidecar) : check();
+      Settings settings = sidecar == null ? cluster.settings() : null;
+      BundleOutput bundle =
+          new BundleOutput(file, redact, settings, sidecar, cluster.access(), history);
+      CheckReport report;
+      try {
+        report = settings == null ? ask(Objects.requireNonNull(sidecar)) : check(settings);
+      } catch (ProbeException unreachable) {
+        bundle.saveWithoutResult(unreachable);
+        throw unreachable;
+      }
       deadline.answer(ExitStatus.of(report.status()));
       format.get().print(report, display.style(), System.out);
-      file.write(report);
+      if (file.isBundle()) {
+        bundle.save(report);
+      } else {
+        file.write(report);
+      }
       if (System.out.checkError()) {
         throw new ProbeException("standard output is closed or full");
       }
@@ -203,8 +241,7 @@ public final class CheckCommand extends ProbeCommand {
     }
   }
 
-  private CheckReport check() throws Exception {
-    Settings settings = cluster.settings();
+  private CheckReport check(Settings settings) throws Exception {
     if (localOnly() || monitors()) {
       settings.requireNodeMember();
     }
@@ -230,7 +267,7 @@ public final class CheckCommand extends ProbeCommand {
   private @Nullable PastCheck past(Settings settings) throws UsageException {
     return monitors() || Duration.ZERO.equals(since)
         ? null
-        : new PastCheck(history.start(), settings.local(), period());
+        : new PastCheck(history.start(), settings.local(), period(), output.isBundle());
   }
 
   private LookbackPeriod period() {
@@ -268,7 +305,9 @@ public final class CheckCommand extends ProbeCommand {
     if (past != null && present.status().compareTo(Status.WARNING) >= 0) {
       present = past.lookBack(present, "");
     }
-    return monitors() ? present : new PastText(present).withExit(PastCheck.log(stopped.log()));
+    return monitors()
+        ? present
+        : new PastText(present).withExit(PastCheck.log(stopped.log(), output.isBundle()));
   }
 
   /**
@@ -302,7 +341,7 @@ public final class CheckCommand extends ProbeCommand {
       throw new ProbeException("no etcd found on this machine. Pass --endpoints or --sidecar.");
     }
     LogSource installed = EtcdFinder.SYSTEM.installedLog();
-    MemberLog log = installed == null ? null : PastCheck.log(installed);
+    MemberLog log = installed == null ? null : PastCheck.log(installed, output.isBundle());
     if (log != null && log.failedSince(Instant.now().minus(LookbackPeriod.DEFAULT.recent()))) {
       return new PastText(MachineCheck.neverStarted(tool(), Instant.now())).withExit(log);
     }
@@ -326,9 +365,13 @@ public final class CheckCommand extends ProbeCommand {
           SidecarAddress.ask(address, cluster.access(), SidecarHttp.MAX_REPORT_AGE, false);
       WatchReport report = localOnly() ? verdict.local() : verdict.watch();
       if (!report.provisional() || repeat == SIDECAR_REPEATS || stop.await(1, TimeUnit.SECONDS)) {
-        return new PastText(
-                new ClusterChecklist(report).report(tool(), " through the sidecar at " + address))
-            .withoutPast("not checked, because a sidecar reports the present");
+        CheckReport present =
+            new ClusterChecklist(report).report(tool(), " through the sidecar at " + address);
+        return monitors() || Duration.ZERO.equals(since)
+            ? present
+            : new PastCheck(
+                    SidecarAddress.history(address, cluster.access()), null, period(), false)
+                .lookBack(present, verdict, SidecarAddress.url(address, cluster.access()));
       }
     }
   }

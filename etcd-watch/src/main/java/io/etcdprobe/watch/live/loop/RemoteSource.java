@@ -31,6 +31,7 @@ import io.etcdprobe.watch.client.start.StartSettings;
 import io.etcdprobe.watch.discovery.EtcdFinder;
 import java.net.URI;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
@@ -242,6 +243,26 @@ final class RemoteSource implements MemberSource {
     httpResponded |= separateHttp == null && outcome.ok();
     dropAddress(outcome.error());
     return detectHttpAddress(outcome.error()) ? send(() -> pages().metrics(parser)) : outcome;
+  }
+
+  /** Returns the metrics page as text. */
+  ReadResult<String> metricsPage() throws InterruptedException {
+    ReadResult<String> page = send(() -> pages().metricsPage());
+    return detectHttpAddress(page.error()) ? send(() -> pages().metricsPage()) : page;
+  }
+
+  /** Returns all options of a member on this machine, and the command line of any other member. */
+  ReadResult<Map<String, String>> flags() throws InterruptedException {
+    long now = clock.nanoTime();
+    StartSettings settings = startSettings();
+    if (settings == null) {
+      ReadError error = raft().error();
+      if (error != null) {
+        return ReadResult.failed(now, now, error);
+      }
+      settings = StartSettings.of((raftAtSeparateHttp ? pages() : client).commandLine());
+    }
+    return ReadResult.answered(now, now, settings.all());
   }
 
   @Override

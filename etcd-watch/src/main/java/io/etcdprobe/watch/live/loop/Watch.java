@@ -430,6 +430,7 @@ public final class Watch implements AutoCloseable {
     history.add(window, report.status());
     history.addStalls(report.findings());
     report = stalls.get().addTo(report);
+    history.addHangs(report);
     return protection == null
         ? report
         : report.withProtection(protection.update(evaluation, report));

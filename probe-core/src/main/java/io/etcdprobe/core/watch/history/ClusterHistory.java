@@ -2,6 +2,8 @@ package io.etcdprobe.core.watch.history;
 
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.StallPeriod;
+import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.fact.WalSyncs;
@@ -94,6 +96,25 @@ public final class ClusterHistory {
     }
     return new LongestStalls(
         longest, Duration.ofNanos(firstNanos == null ? 0 : nowNanos - firstNanos));
+  }
+
+  /**
+   * Adds the WAL writes that hang now, because etcd counts an fsync only when it ends. Call it
+   * after {@link #add}.
+   */
+  public synchronized void addHangs(WatchReport report) {
+    for (Finding finding : report.findings()) {
+      StallPeriod stall = finding.latestStall();
+      if (stall == null || stall.to().isBefore(report.time().minus(LATENCY_SLOT))) {
+        continue;
+      }
+      for (Member member : members.values()) {
+        finding.evidence().stream()
+            .filter(each -> member.name.equals(finding.member()))
+            .filter(each -> each.key().equals("hanging_seconds"))
+            .forEach(each -> member.fsyncs.add(nowNanos, (float) (each.value() * 1e9)));
+      }
+    }
   }
 
   /** Returns whether any test write was sent. With {@code --no-writes} there are only reads. */
