@@ -21,6 +21,7 @@ import io.etcdprobe.watch.discovery.EtcdFinder;
 import io.etcdprobe.watch.discovery.LocalEndpoint;
 import io.etcdprobe.watch.discovery.LocalEtcd;
 import io.etcdprobe.watch.discovery.LocalMembers;
+import io.etcdprobe.watch.history.HistoryStore;
 import io.etcdprobe.watch.live.loop.Canary;
 import io.etcdprobe.watch.live.loop.MemberSource;
 import io.etcdprobe.watch.live.loop.MemberSources;
@@ -148,6 +149,12 @@ public final class ClusterProbe implements AutoCloseable {
       if (writer != null) {
         features.add(watch -> watch.traceTo(writer::add));
       }
+      return this;
+    }
+
+    /** Takes the longest stalls from a history, which the caller adds this probe's reports to. */
+    public Builder history(HistoryStore store) {
+      features.add(watch -> watch.takeStallsFrom(store::longestStalls));
       return this;
     }
 

@@ -12,6 +12,7 @@ import io.etcdprobe.cli.common.StopSignals;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.settings.AccessOptions;
 import io.etcdprobe.cli.settings.ClusterOptions;
+import io.etcdprobe.cli.settings.HistoryOption;
 import io.etcdprobe.cli.settings.SettingOptions;
 import io.etcdprobe.cli.settings.Settings;
 import io.etcdprobe.cli.settings.StoppedMember;
@@ -32,6 +33,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
@@ -150,6 +152,8 @@ public final class CanStopCommand extends ProbeCommand {
   private final SettingOptions cluster =
       SettingOptions.of(
           ClusterOptions.ENDPOINTS, ClusterOptions.CANARY_KEY, ClusterOptions.NO_WRITES);
+
+  @Mixin private final HistoryOption history = new HistoryOption();
 
   @Mixin private final AccessOptions access = new AccessOptions();
 
@@ -282,6 +286,7 @@ public final class CanStopCommand extends ProbeCommand {
                 !cluster.isOn(ClusterOptions.NO_WRITES)),
             true,
             null);
+    HistoryOption.Reading reading = history.start();
     MemberSources sources = access.sources(settings);
     try (ClusterProbe probe = AccessOptions.probe(settings, options, sources).start();
         Holds holds = new Holds(sources, endpoints, holding.holder(), InstantSource.system())) {
@@ -289,8 +294,14 @@ public final class CanStopCommand extends ProbeCommand {
         AccessOptions.checkConnection(settings, sources);
       }
       AccessOptions.announce(settings);
+      HistoryOption.Found past = reading.await(Instant.now());
+      if (moveLeader && past.problem() != null) {
+        System.err.println("history: " + past.problem());
+      }
       StopGate gate =
-          gate(new Reports.OfProbe(probe), moveLeader ? Handover.through(sources) : null);
+          gate(
+              new Reports.OfProbe(probe, past.history()),
+              moveLeader ? Handover.through(sources) : null);
       Duration hold = holding.time();
       return hold == null ? gate.await(wait) : gate.awaitHolding(wait, holds, hold);
     }

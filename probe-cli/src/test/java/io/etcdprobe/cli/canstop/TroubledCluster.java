@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.canstop.StopAnswer;
 import io.etcdprobe.core.canstop.StopPurpose;
+import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdCluster;
 import io.etcdprobe.testing.EtcdMember;
@@ -27,6 +28,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -281,7 +283,7 @@ final class TroubledCluster implements AutoCloseable {
         ClusterProbe probe = ClusterProbe.of(options, sources).start()) {
       StopGate gate =
           new StopGate(
-              new Reports.OfProbe(probe),
+              new Reports.OfProbe(probe, History.empty(Instant.EPOCH)),
               member,
               StopPurpose.RESTART,
               hold == null ? null : Handover.through(sources),

@@ -16,6 +16,7 @@ import io.etcdprobe.core.canstop.ClusterAvailability.HoldReading;
 import io.etcdprobe.core.canstop.MemberAvailability.Impairment;
 import io.etcdprobe.core.canstop.MemberAvailability.Links;
 import io.etcdprobe.core.canstop.MemberAvailability.Service;
+import io.etcdprobe.core.common.timing.StallRanking;
 import io.etcdprobe.core.member.Alarm;
 import io.etcdprobe.core.member.EtcdVersion;
 import io.etcdprobe.core.member.PeerCertificate;
@@ -42,7 +43,11 @@ class StopJudgeTest {
   private static String judge(ClusterAvailability cluster, String member, String purpose) {
     return text(
         StopJudge.judge(
-            Instant.EPOCH, cluster, cluster.find(member).getFirst(), StopPurpose.parse(purpose)));
+            Instant.EPOCH,
+            cluster,
+            cluster.find(member).getFirst(),
+            StopPurpose.parse(purpose),
+            StallRanking.NONE));
   }
 
   private static String text(StopAnswer answer) {
@@ -87,7 +92,8 @@ class StopJudgeTest {
                 Instant.EPOCH,
                 cluster,
                 cluster.members().get(stopped),
-                StopPurpose.parse(removed ? "remove" : "restart"))
+                StopPurpose.parse(removed ? "remove" : "restart"),
+                StallRanking.NONE)
             .verdict();
 
     switch (verdict) {
@@ -354,7 +360,8 @@ class StopJudgeTest {
             with(cluster, "hold", hold),
             cluster.find(member).getFirst(),
             StopPurpose.RESTART,
-            Instant.EPOCH));
+            Instant.EPOCH,
+            StallRanking.NONE));
   }
 
   @Test

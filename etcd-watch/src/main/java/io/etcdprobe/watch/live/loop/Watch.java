@@ -10,6 +10,7 @@ import io.etcdprobe.core.member.Alarm;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.heatmap.HeatmapRecorder;
 import io.etcdprobe.core.watch.history.ClusterHistory;
+import io.etcdprobe.core.watch.history.LongestStalls;
 import io.etcdprobe.core.watch.judge.AvailabilityFacts;
 import io.etcdprobe.core.watch.judge.ClusterJudge;
 import io.etcdprobe.core.watch.judge.ClusterReport;
@@ -63,6 +64,7 @@ public final class Watch implements AutoCloseable {
   private final LeaderLog leaders = new LeaderLog();
   private final HeatmapRecorder heatmap;
   private final ClusterHistory history = new ClusterHistory();
+  private Supplier<LongestStalls> stalls = history::longestStalls;
   private final ClockJumpDetector wallClock = new ClockJumpDetector();
   private final ClusterJudge judge;
   private final LocalSampler local;
@@ -190,6 +192,16 @@ public final class Watch implements AutoCloseable {
    */
   public void traceTo(Consumer<WatchReadings> trace) {
     this.trace = trace;
+  }
+
+  /**
+   * Takes the members' longest stalls from a history that records this watch, and so knows more
+   * than it. Call this from the thread that calls {@link #judge}.
+   *
+   * @param recorded is called for each report, and must not block
+   */
+  public void takeStallsFrom(Supplier<LongestStalls> recorded) {
+    stalls = recorded;
   }
 
   /**
@@ -416,10 +428,12 @@ public final class Watch implements AutoCloseable {
       quiet.suspect();
     }
     history.add(window, report.status());
+    history.addStalls(report.findings());
+    report = stalls.get().addTo(report);
     history.addHangs(report);
     return protection == null
         ? report
-        : report.withProtection(protection.update(evaluation, report.cluster().id()));
+        : report.withProtection(protection.update(evaluation, report));
   }
 
   /** Returns {@link WatchReadings#awaited}. */

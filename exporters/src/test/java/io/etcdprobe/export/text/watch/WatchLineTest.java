@@ -170,6 +170,7 @@ class WatchLineTest {
             known.latency(),
             known.errors(),
             null,
+            null,
             null);
 
     assertThat(WatchLine.changes(of(unknown), of(known))).isEmpty();
