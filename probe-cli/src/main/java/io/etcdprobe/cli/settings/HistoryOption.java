@@ -96,7 +96,7 @@ public final class HistoryOption {
         new FutureTask<>(() -> new Read(files.read(Instant.now()), files.traces()));
     Thread.ofPlatform().daemon().name("history").start(task);
     long deadline = System.nanoTime() + LIMIT.toNanos();
- return now -> await(task, deadline, directory, now);
+    return now -> await(task, deadline, directory, now);
   }
 
   private static Found await(FutureTask<Read> task, long deadlineNanos, Path directory, Instant now)

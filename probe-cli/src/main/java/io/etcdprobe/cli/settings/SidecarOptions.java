@@ -63,7 +63,10 @@ public record SidecarOptions(
    */
   private static void refuseOthers(Settings settings, SettingReader reader) {
     for (SettingValue value : settings.given()) {
-      if (EtcdctlVariables.isOrigin(value.origin())) {
+      // A fleet keeps no history anyway.
+      boolean noHistory =
+          value.setting().equals(OutputOptions.HISTORY) && value.text().equals("off");
+      if (EtcdctlVariables.isOrigin(value.origin()) || noHistory) {
         continue;
       }
       if (value.setting().local()) {

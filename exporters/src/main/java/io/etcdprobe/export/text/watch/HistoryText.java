@@ -7,6 +7,7 @@ import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.common.text.Plural;
 import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.finding.Contributor;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.watch.history.RecordedFinding;
 import io.etcdprobe.core.watch.history.RecordedStall;
@@ -122,7 +123,7 @@ public final class HistoryText {
               daily.days(),
               LatencyText.of(
                   daily.stalls().stream().mapToLong(RecordedStall::nanos).max().orElse(0)),
-              load(finding(risk)));
+              dailyLoad(daily, finding(risk)));
     }
     Risk.Decline decline = Objects.requireNonNull(risk.decline());
     return "mean fsync %s in the last day, %s at a similar load %s ago, and at most %s on its peers"
@@ -131,6 +132,22 @@ public final class HistoryText {
             LatencyText.of(decline.beforeNanos()),
             Plural.of(decline.daysAgo(), "day"),
             LatencyText.of(decline.peersNanos()));
+  }
+
+  /** Names the load of one day, and says which day unless it was the same on all of them. */
+  private static String dailyLoad(Risk.Recurrence daily, @Nullable Finding named) {
+    if (named == null || named.contributors().isEmpty()) {
+      return "";
+    }
+    Contributor load = named.contributors().getFirst();
+    boolean always =
+        daily.stalls().stream()
+            .map(RecordedStall::finding)
+            .allMatch(
+                each -> each != null && each.contributors().stream().anyMatch(load::isSameAs));
+    return always
+        ? load(named)
+        : ", on " + DATE.format(named.since()) + " while " + CulpritText.mainLoad(named);
   }
 
   /** Returns a sentence about what the risk can lead to, or "" if that is not known. */

@@ -107,6 +107,14 @@ class RecordedPastTest {
   }
 
   @Test
+  void doesNotBlameOneDaysCulpritForAllDays() {
+    week.counted("m2", 3, 300 * MS).stall("m2", 27, 300 * MS).counted("m2", 51, 300 * MS);
+
+    assertThat(rows(check(60)).getLast())
+        .contains("3 days, for up to 300ms, on Dec 2 while pod backup/nightly wrote");
+  }
+
+  @Test
   void comparesASlowerDiskWithItsPastAndItsPeers() {
     week.latency("m3", 72, 168, 5 * MS, 10);
 

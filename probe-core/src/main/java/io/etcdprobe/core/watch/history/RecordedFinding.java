@@ -49,22 +49,40 @@ public record RecordedFinding(Finding finding, Instant from, Instant to) {
           .thenComparing(each -> !each.finding.member().equals(Finding.CLUSTER))
           .thenComparingLong(each -> each.finding.stallNanos());
 
+  /** The evidence that says how long something has not responded. */
+  private static final Set<String> SILENCE =
+      Set.of("silent_seconds", "unreached_seconds", "unanswered_seconds", "without_commit_seconds");
+
   static RecordedFinding of(Finding found, Instant now) {
     StallPeriod stall = found.latestStall();
     Instant from =
         stall != null && stall.from().isBefore(found.since()) ? stall.from() : found.since();
     // A finding stays open for a while after its stall has ended.
     Instant to = stall == null ? now : stall.to();
+    // A sidecar that was starved itself reports a long silence late.
+    from = Collections.min(List.of(from, to.minusNanos(silenceNanos(found))));
     return new RecordedFinding(found.withAdvice(List.of()), from, to.isBefore(from) ? from : to);
+  }
+
+  private static long silenceNanos(Finding finding) {
+    return finding.evidence().stream()
+        .filter(each -> SILENCE.contains(each.key()))
+        .mapToLong(each -> Math.round(each.value() * 1e9))
+        .max()
+        .orElse(0);
+  }
+
+  private long lengthNanos() {
+    return finding.stallNanos() > 0 ? finding.stallNanos() : silenceNanos(finding);
   }
 
   /** Returns this record, updated with a later one of the same finding. */
   RecordedFinding and(RecordedFinding later) {
     boolean better =
-        later.finding.stallNanos() < finding.stallNanos()
+        later.lengthNanos() < lengthNanos()
             || later.finding.severity().compareTo(finding.severity()) < 0;
-    boolean longer = later.finding.stallNanos() > finding.stallNanos();
-    // Without a measured stall, the first description is the best, because later ones fade.
+    boolean longer = later.lengthNanos() > lengthNanos();
+    // Without a measured length, the first description is the best, because later ones fade.
     boolean worse = longer || later.finding.severity().compareTo(finding.severity()) > 0;
     Finding kept = worse ? later.finding : finding;
     Finding other = worse ? finding : later.finding;

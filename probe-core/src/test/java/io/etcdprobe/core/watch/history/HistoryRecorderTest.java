@@ -12,6 +12,7 @@ import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.watch.heatmap.Heatmap;
 import io.etcdprobe.core.watch.heatmap.PastFinding;
 import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
@@ -173,6 +174,18 @@ class HistoryRecorderTest implements HistoryRecorder.Listener {
         .reduce(RecordedFinding::and)
         .orElseThrow()
         .finding();
+  }
+
+  @Test
+  void keepsTheWholeSilenceOfAMember() {
+    cluster
+        .healthy(20)
+        .run(25, () -> cluster.follower.silent(ReadError.Kind.TIMEOUT, 1))
+        .healthy(60);
+
+    RecordedFinding main = history().incidents().getFirst().main();
+    assertThat(main.finding().text()).containsPattern("2\\d(\\.\\d)?s");
+    assertThat(Duration.between(main.from(), main.to()).toSeconds()).isBetween(23L, 32L);
   }
 
   @Test
