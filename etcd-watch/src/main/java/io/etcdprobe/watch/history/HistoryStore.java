@@ -272,7 +272,7 @@ public final class HistoryStore implements AutoCloseable {
 
   private boolean saveRecords(HistoryWriter open) throws IOException {
     boolean any = !incidents.isEmpty() || !intervals.isEmpty();
-    for (RecordedIncident incident : incidents.values()) {
+    for (RecordedIncident incident : List.copyOf(incidents.values())) {
       open.write(incident);
       incidents.remove(incident.id(), incident);
     }

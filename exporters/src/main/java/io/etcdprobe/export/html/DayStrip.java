@@ -114,7 +114,7 @@ public record DayStrip(String name, String watched, String outside, List<Mark> m
     }
     marks.sort(
         Comparator.comparing((Mark mark) -> mark.card.incident().severity())
-            .thenComparing(mark -> -mark.length));
+            .thenComparingInt(mark -> -mark.length));
     return marks;
   }
 }

@@ -191,9 +191,9 @@ public record PastText(CheckReport present) {
   }
 
   private Stream<Finding> presentFindings() {
-    return Stream.ofNullable(present.watch())
-        .flatMap(watch -> watch.findings().stream())
-        .filter(finding -> finding.severity() != Severity.INFO);
+    WatchReport watch = present.watch();
+    return (watch == null ? List.<Finding>of() : watch.findings())
+        .stream().filter(finding -> finding.severity() != Severity.INFO);
   }
 
   private Problem problem(RecordedProblem problem, String local) {

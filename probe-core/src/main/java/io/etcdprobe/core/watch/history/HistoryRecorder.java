@@ -19,7 +19,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -200,7 +199,7 @@ public final class HistoryRecorder {
 
   private void addFindings(WatchReport report) {
     Instant now = report.time();
-    Map<OpenIncident, List<Finding>> present = new IdentityHashMap<>();
+    Map<OpenIncident, List<Finding>> present = new HashMap<>();
     for (Finding finding : report.findings()) {
       if (isRecorded(finding)) {
         present.computeIfAbsent(incidentOf(finding, now), _ -> new ArrayList<>()).add(finding);
