@@ -1,6 +1,7 @@
 package io.etcdprobe.watch.explain.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.etcdprobe.core.check.LoggedProblem;
 import io.etcdprobe.core.check.PastJudge;
@@ -92,6 +93,21 @@ class LocalLogTest {
           assertThat(problem.last()).isEqualTo(NOW.minus(stalls.getLast()));
           assertThat(problem.worst().culprit().map(Incident.Culprit::member)).contains("m1");
         });
+  }
+
+  @Test
+  void reportsAStallRightAfterALeaderChangeThatItDidNotCause() throws Exception {
+    String raft = "\"logger\":\"raft\",\"msg\":\"raft.node: " + ID + " %s at term 3\"";
+    String log =
+        line(Duration.ofSeconds(40), "info", raft.formatted("lost leader e795a6c206b91fe"))
+            + line(
+                Duration.ofSeconds(40), "info", raft.formatted("elected leader 6b0b93d51f99e5b1"))
+            + stall(Duration.ofSeconds(35));
+
+    assertThat(problems(read(file(log + compaction(Duration.ZERO))), LookbackPeriod.DEFAULT))
+        .flatMap(problem -> problem.worst().culprit().stream().toList())
+        .extracting(Incident.Culprit::member, Incident.Culprit::cause)
+        .containsExactly(tuple("m1", Cause.DISK_STALL));
   }
 
   @Test

@@ -149,8 +149,12 @@ public final class IncidentJudge {
           .filter(event -> event.fromNanos() > span.toNanos() + AFTER_NANOS)
           .filter(event -> event.begunNanos() <= span.toNanos())
           .forEach(course::add);
-      taken.addAll(course);
-      incidents.add(incident(span, course, cluster, Kind.LEADERSHIP));
+      Incident election = incident(span, course, cluster, Kind.LEADERSHIP);
+      // A stall that does not explain the election is still an incident of its own.
+      course.stream()
+          .filter(event -> !event.is(EventType.SLOW_FDATASYNC) || election.culprit().isPresent())
+          .forEach(taken::add);
+      incidents.add(election);
     }
     Map<String, List<TimeRange>> syncs = new HashMap<>();
     for (Event sync :

@@ -75,16 +75,19 @@ class IncidentJudgeTest {
   }
 
   @Test
-  void doesNotBlameAFollowerDiskForALeaderChange() {
-    Incident incident =
-        only(
-            Story.of("a", "b", "c")
-                .then(-60, "b", EventType.LEADER_FOUND, "a")
-                .then(10.0, "c", EventType.LEADER_LOST, "a")
-                .then(10.1, "c", EventType.CAMPAIGN)
-                .then(10.2, "c", EventType.BECAME_LEADER)
-                .then(10.1, "b", EventType.SLOW_FDATASYNC, "", 2.5));
+  void doesNotBlameAFollowerDiskForALeaderChangeButReportsItsStall() {
+    List<Incident> incidents =
+        Story.of("a", "b", "c")
+            .then(-60, "b", EventType.LEADER_FOUND, "a")
+            .then(10.0, "c", EventType.LEADER_LOST, "a")
+            .then(10.1, "c", EventType.CAMPAIGN)
+            .then(10.2, "c", EventType.BECAME_LEADER)
+            .then(10.1, "b", EventType.SLOW_FDATASYNC, "", 2.5)
+            .judged();
 
+    assertThat(incidents).extracting(Incident::elections).containsExactly(1, 0);
+    assertThat(incidents.getLast().culprit().map(Culprit::member)).contains("b");
+    Incident incident = incidents.getFirst();
     assertThat(incident.culprit().map(Culprit::member)).isNotEqualTo(Optional.of("b"));
     assertThat(incident.suspects())
         .filteredOn(suspect -> suspect.member().equals("b"))
