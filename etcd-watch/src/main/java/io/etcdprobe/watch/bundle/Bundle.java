@@ -2,6 +2,7 @@ package io.etcdprobe.watch.bundle;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.watch.explain.input.BundleEntry;
 import io.etcdprobe.watch.explain.scrub.SafeText;
 import java.io.BufferedReader;
@@ -172,7 +173,8 @@ public final class Bundle {
       keys.add(text);
     } else if (pseudonyms != null && !text.contains(" ") && MEMBER.matcher(place).matches()) {
       // A trace has member IDs in some of these places, and a log without names has their start.
-      pseudonyms.member(text.matches("\\p{XDigit}{8,16}") ? "" : text);
+      pseudonyms.member(
+          text.matches("\\p{XDigit}{8,16}") || text.equals(Finding.CLUSTER) ? "" : text);
     } else if (pseudonyms != null && !text.contains(" ") && HOST.matcher(place).matches()) {
       pseudonyms.host(text);
     } else {

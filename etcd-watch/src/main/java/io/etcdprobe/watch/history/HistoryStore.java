@@ -224,6 +224,7 @@ public final class HistoryStore implements AutoCloseable {
     try {
       load(target);
       if (writer != null && writer.deleted()) {
+        notices.accept(target.directory() + " was deleted, so its older records are lost");
         closeWriter();
       }
       boolean opened = writer == null;

@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.OpenOption;
@@ -67,7 +68,11 @@ final class HistoryWriter implements Closeable {
   HistoryWriter(HistoryFiles files) throws IOException {
     this.files = files;
     refuseDataDirectory(files.directory());
-    Files.createDirectories(files.directory(), PRIVATE_DIRECTORY);
+    try {
+      Files.createDirectories(files.directory(), PRIVATE_DIRECTORY);
+    } catch (FileAlreadyExistsException other) {
+      throw new IOException(other.getFile() + " is not a directory", other);
+    }
     lock = open(lockFile(), StandardOpenOption.CREATE);
     try {
       if (lock.tryLock() == null) {

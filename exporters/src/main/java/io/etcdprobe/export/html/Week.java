@@ -11,7 +11,9 @@ import io.etcdprobe.core.watch.history.Risk;
 import io.etcdprobe.core.watch.history.RiskJudge;
 import io.etcdprobe.core.watch.sidecar.SidecarReport;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -97,7 +99,14 @@ public final class Week {
 
   /** Returns the latest incident that is not the present problem, or null if there is none. */
   public @Nullable WeekEntry last() {
-    return cards.stream().filter(card -> !card.minor() && !card.ongoing()).findFirst().orElse(null);
+    // A restart must not hide the stall that it was meant to fix.
+    Instant yesterday = now().minus(Duration.ofDays(1));
+    return cards.stream()
+        .filter(card -> !card.minor() && !card.ongoing())
+        .min(
+            Comparator.comparing(
+                card -> card.incident().mayBePlanned() || card.incident().to().isBefore(yesterday)))
+        .orElse(null);
   }
 
   /** Returns the incident that the URL names, or null if there is none. */

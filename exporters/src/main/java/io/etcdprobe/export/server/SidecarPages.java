@@ -110,6 +110,9 @@ final class SidecarPages implements RequestHandler.Site {
 
   /** Returns the history without the histograms, which the heat map has. */
   private WebResponse history() throws IOException {
+    if (latest.get() == null) {
+      return noReport();
+    }
     History past = week.get();
     return WebResponse.of(
         OK,
@@ -128,8 +131,10 @@ final class SidecarPages implements RequestHandler.Site {
    */
   private WebResponse json(Function<SidecarReport, String> line) {
     SidecarReport report = latest.get();
-    return report == null
-        ? WebResponse.of(UNAVAILABLE, WebResponse.JSON, "{\"error\":\"no report yet\"}\n")
-        : WebResponse.json(line.apply(report));
+    return report == null ? noReport() : WebResponse.json(line.apply(report));
+  }
+
+  private static WebResponse noReport() {
+    return WebResponse.of(UNAVAILABLE, WebResponse.JSON, "{\"error\":\"no report yet\"}\n");
   }
 }

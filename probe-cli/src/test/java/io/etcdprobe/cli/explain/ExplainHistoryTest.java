@@ -86,6 +86,38 @@ class ExplainHistoryTest {
   }
 
   @Test
+  void blamesTheMembersThatWereDownForALostQuorumAndNotTheStealAtThatTime() throws IOException {
+    incident(
+        "20261201T031000Z",
+        List.of(),
+        lasting("m1", Cause.CPU_STARVED, Severity.WARNING),
+        lasting(Finding.CLUSTER, Cause.NO_LEADER, Severity.CRITICAL),
+        lasting("m2", Cause.MEMBER_DOWN, Severity.CRITICAL),
+        lasting("m3", Cause.MEMBER_DOWN, Severity.CRITICAL));
+
+    assertThat(explain()).startsWith("CRITICAL m2: member down").contains("m3, member down");
+  }
+
+  @Test
+  void putsAStallBeforeARestartThatMayHaveBeenPlanned() throws IOException {
+    incident(
+        "20261201T031000Z",
+        List.of(new LeaderChange(at("03:10:00"), "m2", "m3", false)),
+        lasting("m2", Cause.MEMBER_DOWN, Severity.CRITICAL));
+    assertThat(explain()).startsWith("WARNING m2: member down");
+
+    incident(CLUSTER, stall(Cause.DISK_STALL, WaitReason.DEVICE).withSeverity(Severity.WARNING));
+    assertThat(explain()).startsWith("WARNING m1: disk stalls");
+  }
+
+  private static RecordedFinding lasting(String member, Cause cause, Severity severity) {
+    return new RecordedFinding(
+        new Finding(member, cause, severity, at("03:10:00"), "it is bad", List.of(), List.of()),
+        at("03:10:00"),
+        at("03:11:00"));
+  }
+
+  @Test
   void skipsTheRecordsOfAnotherClusterThanTheLogs() throws IOException {
     Files.writeString(directory.resolve("m1.log"), SLOW_FDATASYNC);
     incident("a0", stall(Cause.CPU_STARVED, WaitReason.STOPPED));
@@ -153,6 +185,12 @@ class ExplainHistoryTest {
     RecordedIncident incident =
         new RecordedIncident(ID, cluster, true, List.of(recorded), List.of(changes));
     append("incident-" + ID + ".json", new History(incident.to(), List.of(), List.of(incident)));
+  }
+
+  private void incident(String id, List<LeaderChange> changes, RecordedFinding... findings)
+      throws IOException {
+    RecordedIncident incident = new RecordedIncident(id, CLUSTER, true, List.of(findings), changes);
+    append("incident-" + id + ".json", new History(incident.to(), List.of(), List.of(incident)));
   }
 
   private void watched(String from) throws IOException {

@@ -125,7 +125,10 @@ public record PastJudge(History history, LookbackPeriod period) {
         .filter(incident -> incident.severity() != Severity.INFO)
         .collect(
             Collectors.groupingBy(incident ->
-                List.of(incident.main().finding().member(), incident.main().finding().cause())))
+                List.of(
+                    incident.main().finding().member(),
+                    incident.main().finding().cause(),
+                    incident.main().stalled())))
         .values()
         .stream()
         .map(this::problem)

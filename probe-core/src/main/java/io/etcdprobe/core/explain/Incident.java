@@ -62,12 +62,15 @@ public record Incident(
    */
   public static final Comparator<Incident> WORST_FIRST =
       Comparator.comparing(Incident::critical)
+          .thenComparing(incident -> incident.recorded == null || !incident.recorded.mayBePlanned())
           .thenComparing(Incident::stillWithoutQuorum)
           .thenComparing(Incident::dataLost)
           .thenComparing(Incident::kind)
           .thenComparing(Incident::quorumLost)
           .thenComparingInt(Incident::elections)
           .thenComparing(incident -> incident.kind == Kind.SLOW && incident.culprit().isPresent())
+          .thenComparing(
+              incident -> incident.recorded == null || incident.recorded.main().stalled())
           .thenComparingDouble(incident -> incident.time.nanos())
           .reversed();
 

@@ -95,7 +95,7 @@ final class HistorySources {
                 .filter(each -> range(each.from(), each.to()).overlaps(from, to))
                 .toList(),
             incidents.stream()
-                .filter(each -> range(each.from(), each.to()).overlaps(from, to))
+                .filter(each -> range(each.main().from(), each.main().to()).overlaps(from, to))
                 .toList());
     String cluster =
         Stream.concat(

@@ -22,6 +22,7 @@ import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.watch.history.HistoryInterval;
 import io.etcdprobe.core.watch.history.RecordedFinding;
 import io.etcdprobe.core.watch.history.Risk;
 import io.etcdprobe.export.text.explain.CounterText;
@@ -50,6 +51,9 @@ import org.jspecify.annotations.Nullable;
 public record PastText(CheckReport present) {
 
   private static final int MAX_LISTED = 3;
+
+  /** The age of an ongoing incident's record, which a sidecar saves at least once per interval. */
+  private static final Duration CONTINUED = HistoryInterval.LENGTH.plusMinutes(1);
 
   /** The causes whose advice is only to find out why a member is missing. */
   private static final Set<Cause> MISSING =
@@ -125,14 +129,8 @@ public record PastText(CheckReport present) {
       return report;
     }
     Problem main = problems.isEmpty() ? risks.getFirst() : problems.getFirst();
-    String impact =
-        problems.stream()
-            .map(Problem::impact)
-            .filter(each -> !each.isEmpty())
-            .findFirst()
-            .orElse(main.impact);
     String now = present.status() == Status.OK ? ". It is fine now" : "";
-    return lead(report, main.title + now, impact, main.next);
+    return lead(report, main.title + now, main.impact, main.next);
   }
 
   /** Returns the result with a row that says why the history, or a part of it, is missing. */
@@ -165,12 +163,14 @@ public record PastText(CheckReport present) {
         !counted.isEmpty()
             && counted.getFirst().kind().blamesMember()
             && (logged.isEmpty() || !logged.getFirst().sure());
-    counted.stream().limit(countersFirst ? 1 : 0).forEach(each -> all.add(problem(each)));
+    // Counters have no impact of their own, and the log shows the same trouble.
+    String impact = logged.isEmpty() ? "" : problem(logged.getFirst(), log).impact;
+    counted.stream().limit(countersFirst ? 1 : 0).forEach(each -> all.add(problem(each, impact)));
     logged.forEach(each -> all.add(problem(each, log)));
     recorded.stream()
         .filter(each -> !each.worst().explains())
         .forEach(each -> all.add(problem(each, local)));
-    counted.stream().skip(countersFirst ? 1 : 0).forEach(each -> all.add(problem(each)));
+    counted.stream().skip(countersFirst ? 1 : 0).forEach(each -> all.add(problem(each, impact)));
     return all;
   }
 
@@ -178,9 +178,11 @@ public record PastText(CheckReport present) {
   private boolean isOver(RecordedProblem problem) {
     Finding recorded = problem.worst().finding();
     return problem.count() > 1
+        || problem.last().isBefore(present.time().minus(CONTINUED))
         || presentFindings()
-            .noneMatch(
-                now -> now.member().equals(recorded.member()) && now.cause() == recorded.cause());
+            .filter(
+                now -> now.member().equals(recorded.member()) && now.cause() == recorded.cause())
+            .noneMatch(now -> now.stallNanos() > 0 || !problem.worst().stalled());
   }
 
   /** Returns whether a risk says more than the member's row already does. */
@@ -200,11 +202,11 @@ public record PastText(CheckReport present) {
     Finding finding = problem.worst().finding();
     String title = title(problem);
     String facts =
-        (problem.count() > 1 ? "the worst: " : "")
+        (problem.count() > 1 ? "at worst, " : "")
             + HistoryText.facts(problem.worst(), present.time());
     return new Problem(
         title,
-        facts,
+        finding.member() + ": " + facts,
         title + " (" + facts + ")",
         true,
         elections(problem.elections()).strip(),
@@ -232,14 +234,14 @@ public record PastText(CheckReport present) {
   }
 
   /** Effects that the counters show are not listed after a cause. */
-  private static Problem problem(CountedProblem problem) {
+  private static Problem problem(CountedProblem problem, String impact) {
     String title = CounterText.of(problem);
     return new Problem(
         title,
         CounterText.evidence(problem),
         title,
         problem.kind().blamesMember(),
-        "",
+        impact,
         CounterText.next(problem));
   }
 
@@ -248,7 +250,7 @@ public record PastText(CheckReport present) {
     String facts = HistoryText.facts(risk, present.time());
     return new Problem(
         title,
-        facts,
+        risk.member() + ": " + facts,
         title + " (" + facts + ")",
         true,
         HistoryText.impact(risk),

@@ -7,6 +7,7 @@ import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.common.text.Plural;
 import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Contributor;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.watch.history.RecordedFinding;
@@ -220,11 +221,25 @@ public final class HistoryText {
     if (finding.member().equals(Finding.CLUSTER)) {
       return List.of();
     }
-    if (!local) {
+    if (!local && (finding.stallNanos() > 0 || finding.cause() != Cause.CPU_STARVED)) {
       return List.of(
           Step.run(
               "Only its own node sees the reason. Run on " + finding.member(),
               "sudo etcd-probe check"));
+    }
+    String search =
+        switch (reason == null ? null : reason.kind()) {
+          case STOPPED ->
+              "Find what sent SIGSTOP to etcd at that time, such as a debugger or a script.";
+          case FROZEN_FILESYSTEM ->
+              "Find the job that froze the file system, such as a snapshot or a backup.";
+          case FROZEN_CGROUP -> "Find what paused etcd's container or unit at that time.";
+          case LOG_OUTPUT ->
+              "Check the program that reads etcd's log, such as journald or the container runtime.";
+          case null, default -> "";
+        };
+    if (!search.isEmpty()) {
+      return List.of(Step.of(search));
     }
     boolean device =
         reason == null || reason.kind() == WaitReason.DEVICE || reason.kind() == WaitReason.DISK;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.check.PastJudge;
+import io.etcdprobe.core.check.PastReport;
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stall.StallReason;
@@ -13,6 +14,7 @@ import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.explain.LookbackPeriod;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.history.Risk;
 import io.etcdprobe.core.watch.history.WeekBuilder;
 import java.time.Duration;
@@ -70,7 +72,7 @@ class RecordedPastTest {
     assertThat(report.headline()).isEqualTo("m2: disk stalls, 29m35s ago. It is fine now");
     assertThat(rows(report))
         .containsExactly(
-            "WARNING Earlier stalled for 25s at 03:00:00 UTC, while pod backup/nightly wrote 28"
+            "WARNING Earlier m2: stalled for 25s at 03:00:00 UTC, while pod backup/nightly wrote 28"
                 + " MB/s to the same device");
     assertThat(report.next().getFirst().text())
         .isEqualTo("Limit pod backup/nightly, or move it to another disk.");
@@ -87,8 +89,8 @@ class RecordedPastTest {
             "m2's longest stall in the last day used 70% of the election timeout. It is fine now");
     assertThat(rows(report))
         .contains(
-            "WARNING Risk 700ms of 1s at 03:00:00 UTC, while pod backup/nightly wrote 28 MB/s to"
-                + " the same device");
+            "WARNING Risk m2: 700ms of 1s at 03:00:00 UTC, while pod backup/nightly wrote 28 MB/s"
+                + " to the same device");
     assertThat(check(9, new LookbackPeriod(Duration.ofHours(5), true)).status())
         .isEqualTo(Status.OK);
   }
@@ -102,8 +104,8 @@ class RecordedPastTest {
     assertThat(report.headline()).startsWith("m2 stalls every day at about 03:00 UTC");
     assertThat(rows(report))
         .contains(
-            "WARNING Risk on 5 of the last 5 days, for up to 300ms, while pod backup/nightly wrote"
-                + " 28 MB/s to the same device");
+            "WARNING Risk m2: on 5 of the last 5 days, for up to 300ms, while pod backup/nightly"
+                + " wrote 28 MB/s to the same device");
   }
 
   @Test
@@ -115,6 +117,34 @@ class RecordedPastTest {
   }
 
   @Test
+  void showsARecordedHangBesideAPresentFindingWithTheSameCause() {
+    week.incident(WeekBuilder.finding("m2", Cause.CPU_STARVED, 3, 8000 * MS));
+    WatchReport steal =
+        WatchReport.unknown(WeekBuilder.at(3.01))
+            .withFindings(List.of(WeekBuilder.finding("m2", Cause.CPU_STARVED, 3.01, 0)));
+    CheckReport present =
+        new CheckReport(
+            Tool.version("test"),
+            steal.time(),
+            Status.WARNING,
+            "m2: CPU starved",
+            "",
+            List.of(),
+            "",
+            List.of(),
+            steal,
+            null);
+    PastReport past =
+        new PastJudge(week.until(3.01), LookbackPeriod.DEFAULT)
+            .judge(List.of(), 3, null, List.of());
+
+    assertThat(rows(new PastText(present).with(past, null, "m2")))
+        .singleElement()
+        .asString()
+        .contains("stalled for 8s");
+  }
+
+  @Test
   void comparesASlowerDiskWithItsPastAndItsPeers() {
     week.latency("m3", 72, 168, 5 * MS, 10);
 
@@ -123,8 +153,8 @@ class RecordedPastTest {
     assertThat(report.headline()).startsWith("m3's disk has become slower");
     assertThat(rows(report))
         .contains(
-            "WARNING Risk mean fsync 5ms in the last day, 1ms at a similar load 1 day ago, and at"
-                + " most 1ms on its peers");
+            "WARNING Risk m3: mean fsync 5ms in the last day, 1ms at a similar load 1 day ago, and"
+                + " at most 1ms on its peers");
     assertThat(report.next().getFirst().text()).isEqualTo("Measure the disk on m3 at a quiet time");
   }
 

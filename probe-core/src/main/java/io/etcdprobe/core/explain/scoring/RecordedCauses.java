@@ -20,6 +20,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -161,13 +162,23 @@ public record RecordedCauses(List<RecordedIncident> recorded, Map<String, String
       }
     }
     List<Suspect> suspects = new ArrayList<>();
-    for (RecordedFinding each : incident.findings()) {
+    // If the cluster lost its leader or its quorum, the members that were down are the cause.
+    boolean ofCluster =
+        incident.main().finding().member().equals(Finding.CLUSTER) && !incident.main().explains();
+    Predicate<RecordedFinding> missing =
+        each -> ofCluster && each.finding().cause() == Cause.MEMBER_DOWN;
+    for (RecordedFinding each :
+        incident.findings().stream()
+            .sorted(Comparator.comparing(missing.negate()::test))
+            .toList()) {
       Finding finding = each.finding();
       String cause = finding.cause().key();
       Event warning =
           event(incident, EventType.WARNED_OF, finding.member(), cause, time(each), finding.text());
       course.add(warning);
-      if (suspects.isEmpty() || (each.explains() && finding.severity() != Severity.INFO)) {
+      if (suspects.isEmpty()
+          || missing.test(each)
+          || (each.explains() && finding.severity() != Severity.INFO)) {
         suspects.add(suspect(each, warning, logged));
       }
     }
@@ -180,8 +191,9 @@ public record RecordedCauses(List<RecordedIncident> recorded, Map<String, String
                 .filter(each -> includes(List.of(near), each.time().toNanos()))
                 .mapToInt(Incident::elections)
                 .sum());
+    // A leader that shuts down hands over, which a sidecar cannot always tell from an election.
     boolean leadership =
-        elections > 0
+        (elections > 0 && !(incident.mayBePlanned() && logged.isEmpty()))
             || incident.findings().stream()
                 .anyMatch(each -> each.finding().cause() == Cause.NO_LEADER);
     Optional<Incident> worst = logged.stream().min(Incident.WORST_FIRST);

@@ -211,7 +211,7 @@ public final class HistoryRecorder {
         save(incident.record(), now);
       }
     }
-    open.removeIf(incident -> incident.over(now));
+    open.removeIf(OpenIncident::over);
   }
 
   /**

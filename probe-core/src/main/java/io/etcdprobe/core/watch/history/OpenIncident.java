@@ -55,13 +55,14 @@ final class OpenIncident {
     return open.contains(key(finding));
   }
 
+  /** Returns whether a new finding belongs to this incident. */
   boolean accepts(Instant now) {
     return now.isBefore(grown.plus(TOGETHER));
   }
 
-  /** Returns whether all findings have ended, and no new one can join. */
-  boolean over(Instant now) {
-    return open.isEmpty() && !accepts(now);
+  /** Returns whether all findings have ended. */
+  boolean over() {
+    return open.isEmpty();
   }
 
   /** Updates the incident with its findings that are open now, which may be none. */

@@ -55,8 +55,11 @@ public record RecordedFinding(Finding finding, Instant from, Instant to) {
 
   static RecordedFinding of(Finding found, Instant now) {
     StallPeriod stall = found.latestStall();
+    // A finding can be older than its stall, because it began with something else, such as steal.
     Instant from =
-        stall != null && stall.from().isBefore(found.since()) ? stall.from() : found.since();
+        stall != null && (found.stallNanos() > 0 || stall.from().isBefore(found.since()))
+            ? stall.from()
+            : found.since();
     // A finding stays open for a while after its stall has ended.
     Instant to = stall == null ? now : stall.to();
     // A sidecar that was starved itself reports a long silence late.
@@ -94,10 +97,20 @@ public record RecordedFinding(Finding finding, Instant from, Instant to) {
     }
     // A finding outlasts its stall, and forgets the stall's time before it ends.
     boolean lingers = finding.latestStall() != null && later.finding.latestStall() == null;
-    return new RecordedFinding(
-        kept,
-        Collections.min(List.of(from, later.from)),
-        lingers || to.isAfter(later.to) ? to : later.to);
+    if (lingers || (stalled() && !later.stalled())) {
+      return new RecordedFinding(kept, from, to);
+    }
+    return later.stalled() && !stalled()
+        ? new RecordedFinding(kept, later.from, later.to)
+        : new RecordedFinding(
+            kept,
+            Collections.min(List.of(from, later.from)),
+            Collections.max(List.of(to, later.to)));
+  }
+
+  /** Returns whether the finding has a measured stall. */
+  public boolean stalled() {
+    return finding.stallNanos() > 0;
   }
 
   /**
@@ -187,7 +200,11 @@ public record RecordedFinding(Finding finding, Instant from, Instant to) {
 
   /** Returns whether the finding names the cause of a disruption, and not only its symptom. */
   public boolean explains() {
+    // Steal or CPU pressure can go on for hours, whatever else happens meanwhile.
+    boolean background =
+        finding.cause() == Cause.CPU_STARVED && !stalled() && finding.reason() == null;
     return disrupted()
+        && !background
         && (finding.reason() != null
             || finding.cause() == Cause.SHARED_STALL
             || !(SYMPTOMS.contains(finding.cause()) || finding.member().equals(Finding.CLUSTER)));

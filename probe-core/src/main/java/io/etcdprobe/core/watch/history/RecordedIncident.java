@@ -1,9 +1,11 @@
 package io.etcdprobe.core.watch.history;
 
 import io.etcdprobe.core.common.json.MaybeUnknown;
+import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Severity;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -55,9 +57,22 @@ public record RecordedIncident(
     return Collections.max(findings.stream().map(RecordedFinding::to).toList());
   }
 
-  /** Returns the worst severity. It is info if there was only a short stall. */
+  /**
+   * Returns the worst severity. It is info if there was only a short stall. In a disruption, a
+   * member that was down at about the same time does not count.
+   */
   public Severity severity() {
-    return Collections.max(findings.stream().map(each -> each.finding().severity()).toList());
+    return findings.stream()
+        .filter(each -> each.disrupted() || !main().disrupted())
+        .map(each -> each.finding().severity())
+        .max(Comparator.naturalOrder())
+        .orElseThrow();
+  }
+
+  /** Returns whether members were only down for a while, as in a planned restart. */
+  public boolean mayBePlanned() {
+    Cause cause = main().finding().cause();
+    return cause == Cause.MEMBER_DOWN || cause == Cause.NOT_STARTED || cause == Cause.NOT_SERVING;
   }
 
   /** Returns the number of leader changes that nobody asked for. */

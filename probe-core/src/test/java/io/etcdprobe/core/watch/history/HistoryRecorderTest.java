@@ -11,6 +11,7 @@ import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.finding.StallPeriod;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.watch.heatmap.Heatmap;
@@ -186,6 +187,33 @@ class HistoryRecorderTest implements HistoryRecorder.Listener {
     RecordedFinding main = history().incidents().getFirst().main();
     assertThat(main.finding().text()).containsPattern("2\\d(\\.\\d)?s");
     assertThat(Duration.between(main.from(), main.to()).toSeconds()).isBetween(23L, 32L);
+  }
+
+  @Test
+  void takesTheTimeOfAStallFromTheStallAndNotFromTheFindingThatItJoined() {
+    Finding steal = WeekBuilder.finding("m2", Cause.CPU_STARVED, 1, 0);
+    Finding stall = WeekBuilder.finding("m2", Cause.CPU_STARVED, 1.1, 8000 * MS);
+    Finding joined = RecordBuilder.from(stall).with("since", steal.since()).build();
+
+    RecordedFinding recorded =
+        RecordedFinding.of(steal, WeekBuilder.at(1.05))
+            .and(RecordedFinding.of(joined, WeekBuilder.at(1.11)))
+            .and(RecordedFinding.of(steal, WeekBuilder.at(2)));
+
+    assertThat(new StallPeriod(recorded.from(), recorded.to())).isEqualTo(stall.latestStall());
+  }
+
+  @Test
+  void startsANewIncidentAfterAllFindingsHaveEnded() {
+    cluster
+        .healthy(20)
+        .run(8, () -> cluster.follower.silent(ReadError.Kind.REFUSED, 1))
+        .healthy(40)
+        .stall(1.5);
+
+    assertThat(history().incidents())
+        .extracting(RecordedIncident::mayBePlanned)
+        .containsExactly(true, false);
   }
 
   @Test
