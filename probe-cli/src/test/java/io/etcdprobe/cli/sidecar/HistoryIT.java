@@ -18,6 +18,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -75,26 +76,37 @@ class HistoryIT {
     assertThat(get(sidecar, "/metrics")).contains("cause=\"cpu-starved\"");
     assertThat(get(sidecar, "/")).contains("SIGSTOP");
     run("fsfreeze", "--unfreeze", volume.toString());
-    sidecar.until("the finding ends", () -> sidecar.printed().contains("\"event\":\"ended\""));
 
-    // Direct I/O copies what the device has, without the page cache.
-    Path image = memory.resolve("after-power-cut");
-    run("dd", "if=" + disk.device(), "of=" + image, "bs=1M", "iflag=direct");
+    Path recovered =
+        Waits.await("the incident has reached the device")
+            .pollInterval(Duration.ofSeconds(2))
+            .until(this::afterPowerCut, HistoryIT::hasTheStall);
     sidecar.signal("KILL");
-    Path recovered = mount(image.toString(), "loop", "recovered").resolve("history");
 
     assertThat(sidecar.stderr()).doesNotContain("history:");
     Result result =
-        Waits.await("the present is fine")
-            .until(
-                () ->
-                    ProbeProcess.inside(
-                        "check", "--endpoints=" + member.url(), "--history=" + recovered),
-                each -> each.status() == 0 || each.text().contains("It is fine now"));
+        ProbeProcess.inside("check", "--endpoints=" + member.url(), "--history=" + recovered, "-v");
+    assertThat(result.status()).as("%s", result).isBetween(1, 2);
     assertThat(result.text())
-        .startsWith("WARNING")
         .contains("etcd was stopped by a signal (SIGSTOP)")
         .containsPattern("stall.* [0-9:]{8} UTC");
+  }
+
+  /** Returns the history on a copy of the device. Direct I/O leaves out the page cache. */
+  private Path afterPowerCut() throws Exception {
+    Path image = Files.createTempFile(memory, "copy", "");
+    run("dd", "if=" + disk.device(), "of=" + image, "bs=1M", "iflag=direct", "conv=sparse");
+    return mount(image.toString(), "loop", String.valueOf(image.getFileName())).resolve("history");
+  }
+
+  private static boolean hasTheStall(Path history) {
+    try {
+      return new HistoryFiles(history)
+          .read(Instant.now()).history().incidents().stream()
+              .anyMatch(each -> each.main().finding().reason() != null && each.main().stalled());
+    } catch (IOException notYet) {
+      return false;
+    }
   }
 
   @Test
