@@ -211,9 +211,10 @@ class SidecarIT {
     assertThat(result.out()).isEmpty();
     assertThat(status(url + "/-/healthy")).isZero();
     // The finding is in the old or the new events file, depending on whether it occurred before or
-    // after the log rotation.
+    // after the log rotation. The silent port stops accepting connections once other tests have
+    // filled its backlog, and that changes the cause.
     assertThat(Files.readString(scratch.resolve("events.1")) + Files.readString(events))
-        .contains("\"member-down\"");
+        .containsAnyOf("\"unresponsive\"", "\"member-down\"");
   }
 
   @Concurrent
