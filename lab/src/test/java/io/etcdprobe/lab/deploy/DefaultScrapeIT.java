@@ -71,6 +71,7 @@ class DefaultScrapeIT {
     ProcessBuilder builder =
         new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
     builder.environment().keySet().removeIf(name -> name.startsWith("ETCD"));
+    builder.environment().put("ETCD_PROBE_HISTORY", "off");
     Process namespaces = builder.start();
     try {
       await("the sidecar listens").until(() -> Files.readString(log).contains("listening on"));

@@ -108,6 +108,7 @@ public final class Namespaces implements AutoCloseable {
     // Remove the ETCD_PROBE_ environment variables that configure this test. A sidecar would read
     // them as its own settings and reject them as unknown.
     builder.environment().keySet().removeIf(key -> key.startsWith("ETCD_PROBE_"));
+    builder.environment().put("ETCD_PROBE_HISTORY", "off");
     Process process = builder.start();
     processes.add(process);
     return process;
