@@ -15,7 +15,11 @@ public final class Steps {
         .map(step ->
             step.command().isEmpty()
                 ? step.text()
-                : step.text() + ": `" + String.join(" ", step.command()) + "`")
+                : step.text()
+                    + (step.node() == null ? "" : " (on " + step.node() + ")")
+                    + ": `"
+                    + String.join(" ", step.command())
+                    + "`")
         .collect(Collectors.joining(" "));
   }
 }

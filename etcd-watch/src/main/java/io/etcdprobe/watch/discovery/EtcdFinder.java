@@ -203,17 +203,12 @@ public final class EtcdFinder {
         OneLine.of(Objects.requireNonNullElse(flags.value("name"), owner.id())),
         owner.id(),
         owner.clusterId(),
-        flags.peerUrls(),
-        etcd.logCommand());
+        flags.peerUrls());
   }
 
   /** Reads the flags of a stopped member from the files of its distribution. */
   public StartSettings flags(LocalEtcd stopped) {
-    return settings(
-        Layout.ALL.stream()
-            .filter(layout -> layout.name().equals(stopped.distribution()))
-            .findFirst()
-            .orElse(Layout.OTHER));
+    return settings(Layout.named(stopped.distribution()));
   }
 
   /** Returns whether a process has neither the data nor the port of the installed member. */
@@ -338,8 +333,12 @@ public final class EtcdFinder {
 
   /** Returns the directory described in {@link LocalEtcd#futureDataDirectory()}. */
   public Path futureDataDirectory() {
-    Layout layout = Layout.ALL.stream().filter(this::isInstalled).findFirst().orElse(Layout.OTHER);
-    return dataDirectory(settings(layout));
+    return dataDirectory(settings(Objects.requireNonNullElse(installedLayout(), Layout.OTHER)));
+  }
+
+  /** Returns the layout of the installed distribution, or null if there is none. */
+  @Nullable Layout installedLayout() {
+    return Layout.ALL.stream().filter(this::isInstalled).findFirst().orElse(null);
   }
 
   /**
@@ -657,7 +656,7 @@ public final class EtcdFinder {
     return Files.exists(path(layout.marker()));
   }
 
-  private StartSettings settings(Layout layout) {
+  StartSettings settings(Layout layout) {
     Map<String, String> values = new HashMap<>(layout.defaults());
     String text = Objects.requireNonNullElse(text(layout.settingsFile()), "");
     if (layout.settingsFile().endsWith("/config")) {
@@ -710,7 +709,7 @@ public final class EtcdFinder {
     return Path.of(root + "/" + file);
   }
 
-  private @Nullable String text(String file) {
+  @Nullable String text(String file) {
     return Files.isRegularFile(path(file)) ? SmallFile.head(path(file), MAX_FILE_BYTES) : null;
   }
 }

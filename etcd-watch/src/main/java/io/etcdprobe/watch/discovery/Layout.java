@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.discovery;
 
+import io.etcdprobe.core.common.installation.InstallationKind;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -102,6 +103,21 @@ record Layout(
               Map.of("data-dir", "/var/lib/etcd/default"),
               UNIT_LOG),
           OTHER);
+
+  /** Returns the layout with a name, or {@link #OTHER}. */
+  static Layout named(String name) {
+    return ALL.stream().filter(layout -> layout.name.equals(name)).findFirst().orElse(OTHER);
+  }
+
+  /** Returns the row of the table of steps that applies. */
+  InstallationKind kind() {
+    return switch (name) {
+      case "kubeadm" -> InstallationKind.KUBEADM;
+      case "k3s" -> InstallationKind.K3S;
+      case "RKE2" -> InstallationKind.RKE2;
+      default -> log.equals(UNIT_LOG) ? InstallationKind.SYSTEMD : InstallationKind.OTHER;
+    };
+  }
 
   private static LogSource pods(String namespace) {
     return new LogSource.Pods(Path.of(POD_LOGS), namespace);

@@ -1,8 +1,8 @@
 package io.etcdprobe.watch.engine;
 
 import io.etcdprobe.core.canstop.ClusterAvailability;
+import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.limit.Status;
-import io.etcdprobe.core.common.text.Etcdctl;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Doubt;
 import io.etcdprobe.core.finding.Finding;
@@ -86,7 +86,7 @@ public final class ClusterProbe implements AutoCloseable {
     private @Nullable LocalHost host;
     private boolean onNode;
     private boolean memberStopped;
-    private Map<String, String> etcdctl = Map.of();
+    private Installation installation = Installation.UNKNOWN;
 
     /** Creates a builder with other sources of time and readings, such as simulated ones. */
     public Builder(SleepClock clock, WatchOptions options, Function<URI, MemberSource> members) {
@@ -132,9 +132,9 @@ public final class ClusterProbe implements AutoCloseable {
       return this;
     }
 
-    /** Adds etcdctl's variables, such as {@code ETCDCTL_CACERT}, to the commands in findings. */
-    public Builder etcdctl(Map<String, String> variables) {
-      etcdctl = Map.copyOf(variables);
+    /** Sets how etcd is installed on this machine, which the steps in findings are fitted to. */
+    public Builder installation(Installation found) {
+      installation = found;
       return this;
     }
 
@@ -316,19 +316,33 @@ public final class ClusterProbe implements AutoCloseable {
       machine.start();
     }
     WatchReport report = watch.judge();
-    report =
-        report.withFindings(
-            report.findings().stream()
-                .map(found ->
-                    found.withAdvice(Etcdctl.withCertificates(found.advice(), setup.etcdctl)))
-                .toList());
     if (host != null) {
       report = host.machine().complete(report, watch.localMember());
     }
+    Installation installation = installation(report);
+    report =
+        report.withFindings(
+            report.findings().stream()
+                .map(found -> found.withAdvice(installation.fit(found.advice())))
+                .toList());
     LOG.debug(
         "{}, with findings {} and doubts {}", report.status(), report.findings(), report.doubts());
     latest = report;
     return report;
+  }
+
+  /** Returns how etcd is installed, with what the latest report adds to that. */
+  public Installation installation() {
+    return installation(latest);
+  }
+
+  private Installation installation(WatchReport report) {
+    return setup.installation.measuring(
+        host == null || setup.memberStopped ? null : watch.localMember(),
+        Stream.ofNullable(report.availability())
+            .flatMap(cluster -> cluster.members().stream())
+            .flatMap(member -> Stream.concat(Stream.of(member.name()), member.urls().stream()))
+            .toList());
   }
 
   /**

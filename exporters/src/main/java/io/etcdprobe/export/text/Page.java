@@ -59,7 +59,7 @@ public record Page(Appendable out, Style style) {
   public void footer(String label, List<Step> steps) {
     String margin = style.heading(label) + " ".repeat(Math.max(1, FOOTER_COLUMNS - label.length()));
     int width = style.width() - FOOTER_COLUMNS;
-    for (Step step : StepText.paragraphs(steps)) {
+    for (Step step : StepText.paragraphs(style.installation().fit(steps))) {
       List<String> lines = wrap(clean(step.text()), width);
       if (!step.command().isEmpty()) {
         lines.addAll(command(step.command(), width));

@@ -1,6 +1,5 @@
 package io.etcdprobe.export.text;
 
-import io.etcdprobe.core.common.text.Etcdctl;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.common.text.Step;
 import java.util.ArrayList;
@@ -22,13 +21,12 @@ public final class StepText {
    * have no command.
    */
   public static List<Step> paragraphs(List<Step> steps) {
-    Step lacking = Etcdctl.lackingCertificates(steps).orElse(null);
     List<Step> paragraphs = new ArrayList<>();
     List<String> texts = new ArrayList<>();
     for (Step step : steps) {
       texts.add(step.text());
       if (!step.command().isEmpty()) {
-        String end = step.equals(lacking) ? " (add your TLS flags):" : ":";
+        String end = step.node() == null ? ":" : " (on " + step.node() + "):";
         paragraphs.add(new Step(String.join(" ", texts) + end, step.command()));
         texts.clear();
       }

@@ -1,5 +1,6 @@
 package io.etcdprobe.export.text;
 
+import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.Severity;
 
@@ -10,8 +11,15 @@ import io.etcdprobe.core.finding.Severity;
  * @param unicode whether the output character set has µ and block characters
  * @param width the page width in columns, 40 or more
  * @param verbose whether to also print statistics, sources and methods ({@code -v})
+ * @param installation what the steps on the page are fitted to
  */
-public record Style(boolean colour, boolean unicode, int width, boolean verbose) {
+public record Style(
+    boolean colour, boolean unicode, int width, boolean verbose, Installation installation) {
+
+  /** Creates a style for a reader about whose machine nothing is known. */
+  public Style(boolean colour, boolean unicode, int width, boolean verbose) {
+    this(colour, unicode, width, verbose, Installation.UNKNOWN);
+  }
 
   /** Creates a style for the default, non-verbose output. */
   public Style(boolean colour, boolean unicode, int width) {
@@ -27,6 +35,11 @@ public record Style(boolean colour, boolean unicode, int width, boolean verbose)
     if (width < 40) {
       throw new IllegalArgumentException("the width must be at least 40 columns, but is " + width);
     }
+  }
+
+  /** Returns a copy whose steps are fitted to an installation. */
+  public Style fittedTo(Installation other) {
+    return new Style(colour, unicode, width, verbose, other);
   }
 
   public String heading(String text) {

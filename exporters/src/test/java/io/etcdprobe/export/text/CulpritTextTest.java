@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.attribution.host.SidecarUsers;
 import io.etcdprobe.core.common.json.Tool;
-import io.etcdprobe.core.common.text.Etcdctl;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Contributor;
@@ -50,7 +49,9 @@ class CulpritTextTest {
             Cause.DISK_STALL,
             "fsync took 1.9s on the leader, long enough to trigger an election (900ms), with 4"
                 + " stalls in 20s (assuming a 100ms heartbeat interval and a 1s election timeout)");
-    Step move = Etcdctl.step("First move the leadership", "http://m1:2379", "move-leader 2");
+    Step move =
+        Step.run("First move the leadership", "sudo etcd-probe can-stop m1 --move-leader")
+            .as(Step.Action.MOVE_LEADER);
     WatchReport sidecar =
         WatchReports.healthy()
             .withFindings(

@@ -2,10 +2,8 @@ package io.etcdprobe.export.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.core.common.text.Etcdctl;
 import io.etcdprobe.core.common.text.Step;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class StepTextTest {
@@ -41,13 +39,8 @@ class StepTextTest {
   }
 
   @Test
-  void asksForTlsFlagsOnceIfTheCertificatesAreUnknown() {
-    List<Step> steps =
-        List.of(
-            Etcdctl.step("Plain", "http://a", "defrag"),
-            Etcdctl.step("First", "https://a", "defrag"),
-            Etcdctl.step("Then", "https://a", "alarm disarm"));
-    assertThat(StepText.line(Etcdctl.withCertificates(steps, Map.of())))
-        .contains("Plain: ", "First (add your TLS flags): ", "Then: ");
+  void namesTheNodeOnWhichACommandMustRun() {
+    assertThat(StepText.line(List.of(Step.check("See why", "m2"))))
+        .isEqualTo("See why (on m2): `sudo etcd-probe check`");
   }
 }

@@ -6,6 +6,7 @@ import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.latency.Phase;
 import io.etcdprobe.core.common.stall.Stall;
 import io.etcdprobe.core.common.stall.StallOrigin;
+import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.disk.Bound;
 import io.etcdprobe.core.disk.DiskEvidence;
@@ -205,7 +206,7 @@ final class ReportBuilder {
               TargetWarning.CPU_CONTENTION,
               "the writing thread waited " + LatencyText.of(runDelayNanos) + " in total for a CPU",
               false,
-              Step.run("Find what keeps the CPUs busy", "top")));
+              Step.run("Find what keeps the CPUs busy", HostCommand.CPU_USERS)));
     }
   }
 

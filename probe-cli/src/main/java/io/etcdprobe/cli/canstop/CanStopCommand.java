@@ -19,7 +19,9 @@ import io.etcdprobe.cli.settings.StoppedMember;
 import io.etcdprobe.core.canstop.StopAnswer;
 import io.etcdprobe.core.canstop.StopPurpose;
 import io.etcdprobe.core.canstop.StopVerdict;
+import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.export.json.DocumentType;
+import io.etcdprobe.export.text.Style;
 import io.etcdprobe.export.text.canstop.StopText;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.discovery.LocalEndpoint;
@@ -164,6 +166,9 @@ public final class CanStopCommand extends ProbeCommand {
 
   private final CountDownLatch stop = new CountDownLatch(1);
 
+  /** How the cluster's member on this machine is installed; null if a sidecar answers. */
+  private @Nullable Installation installation;
+
   @Override
   public Integer call() throws Exception {
     LibraryLogs.silence();
@@ -294,6 +299,7 @@ public final class CanStopCommand extends ProbeCommand {
         AccessOptions.checkConnection(settings, sources);
       }
       AccessOptions.announce(settings);
+      installation = probe.installation();
       HistoryOption.Found past = reading.await(Instant.now());
       if (moveLeader && past.problem() != null) {
         System.err.println("history: " + past.problem());
@@ -324,7 +330,10 @@ public final class CanStopCommand extends ProbeCommand {
   }
 
   private int print(StopAnswer answer) throws IOException, ProbeException {
-    print(List.of(answer), StopText.full(answer, display.style()));
+    Style style = display.style();
+    print(
+        List.of(answer),
+        StopText.full(answer, installation == null ? style : style.fittedTo(installation)));
     return ExitStatus.of(answer.verdict());
   }
 

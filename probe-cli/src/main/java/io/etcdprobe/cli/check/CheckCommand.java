@@ -14,6 +14,7 @@ import io.etcdprobe.cli.common.ProbeCommand;
 import io.etcdprobe.cli.common.ResultOutput;
 import io.etcdprobe.cli.common.StopSignals;
 import io.etcdprobe.cli.common.UsageException;
+import io.etcdprobe.cli.common.UserShell;
 import io.etcdprobe.cli.common.Version;
 import io.etcdprobe.cli.fleet.FleetWatch;
 import io.etcdprobe.cli.settings.AccessOptions;
@@ -23,6 +24,7 @@ import io.etcdprobe.cli.settings.SidecarAddress;
 import io.etcdprobe.cli.settings.StoppedMember;
 import io.etcdprobe.cli.watch.ClusterArguments;
 import io.etcdprobe.core.check.CheckReport;
+import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.timing.ElectionTiming;
@@ -43,6 +45,7 @@ import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.client.access.ClientUrl;
 import io.etcdprobe.watch.client.http.SidecarHttp;
 import io.etcdprobe.watch.discovery.EtcdFinder;
+import io.etcdprobe.watch.discovery.Installations;
 import io.etcdprobe.watch.discovery.LocalEndpoint;
 import io.etcdprobe.watch.discovery.LocalEtcd;
 import io.etcdprobe.watch.discovery.LogSource;
@@ -226,7 +229,10 @@ public final class CheckCommand extends ProbeCommand {
           new BundleOutput(file, redact, settings, sidecar, cluster.access(), history);
       CheckReport report;
       try {
-        report = settings == null ? ask(Objects.requireNonNull(sidecar)) : check(settings);
+        report =
+            settings == null
+                ? ask(Objects.requireNonNull(sidecar))
+                : fit(check(settings), settings);
       } catch (ProbeException unreachable) {
         bundle.saveWithoutResult(unreachable);
         throw unreachable;
@@ -265,6 +271,18 @@ public final class CheckCommand extends ProbeCommand {
       }
       return checkStopped(etcd, settings);
     }
+  }
+
+  /** Fits the steps that were added after the engine's report, or without one. */
+  private CheckReport fit(CheckReport report, Settings settings) {
+    ClusterProbe probe = running;
+    Installation installation =
+        probe != null
+            ? probe.installation()
+            : settings.local() == null
+                ? new Installations(EtcdFinder.SYSTEM, UserShell.get()).withoutData()
+                : settings.installation(UserShell.get());
+    return report.withNext(installation.fit(report.next()));
   }
 
   /** Starts to read the history. Returns null if only the present is checked. */

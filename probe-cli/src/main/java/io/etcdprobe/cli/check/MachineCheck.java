@@ -95,10 +95,9 @@ final class MachineCheck {
     if (directory != null) {
       items.add(volume(directory));
     }
-    Step why = Step.run("Find out why etcd exited", etcd.logCommand());
-    Step elsewhere =
-        Step.run(
-            "To check the other members, run this on one of their nodes", "sudo etcd-probe check");
+    Step why = Step.readLog("Find out why etcd exited", null);
+    Step start = Step.start("If it should run, start it.", null);
+    Step elsewhere = Step.check("Check the rest of the cluster", "another member");
     return new CheckReport(
         tool,
         now,
@@ -109,7 +108,7 @@ final class MachineCheck {
         alone
             ? "All reads and writes fail, because the cluster has no other member."
             : "The cluster is missing one member. If that leaves no quorum, all writes fail.",
-        alone ? List.of(why) : List.of(why, elsewhere),
+        alone ? List.of(why, start) : List.of(why, start, elsewhere),
         null,
         null);
   }

@@ -1,5 +1,6 @@
 package io.etcdprobe.cli.common;
 
+import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.export.text.Style;
 import picocli.CommandLine.Option;
 
@@ -17,6 +18,11 @@ public final class Display {
   /** Returns the style for standard output, at the terminal's current width. */
   public Style style() {
     Style screen = Screen.style(noColor);
-    return new Style(screen.colour(), screen.unicode(), screen.width(), verbose);
+    return new Style(
+        screen.colour(),
+        screen.unicode(),
+        screen.width(),
+        verbose,
+        Installation.without(UserShell.get()));
   }
 }

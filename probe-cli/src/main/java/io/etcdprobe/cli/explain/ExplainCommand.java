@@ -7,6 +7,7 @@ import io.etcdprobe.cli.common.FormatOption;
 import io.etcdprobe.cli.common.ProbeCommand;
 import io.etcdprobe.cli.common.ResultOutput;
 import io.etcdprobe.cli.common.UsageException;
+import io.etcdprobe.cli.common.UserShell;
 import io.etcdprobe.cli.common.Version;
 import io.etcdprobe.cli.settings.HistoryOption;
 import io.etcdprobe.cli.settings.TimingOptions;
@@ -14,12 +15,14 @@ import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.report.ExplainChapter;
+import io.etcdprobe.export.text.Style;
 import io.etcdprobe.export.text.explain.IncidentSummary;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.fsync.posix.Terminal;
 import io.etcdprobe.watch.client.access.AccessException;
 import io.etcdprobe.watch.client.parse.SourceException;
 import io.etcdprobe.watch.discovery.EtcdFinder;
+import io.etcdprobe.watch.discovery.Installations;
 import io.etcdprobe.watch.discovery.LogSource;
 import io.etcdprobe.watch.explain.local.LogTail;
 import io.etcdprobe.watch.explain.log.HistoryReader;
@@ -123,7 +126,7 @@ public final class ExplainCommand extends ProbeCommand {
     try (ResultOutput<Explanation> file = output.open()) {
       Explanation explanation = explain(given);
       file.write(explanation);
-      format.get().print(explanation, display.style(), ofZone, System.out);
+      format.get().print(explanation, style(), ofZone, System.out);
       if (System.out.checkError() && !outputIsPipe()) {
         throw new ProbeException(
             "cannot print the result because standard output is closed or full");
@@ -157,6 +160,18 @@ public final class ExplainCommand extends ProbeCommand {
       }
       return reader.explain(Version.number());
     }
+  }
+
+  /** Returns a style whose steps fit this node's member, if its log is the one that was read. */
+  private Style style() {
+    Style style = display.style();
+    if (!sources.isEmpty() || prometheus.given()) {
+      return style;
+    }
+    Installations installations = new Installations(EtcdFinder.SYSTEM, UserShell.get());
+    EtcdFinder.Found found = EtcdFinder.SYSTEM.ofNode();
+    return style.fittedTo(
+        found == null ? installations.withoutData() : installations.of(found.etcd()));
   }
 
   /** Reads the history and the log. One of them is enough. */

@@ -1,6 +1,7 @@
 package io.etcdprobe.cli.settings;
 
 import io.etcdprobe.cli.common.UsageException;
+import io.etcdprobe.cli.common.UserShell;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.client.access.Access;
 import io.etcdprobe.watch.client.access.AccessException;
@@ -205,7 +206,7 @@ public final class AccessOptions {
       return ClusterProbe.of(options, sources)
           .memberStopped(local != null && !local.running())
           .onNode(settings.isLocal(options.endpoints().getFirst()))
-          .etcdctl(settings.etcdctlCertificates());
+          .installation(settings.installation(UserShell.get()));
     } catch (IllegalArgumentException refused) {
       throw new UsageException(String.valueOf(refused.getMessage()));
     }

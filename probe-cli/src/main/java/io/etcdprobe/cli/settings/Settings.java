@@ -1,12 +1,16 @@
 package io.etcdprobe.cli.settings;
 
 import io.etcdprobe.cli.common.UsageException;
+import io.etcdprobe.core.common.installation.Installation;
+import io.etcdprobe.core.common.installation.Shell;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.export.text.SpellingSuggestion;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.client.access.Access;
 import io.etcdprobe.watch.client.access.ClientUrl;
 import io.etcdprobe.watch.client.access.FileOpener;
 import io.etcdprobe.watch.discovery.EtcdFinder;
+import io.etcdprobe.watch.discovery.Installations;
 import io.etcdprobe.watch.discovery.LocalEndpoint;
 import io.etcdprobe.watch.discovery.LocalEtcd;
 import java.net.URI;
@@ -53,6 +57,17 @@ public final class Settings {
       Pattern.compile(
           PREFIX
               + "(.*_)?(SERVICE_HOST|SERVICE_PORT(_.*)?|PORT|PORT_[0-9]+_(TCP|UDP|SCTP)(_(PROTO|PORT|ADDR))?)");
+
+  /** The settings that another command needs in order to connect in the same way. */
+  private static final List<Setting<?>> CONNECTION =
+      List.of(
+          ClusterOptions.ENDPOINTS,
+          ClusterOptions.CACERT,
+          ClusterOptions.CERT,
+          ClusterOptions.KEY,
+          ClusterOptions.SERVER_NAME,
+          ClusterOptions.USER,
+          ClusterOptions.PASSWORD_FILE);
 
   private final Map<Setting<?>, SettingValue> values = new HashMap<>();
   private final List<String> faults = new ArrayList<>();
@@ -223,21 +238,27 @@ public final class Settings {
         || given(ClusterOptions.USER);
   }
 
-  /**
-   * Returns a map from etcdctl's variable names, such as {@code ETCDCTL_CACERT}, to the certificate
-   * and key files in use.
-   */
-  public Map<String, String> etcdctlCertificates() {
+  /** Returns how the local member is installed, with steps that connect as these settings do. */
+  public Installation installation(Shell shell) {
+    List<String> options = new ArrayList<>();
     Map<String, String> variables = new HashMap<>();
-    for (Setting<?> setting :
-        List.of(ClusterOptions.CACERT, ClusterOptions.CERT, ClusterOptions.KEY)) {
+    for (Setting<?> setting : CONNECTION) {
       SettingValue value = get(setting);
+      if (value == null) {
+        continue;
+      }
+      // sudo removes the variables that a value may have come from.
+      if (given(setting) && shell.user() != Shell.User.SERVICE) {
+        options.addAll(Step.of("").words(setting.option()).value(value.text()).command());
+      }
       // etcdctl would resolve a link in another process's files against the node's root.
-      if (value != null && (given(setting) || local == null || local.ofNode())) {
+      if (!setting.equals(ClusterOptions.SERVER_NAME)
+          && !setting.equals(ClusterOptions.PASSWORD_FILE)
+          && (given(setting) || local == null || local.ofNode())) {
         variables.put(EtcdctlVariables.name(setting), value.text());
       }
     }
-    return variables;
+    return new Installations(EtcdFinder.SYSTEM, shell.connected(options, variables)).of(local);
   }
 
   /** Returns whether the user named endpoints, by an option, a file or a variable. */

@@ -9,14 +9,20 @@ import io.etcdprobe.cli.settings.OutputOptions;
 import io.etcdprobe.cli.settings.ProbeOptions;
 import io.etcdprobe.cli.settings.ProtectSettings;
 import io.etcdprobe.cli.settings.SidecarOptions;
+import io.etcdprobe.core.common.installation.Installation;
+import io.etcdprobe.core.common.installation.Shell;
 import io.etcdprobe.core.watch.sidecar.DiskSample;
 import io.etcdprobe.core.watch.sidecar.SidecarReport;
 import io.etcdprobe.export.log.LineSink;
 import io.etcdprobe.export.prometheus.SidecarMetrics;
 import io.etcdprobe.export.server.HttpListener;
 import io.etcdprobe.fsync.probe.DiskProbeOptions;
+import io.etcdprobe.watch.client.access.Access;
 import io.etcdprobe.watch.client.access.AccessException;
+import io.etcdprobe.watch.client.access.ClientUrl;
 import io.etcdprobe.watch.client.access.Credentials;
+import io.etcdprobe.watch.discovery.EtcdFinder;
+import io.etcdprobe.watch.discovery.Installations;
 import io.etcdprobe.watch.discovery.LocalEndpoint;
 import io.etcdprobe.watch.engine.ClusterProbe;
 import io.etcdprobe.watch.engine.LocalHost;
@@ -29,7 +35,11 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -265,6 +275,25 @@ final class SidecarComponents implements AutoCloseable {
     return LocalEndpoint.first(options.cluster().endpoints()).getFirst();
   }
 
+  /** Finds out how the member is installed. In a pod, only the mounted files may show that. */
+  private static Installation installation(SidecarOptions options) {
+    Access access = options.cluster().access();
+    Map<String, String> certificates = new HashMap<>();
+    Optional.ofNullable(access.trustedCa())
+        .ifPresent(file -> certificates.put("ETCDCTL_CACERT", file.toString()));
+    Optional.ofNullable(access.certificate())
+        .ifPresent(file -> certificates.put("ETCDCTL_CERT", file.toString()));
+    Optional.ofNullable(access.key())
+        .ifPresent(file -> certificates.put("ETCDCTL_KEY", file.toString()));
+    Installations finder =
+        new Installations(EtcdFinder.SYSTEM, Shell.UNKNOWN.connected(List.of(), certificates));
+    ClientUrl url = ClientUrl.of(local(options));
+    EtcdFinder.Found found = EtcdFinder.SYSTEM.at(url);
+    return found == null && LocalEndpoint.isLocal(url)
+        ? finder.withoutData()
+        : finder.of(found == null ? null : found.etcd());
+  }
+
   private void observe(DiskSample sample) {
     metrics.observe(sample);
     history.add(sample);
@@ -290,6 +319,7 @@ final class SidecarComponents implements AutoCloseable {
               .protect(wanted.protect(), true, what -> log.write("protect", what))
               .whenUnusual(timer::wake)
               .history(history)
+              .installation(installation(wanted))
               .trace(trace);
       return (given.keys() ? builder.nameKeys(true) : builder).start();
     } catch (IllegalArgumentException refused) {

@@ -46,10 +46,7 @@ final class AlarmCheck {
                 "Restart the member with a larger --quota-backend-bytes, then disarm the alarm",
                 "alarm disarm"))
         : StopReason.no(
-            text,
-            Step.run(
-                "Compact, defragment and disarm the alarm first. To get the commands",
-                "sudo etcd-probe check"));
+            text, Step.run("Clear the alarm first. To see how", "sudo etcd-probe check"));
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.canstop;
 
+import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.member.PeerCertificate;
 import java.time.Duration;
@@ -59,13 +60,14 @@ final class CertificateCheck {
       return Optional.of(
           StopReason.no(
               subject + expires + certificate.notAfter(),
-              Step.of("Renew the certificate first, or the member cannot rejoin.")));
+              Step.renewCertificates(
+                  "Renew the certificate first, or the member cannot rejoin.", member.name())));
     }
     return certificate.notBefore().isAfter(now)
         ? Optional.of(
             StopReason.no(
                 subject + " is not valid before " + certificate.notBefore(),
-                Step.run("Check the clock on each node", "timedatectl")))
+                Step.run("Check the clock", HostCommand.TIME_STATUS).on(Step.EACH_MEMBER)))
         : Optional.empty();
   }
 }

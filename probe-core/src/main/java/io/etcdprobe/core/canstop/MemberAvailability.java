@@ -1,6 +1,5 @@
 package io.etcdprobe.core.canstop;
 
-import io.etcdprobe.core.common.text.Etcdctl;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.member.PeerCertificate;
 import io.etcdprobe.core.member.V2Store;
@@ -133,8 +132,8 @@ public record MemberAvailability(
   /** Returns a step that runs etcdctl against this member. */
   Step etcdctl(String text, String arguments) {
     return urls.isEmpty()
-        ? Step.run(text, "etcdctl " + arguments)
-        : Etcdctl.step(text, urls.getFirst(), arguments);
+        ? Step.etcdctl(text, arguments)
+        : Step.etcdctl(text, urls.getFirst(), arguments);
   }
 
   /** Returns whether the member is a voter and is serving. */

@@ -96,7 +96,7 @@ public record StopAnswer(
             StopVerdict.NO,
             other.text(),
             other.member().isEmpty()
-                ? List.of(Step.run("Delete the key", "etcdctl del etcd-probe/hold"))
+                ? List.of(Step.etcdctl("Delete the key", "del etcd-probe/hold"))
                 : List.of()))
         .held(other);
   }

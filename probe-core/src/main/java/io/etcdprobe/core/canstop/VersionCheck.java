@@ -1,5 +1,6 @@
 package io.etcdprobe.core.canstop;
 
+import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.member.EtcdVersion;
 import io.etcdprobe.core.member.V2Store;
@@ -171,7 +172,7 @@ final class VersionCheck {
     cluster.members().stream()
         .flatMap(each -> Stream.ofNullable(each.v2Store()))
         .forEach(seen::add);
-    String check = "etcdutl check v2store --data-dir DIR";
+    HostCommand check = HostCommand.V2_STORE;
     if (seen.contains(V2Store.IN_USE)) {
       return List.of(
           StopReason.no(

@@ -41,6 +41,12 @@ public record CheckReport(
     @Nullable DiskReport disk,
     @Nullable PastReport earlier) {
 
+  /** Returns a copy with other steps. */
+  public CheckReport withNext(List<Step> steps) {
+    return new CheckReport(
+        tool, time, status, headline, subject, items, impact, steps, watch, disk, earlier);
+  }
+
   /** Raises the status to that of the worst row. */
   public CheckReport {
     status =

@@ -9,6 +9,7 @@ import io.etcdprobe.core.check.CheckReport.Item;
 import io.etcdprobe.core.common.latency.Phase;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.disk.Bound;
 import io.etcdprobe.core.disk.DiskReport;
@@ -202,6 +203,6 @@ public record MachineChecklist(DiskReport disk, @Nullable Boolean clockSynchroni
         new Advice(
             "If clocks drift apart, members can reject new certificates, and their logs can't be"
                 + " compared.",
-            List.of(Step.run("Turn on a time service", "sudo timedatectl set-ntp true"))));
+            List.of(Step.run("Turn on a time service", HostCommand.TIME_SYNC))));
   }
 }

@@ -285,10 +285,10 @@ public record Explanation(
     }
     if (incidents.isEmpty() && members.isEmpty() && totals.isEmpty()) {
       return List.of(
-          Step.run(
-              "Pass etcd's logs or metrics, and check --from and --to if you used them. The log is"
-                  + " in /var/log/pods, or in the journal",
-              "journalctl -u etcd"));
+          Step.readLog(
+              "Pass etcd's logs or metrics, and check --from and --to if you used them. Or let it"
+                  + " find the log",
+              "a member"));
     }
     boolean measured =
         others.isEmpty() && members.stream().allMatch(member -> member.metrics() != null);

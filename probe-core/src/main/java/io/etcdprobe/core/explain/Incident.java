@@ -264,10 +264,13 @@ public record Incident(
     public List<Step> advice() {
       List<Step> first =
           evidence.stream()
-              .flatMap(event -> event.error().stream())
-              .filter(error -> error.explains(cause))
+              .flatMap(event ->
+                  event
+                      .error()
+                      .filter(error -> error.explains(cause))
+                      .map(error -> error.advice(member, event.quote()))
+                      .stream())
               .findFirst()
-              .map(error -> error.advice(member))
               .orElse(cause.advice(member));
       if (mayBeClient()) {
         String client =

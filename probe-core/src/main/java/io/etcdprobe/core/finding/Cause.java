@@ -2,6 +2,7 @@ package io.etcdprobe.core.finding;
 
 import io.etcdprobe.core.common.json.Keyed;
 import io.etcdprobe.core.common.stall.WaitReason;
+import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import java.util.Arrays;
 import java.util.Collections;
@@ -16,60 +17,60 @@ public enum Cause implements Keyed {
   DISK_SLOW(
       "disk slow",
       Felt.THROUGH_ALL,
-      Step.run("On %, find what else uses the disk (needs sysstat)", CulpritSearch.DISK),
+      Step.check("Find what else uses the disk", "%"),
       Step.run(
-          "If nothing does, check for throttling or exhausted burst credits, and measure the disk"
-              + " at a quiet time",
-          "sudo etcd-probe disk --no-burst")),
+              "Check the storage for throttling or exhausted burst credits, and measure the disk at"
+                  + " a quiet time",
+              "sudo etcd-probe disk --no-burst")
+          .on("%")),
   /** Individual fdatasync calls block for about as long as an election timeout. */
   DISK_STALL(
       "disk stalls",
       Felt.THROUGH_ALL,
-      Step.run("On %, find what else uses the disk (needs sysstat)", CulpritSearch.DISK),
+      Step.check("Find what else uses the disk", "%"),
       Step.run(
-          "If nothing does, check for throttling or exhausted burst credits, and measure the disk"
-              + " at a quiet time",
-          "sudo etcd-probe disk --no-burst")),
+              "Check the storage for throttling or exhausted burst credits, and measure the disk at"
+                  + " a quiet time",
+              "sudo etcd-probe disk --no-burst")
+          .on("%")),
   /** The volume is full. */
   DISK_FULL(
       "disk full",
       Step.run(
-          "Free space on the data volume of %, but delete nothing in etcd's directory. To see the"
-              + " volumes",
-          "df -h")),
+              "Free space on the data volume, but delete nothing in etcd's directory. To see the"
+                  + " volumes",
+              HostCommand.FREE_SPACE)
+          .on("%"),
+      Step.of("Then give etcd its own volume, so that nothing else can fill it.")),
   /** The database is near or at its quota. */
   QUOTA(
       "database running out of space",
-      Step.run(
-          "Compact and defragment the database, or raise --quota-backend-bytes, then disarm the"
-              + " alarm. To get the commands, run on %",
-          "sudo etcd-probe check")),
+      Step.check(
+          "Free space in the database, or raise --quota-backend-bytes. To see what fills it", "%")),
   /** The kernel or etcd's log shows that the process gets no CPU time or is paused. */
   CPU_STARVED(
       "CPU starved",
       Felt.THROUGH_ALL,
-      Step.run(
-          "Log in to %. See whether etcd is stopped (state T) or waits for the disk (D), and look"
-              + " for steal (st) and swapping",
-          "ps -L -o stat,wchan -C etcd,k3s-server | sort | uniq -c; vmstat 1 5"),
-      Step.of("If not, check its cgroup limits and whether its log output is blocked.")),
+      Step.check("See what holds etcd up", "%"),
+      Step.of(
+          "Give etcd on % CPUs that no other process or virtual machine competes for, and no CPU"
+              + " limit.")),
   /** The member responds late or not at all, and no measurement shows why. */
   UNRESPONSIVE(
-      "slow or not responding",
-      Felt.THROUGH_ALL,
-      Step.run("To see what etcd is waiting for, run on %", "sudo etcd-probe check")),
+      "slow or not responding", Felt.THROUGH_ALL, Step.check("See what etcd is waiting for", "%")),
   /** The network latency between the member and its peers is high. */
   NETWORK_SLOW(
       "network slow",
       Felt.THROUGH_ALL,
-      Step.run("On %, see the round trip (rtt) to each peer", "ss -ti 'dport = :2380'"),
+      Step.check("Measure the link to each peer", "%"),
       Step.of("Look for traffic that fills the link, such as a backup.")),
   /** Some messages between the member and its peers are delayed or lost. */
   NETWORK_LOSS(
       "packet loss",
       Felt.THROUGH_ALL,
-      Step.run("Look for dropped packets and errors on %", "ip -s link"),
-      Step.run("Then see which link retransmits", "ss -ti 'dport = :2380'")),
+      Step.check("See which link loses packets", "%"),
+      Step.run("Look for drops and errors on the interfaces", HostCommand.INTERFACE_ERRORS)
+          .on("%")),
   /**
    * Requests that need the member's peers are slow. Without disk metrics, the cause could be either
    * a disk or the network.
@@ -77,45 +78,43 @@ public enum Cause implements Keyed {
   SLOW_REQUESTS(
       "slow requests (disk or network)",
       Felt.THROUGH_ALL,
-      Step.run(
-          "To tell the disk from the network, pass --metrics-endpoints, or run on %",
-          "sudo etcd-probe check")),
+      Step.check("Pass --metrics-endpoints, or tell the disk from the network", "%")),
   /** Large packets between the member and its peers are lost, but small ones arrive. */
   NETWORK_MTU(
       "network drops large packets",
       Felt.THROUGH_ALL,
       Step.run(
-          "Compare the MTU on % with that of its peers and the network between them", "ip link")),
+              "Compare the MTU with that of the peers and the network between them",
+              HostCommand.INTERFACES)
+          .on("%")),
   /** The member and its peers cannot reach each other. */
   NETWORK_PARTITION(
       "cut off from its peers",
-      Step.run(
-          "Check the firewalls and routes between % and its peers. To see its connections to them,"
-              + " run there",
-          "ss -tan 'dport = :2380'")),
+      Step.of("Check the firewalls and routes between % and its peers."),
+      Step.check("See which peers it reaches", "%")),
   /** Two followers cannot reach each other, although both can reach the leader. */
   PEER_LINK_DOWN(
       "link between followers down",
-      Step.run(
-          "Check the firewalls and routes between the followers' peer URLs", "etcdctl member list"),
+      Step.etcdctl(
+          "Check the firewalls and routes between the followers' peer URLs", "member list"),
       Step.of("Do not stop the leader until the link is back.")),
   /** The member is not running or does not respond to anyone. */
   MEMBER_DOWN(
       "member down",
-      Step.run("Check whether etcd runs on %", "pgrep -a 'etcd|k3s'"),
-      Step.of("If not, look in its log for the reason, such as a full disk or an OOM kill.")),
+      Step.check("See whether etcd runs, and why not", "%"),
+      Step.of("If % is gone for good, follow \"Replace a member\" in docs/runbook.md.")),
   /** etcd-probe cannot reach the member, but the rest of the cluster can. */
   NOT_REACHABLE(
       "not reachable from here",
-      Step.run(
-          "Pass --endpoints that reach % from here, or run on its node", "sudo etcd-probe check")),
+      Step.of("Pass --endpoints that reach % from here."),
+      Step.check("Or check it from its own node", "%")),
   /** The member was added but never started, so it counts toward the quorum but cannot vote. */
   NOT_STARTED(
       "never started",
-      Step.run(
+      Step.etcdctl(
           "Start etcd on % or remove the member, because it counts toward the quorum. To see its"
               + " ID",
-          "etcdctl member list")),
+          "member list")),
   /**
    * The member counts as a voter but does not serve requests yet, because it is starting or
    * receiving its data from another member.
@@ -126,36 +125,33 @@ public enum Cause implements Keyed {
   /** The cluster has no leader. */
   NO_LEADER(
       "no leader",
-      Step.run(
-          "Start the members that are down, and check the network between the members. Run on each"
-              + " node",
-          "sudo etcd-probe check")),
+      Step.of("Start the members that are down, and check the network between the members."),
+      Step.check("See what is wrong", Step.EACH_MEMBER)),
   /** Requests are waiting, and the cluster commits nothing. */
   WRITES_STALLED(
       "writes are not committing",
       Step.run(
-          "Check the disk on each member's node, and any shared storage",
-          "iostat -x 1 5; sudo dmesg | tail")),
+              "Check the disks, and any storage that the members share. To see errors",
+              HostCommand.KERNEL_ERRORS)
+          .on(Step.EACH_MEMBER)),
   /** The leader changes frequently. */
   LEADER_FLAPPING(
       "frequent leader elections",
       Step.run(
-          "Fix the members' findings first. If there are none, check the disk and the network on"
-              + " each node",
-          "iostat -x 1 5; ip -s link")),
+              "Fix the members' findings first. If there are none, see why each leader was lost",
+              "sudo etcd-probe explain")
+          .on(Step.EACH_MEMBER)),
   /** The member's Raft loop is blocked. */
-  RAFT_STUCK(
-      "Raft loop stuck",
-      Felt.THROUGH_ALL,
-      Step.run("Check the disk on %", "iostat -x 1 5; sudo dmesg | tail")),
+  RAFT_STUCK("Raft loop stuck", Felt.THROUGH_ALL, Step.check("See what etcd is waiting for", "%")),
   /** The member is far behind the leader. */
   FOLLOWER_LAGGING(
       "lagging behind the leader",
-      Step.run("On %, check the disk and the network", "iostat -x 1 5; ip -s link")),
+      Step.check("See whether its disk, CPU or network is slow", "%"),
+      Step.of("Restart no other member until it has caught up.")),
   /** The member receives more requests than it can handle. */
   OVERLOAD(
       "overloaded",
-      Step.run("Find the clients that write or list too much. Run on %", "sudo etcd-probe top")),
+      Step.run("Find the clients that write or list too much", "sudo etcd-probe top")),
   /** The member itself uses a lot of CPU, and even local reads are slow. */
   CLIENT_LOAD(
       "busy with client requests",
@@ -166,28 +162,30 @@ public enum Cause implements Keyed {
   SLOW_WATCHERS(
       "watchers fall behind",
       Step.run(
-          "Restart the client that hangs or is short of CPU. To list the clients, run on %",
-          "ss -tn")),
+              "Restart the client that hangs or is short of CPU. To find one with a large Send-Q",
+              HostCommand.CONNECTIONS)
+          .on("%")),
   /**
    * The member has so many committed entries waiting to be applied that it rejects writes, or soon
    * will.
    */
   APPLY_BACKLOG(
       "apply backlog",
-      Step.run(
-          "Check the database disk and the CPU on %, and find what writes", "sudo etcd-probe top")),
+      Step.run("Find the clients that write too much", "sudo etcd-probe top"),
+      Step.check("See whether its disk or CPU is slow", "%")),
   /** The member is near or at its limit of open files and connections. */
   OPEN_FILES(
       "too many open files",
-      Step.run("Find the client that holds the connections on %", "sudo ss -tnp"),
+      Step.run("Find the client that holds the connections", HostCommand.CONNECTIONS).on("%"),
       Step.of("If all are needed, raise etcd's open file limit and restart it.")),
   /** The member is rewriting its database and serves no reads in the meantime. */
   DEFRAGMENTATION(
       "defragmentation",
       Felt.THROUGH_ALL,
-      Step.of(
-          "Defragment one member at a time, the leader last, and only when much of the file is"
-              + " unused.")),
+      Step.run(
+          "Wait until it is done. Next time, this spares the leader and skips members with little"
+              + " to gain",
+          "sudo etcd-probe defrag --dry-run")),
   /** The member is busy sending or receiving a snapshot, or compacting. */
   MAINTENANCE(
       "snapshot, restore or compaction",
@@ -203,37 +201,33 @@ public enum Cause implements Keyed {
   /** The member acknowledges writes that are not yet on disk ({@code --unsafe-no-fsync}). */
   NOT_DURABLE(
       "writes not durable",
-      Step.of(
-          "Restart % without --unsafe-no-fsync (also ETCD_UNSAFE_NO_FSYNC, or unsafe-no-fsync in"
-              + " its configuration file).")),
+      Step.changeFlags("Make its writes durable", "%", List.of("--unsafe-no-fsync"))),
   /** Much of the database file is unused space. */
   FRAGMENTATION(
-      "database fragmented",
-      Step.run(
-          "Defragment % at a quiet time, because it serves no requests meanwhile",
-          "etcdctl defrag")),
+      "database fragmented", Step.run("Defragment at a quiet time", "sudo etcd-probe defrag")),
   /** Old revisions pile up because the history has never been compacted. */
   NOT_COMPACTED(
       "history never compacted",
-      Step.of("Restart the members one at a time with --auto-compaction-retention=1h.")),
+      Step.changeFlags(
+          "Compact every hour, on one member after another",
+          Step.EACH_MEMBER,
+          List.of("--auto-compaction-retention=1h"))),
   /** Members return different data. */
   DATA_DIVERGED(
       "data differs between members",
-      Step.run("Compare the members", "etcdctl endpoint hashkv --cluster"),
+      Step.etcdctl("Compare the members", "endpoint hashkv --cluster"),
       Step.of("Save a snapshot of each, then replace the one that differs.")),
   /** A certificate has expired, or its renewal is overdue. */
   CERTIFICATE_EXPIRY(
-      "certificate needs renewal",
-      Step.run(
-          "Renew the certificate. To list them on a kubeadm node",
-          "sudo kubeadm certs check-expiration")),
+      "certificate needs renewal", Step.renewCertificates("Renew the certificates of %.", "%")),
   /** Members run with different quotas, timings or versions. */
   SETTINGS_DIFFER(
       "settings differ between members",
       Step.run(
-          "Give all members the same version and flags, and restart one at a time. Before each"
-              + " restart, run on its node",
-          "sudo etcd-probe can-stop")),
+              "Give all members the same version and flags, and restart one at a time. Ask before"
+                  + " each restart",
+              "sudo etcd-probe can-stop")
+          .on(Step.EACH_MEMBER)),
   /** The revision went back, so clients' watches and caches no longer match the data. */
   REVISION_WENT_BACK(
       "revision went back",
@@ -244,7 +238,7 @@ public enum Cause implements Keyed {
   /** An etcd alarm, such as NOSPACE or CORRUPT, is active. */
   ALARM(
       "alarm blocks writes",
-      Step.run("See which alarm is raised", "etcdctl alarm list"),
+      Step.check("See which alarm is raised, and how to clear it", "%"),
       Step.of(
           "For NOSPACE, compact, defragment and disarm it. For CORRUPT, replace the member whose"
               + " data differs.")),
@@ -255,16 +249,18 @@ public enum Cause implements Keyed {
   /** The member's data and its peers' data belong to different clusters. */
   OTHER_CLUSTER(
       "members belong to different clusters",
-      Step.run(
-          "Ask each member, to see which cluster has your data",
-          "etcdctl endpoint status -w fields"),
+      Step.etcdctl("See which cluster has your data", "endpoint status -w fields")
+          .on(Step.EACH_MEMBER),
       Step.of("For the other member, follow \"other-cluster\" in docs/runbook.md.")),
   /** The member's clock is wrong. */
   // CLOCK must be the last cause that the watch command reports, so add new causes above it. Only
   // the explain command reports the causes below it.
   CLOCK(
       "clock is wrong",
-      Step.run("Synchronize the clocks of all members with NTP. To check it on %", "timedatectl")),
+      Step.run(
+              "Synchronize the clocks of all members with NTP. To turn it on",
+              HostCommand.TIME_SYNC)
+          .on("%")),
   /** The member's process was stopped by an external signal. */
   STOPPED(
       "stopped by a signal",
@@ -277,7 +273,7 @@ public enum Cause implements Keyed {
       Step.run(
           "Look for what the members share, such as a host, power, or a script that restarts them."
               + " To see whether a node rebooted",
-          "journalctl --list-boots")),
+          HostCommand.BOOTS)),
   /** The members started with empty data directories, so they formed a new, empty cluster. */
   RECREATED(
       "members started again without their data",
@@ -289,113 +285,112 @@ public enum Cause implements Keyed {
   OUT_OF_MEMORY(
       "out of memory",
       Step.run(
-          "Give etcd on % more memory, and look for large requests. To see what the kernel killed",
-          "sudo dmesg | grep -i oom")),
+              "Give etcd more memory, and look for large requests. To see what the kernel killed",
+              HostCommand.OOM_KILLS)
+          .on("%")),
   /** The member's data directory is damaged or incomplete. */
   DATA_DAMAGED(
       "data damaged",
-      Step.run(
-          "Keep the data of every member. If the others have a quorum, replace %. Otherwise,"
-              + " recover from a member that still has its data. Follow \"Backup and recovery\" in"
-              + " docs/runbook.md. To see whether there is a quorum",
-          "sudo etcd-probe check")),
+      Step.of(
+          "Keep the data of every member. If the others have a quorum without %, follow \"Replace a"
+              + " member\" in docs/runbook.md. Otherwise, follow \"Recover from a lost"
+              + " majority\".")),
   /**
    * The member lost data that it had acknowledged, because its data directory is empty or an older
    * copy.
    */
   DATA_LOST(
       "data lost",
-      Step.run(
-          "If the right volume is not mounted, mount it. Otherwise, replace % if the others have a"
-              + " quorum, or recover from a member that still has its data. Follow \"Backup and"
-              + " recovery\" in docs/runbook.md. To see whether there is a quorum",
-          "sudo etcd-probe check")),
+      Step.of(
+          "If the right volume is not mounted on %, mount it. Otherwise, follow \"Replace a"
+              + " member\" in docs/runbook.md, or \"Recover from a lost majority\" if the others"
+              + " have no quorum.")),
   /** The member has no data yet, and the cluster does not respond to it or rejects it. */
   JOIN_FAILED(
       "cannot join the cluster",
       Step.run(
-          "Check from % that a peer runs and is reachable, with the peer certificates if it uses"
-              + " TLS",
-          "curl PEER_URL/members"),
+              "Check that a peer runs and is reachable, with the peer certificates if it uses TLS",
+              HostCommand.PEER_MEMBERS)
+          .on("%"),
       Step.of("For a new cluster, set --initial-cluster-state=new.")),
   /** The kernel reports errors on the member's disk, or has made the volume read-only. */
   DISK_ERROR(
       "disk errors",
-      Step.run("Replace the disk of %. To see the errors", "sudo dmesg --level err")),
+      Step.run("Replace the disk. To see the errors", HostCommand.KERNEL_ERRORS).on("%")),
   /** The member was removed from the cluster, but still runs or starts with its old data. */
   MEMBER_REMOVED(
       "removed from the cluster",
-      Step.run(
-          "Stop etcd on %. To bring it back, follow \"Add a member\" in docs/runbook.md. To confirm"
-              + " the removal on another member",
-          "etcdctl member list -w table")),
+      Step.of("Stop etcd on %. To bring it back, follow \"Add a member\" in docs/runbook.md.")),
   /** A certificate is rejected on a connection between the member and its peers. */
   CERTIFICATE(
       "certificate rejected",
       Step.run(
           "Check the names, addresses, dates and issuer of each certificate",
-          "openssl x509 -noout -text -in FILE"),
+          HostCommand.CERTIFICATE_DETAILS),
       Step.of("Compare the clocks too.")),
   /** The member cannot start with its current configuration on this host. */
   CERTIFICATE_FILE(
       "certificate or key file missing or unreadable",
       Step.run(
-          "Check on % that the file exists, is mounted into the container, and is readable by"
-              + " etcd's user",
-          "namei -l FILE")),
+              "Check that the file exists, is mounted into the container, and is readable by etcd's"
+                  + " user",
+              HostCommand.FILE_ACCESS)
+          .on("%")),
   PORT_IN_USE(
       "port already in use",
       Step.run(
-          "Find the process on %, and stop it or change etcd's port",
-          "sudo ss -ltnp 'sport = :PORT'")),
+              "Find the process that has the port, and stop it or change etcd's port",
+              HostCommand.LISTENERS)
+          .on("%")),
   CONFIGURATION(
       "invalid configuration",
-      Step.run(
+      Step.of(
           "Fix the setting that the error names on %, in etcd's flags, its ETCD_ variables or its"
-              + " configuration file. To list the settings",
-          "etcd --help")),
+              + " configuration file.")),
   /** The member rejects data that a newer etcd wrote, or that an older one left behind. */
   DATA_VERSION(
       "data from another etcd version",
       Step.run(
-          "Start the version that wrote the data of %, and upgrade one minor version at a time."
-              + " Before 3.6, check for v2 data with the etcdutl of 3.5",
-          "etcdutl check v2store --data-dir DIR")),
+              "Start the version that wrote the data, and upgrade one minor version at a time. To"
+                  + " check for v2 data with the old etcdutl",
+              HostCommand.V2_STORE)
+          .on("%")),
   /** One end of a connection uses TLS, and the other does not. */
   ONE_SIDED_TLS(
       "TLS on one side only",
-      Step.run(
-          "Use https:// in all member and client URLs, or http:// in all. To see the URLs of %",
-          "etcdctl member list")),
+      Step.etcdctl(
+          "Use https:// in all member and client URLs, or http:// in all. To see the URLs",
+          "member list")),
   /** The member's process exited with an error that does not point to a cause outside etcd. */
   CRASHED(
       "etcd crashed",
+      Step.start("Start etcd on % again.", "%"),
       Step.of(
-          "Start etcd on % again. If it crashes again, search etcd's issues for the error, and"
-              + " update to the latest patch release.")),
+          "If it crashes again, search etcd's issues for the error, and update to the latest patch"
+              + " release.")),
   /**
    * A host name in the member's configuration does not resolve, so the member hangs or exits at
    * startup.
    */
   NAME_LOOKUP(
       "hostname not resolved",
-      Step.run("Look up the name on %", "getent hosts NAME"),
+      Step.run("Look up the name", HostCommand.LOOK_UP_NAME).on("%"),
       Step.of(
           "In Kubernetes, check CoreDNS and the headless service, which needs"
               + " publishNotReadyAddresses.")),
   /** The member is waiting to open its database file at startup. */
   DATABASE_LOCKED(
       "database file locked or slow to open",
-      Step.run("Check whether a second etcd runs on %", "pgrep -a etcd"),
+      Step.run("Check whether a second etcd runs", HostCommand.ETCD_PROCESSES).on("%"),
       Step.of(
           "If not, check whether a liveness probe kills etcd before it has read a large file.")),
   /** A member cannot be added, promoted or removed now. */
   CHANGE_REFUSED(
       "membership change rejected",
-      Step.run(
+      Step.etcdctl(
           "Start or remove the members that never started, and promote one learner before you add"
               + " the next. To see them",
-          "etcdctl member list")),
+          "member list")),
   /**
    * Only this member lost contact with the leader. Its higher term then forced the leader to step
    * down.
@@ -466,6 +461,15 @@ public enum Cause implements Keyed {
         || this == SETTINGS_DIFFER;
   }
 
+  /** Returns whether a member that exited for this cause cannot simply be started again. */
+  public boolean needsRecovery() {
+    return this == DATA_LOST
+        || this == DATA_DAMAGED
+        || this == MEMBER_REMOVED
+        || this == OTHER_CLUSTER
+        || this == RECREATED;
+  }
+
   /** Returns whether etcd itself is held up, so that its threads can show the reason. */
   public boolean stalls() {
     return this == DISK_SLOW
@@ -504,11 +508,14 @@ public enum Cause implements Keyed {
     return forMember(advice, member);
   }
 
-  /** Returns the steps with a member's name in place of each {@code %} in their texts. */
+  /**
+   * Returns the steps with a member's name in place of each {@code %}, in texts and as the node.
+   */
   public static List<Step> forMember(List<Step> templates, String member) {
-    String name = member.equals(Finding.CLUSTER) ? "each member" : member;
+    String name = member.equals(Finding.CLUSTER) ? Step.EACH_MEMBER : member;
     return templates.stream()
-        .map(step -> new Step(step.text().replace("%", name), step.command()))
+        .map(step -> step.withText(step.text().replace("%", name)))
+        .map(step -> "%".equals(step.node()) ? step.on(name) : step)
         .toList();
   }
 }

@@ -2,6 +2,7 @@ package io.etcdprobe.core.finding;
 
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.WaitDetail;
+import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import java.util.List;
 
@@ -19,27 +20,32 @@ public final class Remedies {
     return switch (reason.kind()) {
       case IO_LIMIT, CPU_LIMIT, MEMORY_LIMIT ->
           List.of(
-              write("Lift the limit on %", detail),
+              write("Lift the limit", detail),
               Step.of("Then remove it from the unit, pod or container that sets it."));
-      case FROZEN_CGROUP -> List.of(write("If the cgroup on % is still frozen, thaw it", detail));
+      case FROZEN_CGROUP -> List.of(write("If the cgroup is still frozen, thaw it", detail));
       case FROZEN_FILESYSTEM ->
           List.of(
               Step.run(
-                      "If it is still frozen and no snapshot is being taken, thaw it on %",
-                      "sudo fsfreeze --unfreeze")
-                  .value(detail.place()),
+                      "If it is still frozen and no snapshot is being taken, thaw it",
+                      HostCommand.THAW_FILE_SYSTEM)
+                  .value(detail.place())
+                  .on("%"),
               Step.of("Back up etcd with its own snapshots, which need no freeze."));
       case STOPPED ->
           List.of(
-              Step.run("If etcd is still stopped, resume it on %", "sudo kill -CONT")
-                  .value(detail.place()));
+              Step.run("If etcd is still stopped, resume it", HostCommand.RESUME_PROCESS)
+                  .value(detail.place())
+                  .on("%"));
       default -> general(reason);
     };
   }
 
   private static Step write(String text, WaitDetail detail) {
     // The value is not from outside, and it can start with a minus sign.
-    return Step.run(text, "echo '" + detail.reset() + "' | sudo tee").value(detail.place());
+    return Step.of(text)
+        .words("echo '" + detail.reset() + "' | sudo tee")
+        .value(detail.place())
+        .on("%");
   }
 
   private static List<Step> general(StallReason reason) {
@@ -47,9 +53,10 @@ public final class Remedies {
       case DEVICE, BUSY_DEVICE ->
           List.of(
               Step.run(
-                  "Check the storage of % for throttling, exhausted burst credits and errors, or"
-                      + " move etcd to a faster disk. To see errors",
-                  "sudo dmesg --level err,warn | tail"));
+                      "Check the storage for throttling, exhausted burst credits and errors, or"
+                          + " move etcd to a faster disk. To see errors",
+                      HostCommand.KERNEL_ERRORS)
+                  .on("%"));
       case CPU_WAIT -> List.of(Step.of("Reserve CPUs for etcd on %, or raise its CPU weight."));
       case PAGE_FAULT ->
           List.of(Step.of("Free or add memory on %, so that etcd and its database stay in RAM."));

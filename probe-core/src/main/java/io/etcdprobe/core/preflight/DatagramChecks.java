@@ -11,6 +11,7 @@ import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.limit.Limits;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stat.Binomial;
+import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.preflight.PathCheck.Name;
@@ -86,10 +87,10 @@ final class DatagramChecks {
                 : hostDrops(path)
                     ? Step.run(
                         "Check the packets that the hosts themselves dropped",
-                        "cat /proc/net/softnet_stat")
+                        HostCommand.HOST_DROPS)
                     : Step.run(
                         "Check the NICs, switches and tunnels on this link for errors",
-                        "ip -s link"))
+                        HostCommand.INTERFACE_ERRORS))
         .withDirection(true);
   }
 
@@ -111,7 +112,7 @@ final class DatagramChecks {
             Name.BURST,
             status,
             text,
-            Step.run("Check for a flapping link or a changing route", "ip monitor link route"))
+            Step.run("Check for a flapping link or a changing route", HostCommand.LINK_CHANGES))
         .withDirection(true);
   }
 
@@ -195,7 +196,7 @@ final class DatagramChecks {
         Name.CLOCK,
         status,
         text,
-        Step.run("Turn on time synchronization on both hosts", "sudo timedatectl set-ntp true"));
+        Step.run("Turn on time synchronization on both hosts", HostCommand.TIME_SYNC));
   }
 
   private static PathCheck noDatagrams(Name name, PathMeasurement path) {

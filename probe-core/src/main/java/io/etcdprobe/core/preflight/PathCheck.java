@@ -3,6 +3,7 @@ package io.etcdprobe.core.preflight;
 import io.etcdprobe.core.common.json.Keyed;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import java.util.List;
 
@@ -54,7 +55,7 @@ public record PathCheck(
 
   /** The advice to give when a busy host delayed the probe. */
   static final Step FREE_CPU =
-      Step.run("Find what keeps that host's CPUs busy, then run again", "top");
+      Step.run("Find what keeps that host's CPUs busy, then run again", HostCommand.CPU_USERS);
 
   static final Step RUN_LONGER = Step.of("Run again with a longer --duration.");
 

@@ -7,6 +7,7 @@ import static io.etcdprobe.core.common.limit.Status.WARNING;
 
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Plural;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.timing.ElectionTiming;
@@ -111,7 +112,7 @@ public final class PathJudge {
             .orElse(""),
         Step.run(
             "Open the port in firewalls and security groups, and check that the listener runs",
-            "ss -ltn"));
+            HostCommand.LISTENERS));
   }
 
   private PathCheck stream(PathMeasurement path) {
@@ -146,7 +147,8 @@ public final class PathJudge {
         text,
         limits.silence().judge(beats.longestSilenceNanos()) == OK && !broken
             ? Step.of("Check the MTU and the bandwidth, because only large messages are late.")
-            : Step.run("Find what drops or delays packets on this link", "ss -ti"));
+            : Step.run(
+                "Find what drops or delays packets on this link", HostCommand.CONNECTION_DETAILS));
   }
 
   private static long silence(PathMeasurement path) {

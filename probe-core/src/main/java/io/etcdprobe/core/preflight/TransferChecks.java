@@ -8,6 +8,7 @@ import static io.etcdprobe.core.common.limit.Status.WARNING;
 
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Plural;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.preflight.PathCheck.Name;
@@ -90,12 +91,11 @@ final class TransferChecks {
     List<Step> advice = new ArrayList<>();
     if (advised > 0) {
       advice.add(Step.of("Set the MTU of the interfaces to " + advised + "."));
-      advice.add(
-          Step.run("Until then, run this on both hosts", "sudo sysctl net.ipv4.tcp_mtu_probing=1"));
+      advice.add(Step.run("Until then, run this on both hosts", HostCommand.MTU_PROBING));
       if (reported) {
         advice.add(
             Step.run(
-                "If you just changed the MTU, clear the cached one", "sudo ip route flush cache"));
+                "If you just changed the MTU, clear the cached one", HostCommand.CLEAR_CACHED_MTU));
       }
     } else if (unknown) {
       advice.add(PathCheck.ALLOW_UDP);

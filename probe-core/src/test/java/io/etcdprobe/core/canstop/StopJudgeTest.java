@@ -263,8 +263,8 @@ class StopJudgeTest {
 
     assertThat(judge(full, "m3", "restart"))
         .isEqualTo(
-            "no; the NOSPACE alarm blocks writes -> Compact, defragment and disarm the alarm first."
-                + " To get the commands: `sudo etcd-probe check`");
+            "no; the NOSPACE alarm blocks writes -> Clear the alarm first. To see how: `sudo"
+                + " etcd-probe check`");
     assertThat(judge(full, "m2", "remove")).startsWith("no");
     assertThat(judge(full, "m3", "defrag")).startsWith("yes");
     assertThat(judge(full, "m2", "restart")).startsWith(YES).contains("--quota-backend-bytes");
@@ -479,8 +479,8 @@ class StopJudgeTest {
         "3.4 | 3.5.30 | 3.4.30 | 3.6.0 | no; m3 runs 3.4.30, and an upgrade cannot skip a minor"
             + " version -> Upgrade all members to 3.5 first.",
         "3.6 | 3.6.1 | 3.6.1 | 3.5.30 | no; the cluster version is 3.6, so 3.5.30 refuses to start"
-            + " -> Enable the downgrade first: `etcdctl --endpoints http://m1:2379 downgrade enable"
-            + " 3.5`",
+            + " -> Enable the downgrade first: `env ETCDCTL_ENDPOINTS=http://m1:2379 etcdctl"
+            + " downgrade enable 3.5`",
         "3.5 | 3.5.1 | 3.5.1 | 3.4.30 | no; the cluster version is 3.5, so 3.4.30 refuses to start"
             + " -> Restore a snapshot from before the upgrade instead.",
         "3.5 | 3.5.1 | 3.5.1 | 3.4.32 | unknown; the cluster version is 3.5, so 3.4.32 starts only"
@@ -511,7 +511,7 @@ class StopJudgeTest {
         "; it was not checked that your build of "
             + target
             + " starts with this data and these option values, or works with your clients -> Save a"
-            + " snapshot first: `etcdctl --endpoints http://m1:2379 snapshot save"
+            + " snapshot first: `env ETCDCTL_ENDPOINTS=http://m1:2379 etcdctl snapshot save"
             + " before-upgrade.db`";
     if (answer.startsWith("yes")) {
       assertThat(answer).contains(note);
@@ -577,7 +577,7 @@ class StopJudgeTest {
                 "m2",
                 "upgrade=3.6.6"))
         .startsWith(YES)
-        .contains("with the etcdutl of 3.5: `etcdutl check v2store");
+        .contains("with the etcdutl of 3.5: `sudo etcdutl check v2store");
   }
 
   @Test

@@ -156,7 +156,7 @@ public final class KnownErrors {
             if (fix.isEmpty() || !fix.getLast().command().isEmpty()) {
               throw new IllegalArgumentException("run must follow a fix");
             }
-            fix.add(fix.removeLast().words(parts[1]));
+            fix.add(withCommand(fix.removeLast().text(), parts[1]));
           }
           default -> values.computeIfAbsent(parts[0], _ -> new ArrayList<>()).add(parts[1]);
         }
@@ -178,6 +178,16 @@ public final class KnownErrors {
     } catch (IllegalArgumentException invalid) {
       throw new IllegalArgumentException(title + ": " + invalid.getMessage(), invalid);
     }
+  }
+
+  private static Step withCommand(String text, String command) {
+    if (command.startsWith("etcdctl ")) {
+      return Step.etcdctl(text, command.substring("etcdctl ".length()));
+    }
+    if (command.equals(Step.Action.RENEW_CERTIFICATES.key())) {
+      return Step.renewCertificates(text + ".", "%");
+    }
+    return Step.of(text).words(command).on(command.startsWith("kubectl ") ? null : "%");
   }
 
   private static List<String> required(Map<String, List<String>> values, String key) {

@@ -80,7 +80,7 @@ class KnownErrorsTest {
             .satisfies(incident -> {
               Incident.Culprit culprit = incident.culprit().orElseThrow();
               assertThat(culprit.cause()).isEqualTo(error.cause());
-              assertThat(culprit.advice()).isEqualTo(error.advice(culprit.member()));
+              assertThat(culprit.advice()).isEqualTo(error.advice(culprit.member(), example));
               assertThat(culprit.evidence())
                   .extracting(Event::quote)
                   .anyMatch(quote -> entry.pattern().matcher(quote).find());

@@ -43,10 +43,10 @@ class NextStepTest {
   }
 
   @Test
-  void suggestsJournalctlWhenInputIsEmpty() {
+  void saysHowToFindTheLogWhenInputIsEmpty() {
     Explanation explanation = Answer.explained("");
 
     assertThat(explanation.unknown()).doesNotContain("time range");
-    assertThat(Steps.flat(explanation.unseen())).contains("journalctl");
+    assertThat(Steps.flat(explanation.unseen())).contains("`sudo etcd-probe explain`");
   }
 }

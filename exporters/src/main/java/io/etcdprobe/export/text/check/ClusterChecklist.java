@@ -174,9 +174,9 @@ public record ClusterChecklist(WatchReport watch) {
     }
     if (responding().anyMatch(MemberReport::diskUnseen)) {
       return List.of(
-          Step.run(
-              "To see the disks, pass --metrics-endpoints, or run on each member",
-              "sudo etcd-probe check"));
+          Step.check(
+              "To see the disks, pass --metrics-endpoints, or check from the node",
+              Step.EACH_MEMBER));
     }
     return watch.findings().stream()
         .filter(found -> found.cause().permanent())

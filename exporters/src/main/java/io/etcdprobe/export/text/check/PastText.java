@@ -86,8 +86,8 @@ public record PastText(CheckReport present) {
     for (Step step : present.next()) {
       if (step.text().equals(TIMELINE.text())) {
         next.add(Step.of("See " + page + " for the evidence and the timeline."));
-      } else if (step.runs("sudo") && !step.text().contains(" on ")) {
-        next.add(new Step(step.text() + ", on " + member, step.command()));
+      } else if (!step.command().isEmpty() && step.node() == null) {
+        next.add(step.on(member));
       } else {
         next.add(step);
       }
@@ -294,14 +294,22 @@ public record PastText(CheckReport present) {
             List.of(new Item(Topic.LOG, status, when + "etcd " + error.text())), present.earlier()),
         present.headline() + ". Reason in its log: " + reason.why(),
         present.impact(),
-        logKnowsBest ? reason.advice().stream().map(PastText::elsewhere).toList() : present.next());
+        logKnowsBest ? afterExit(reason) : present.next());
   }
 
-  /** Sends the user to another node if a step is the command that has just run on this one. */
-  private static Step elsewhere(Step step) {
-    return step.command().equals(List.of("sudo", "etcd-probe", "check"))
-        ? new Step(step.text() + ", run on another member", step.command())
-        : step;
+  /** Returns the steps that remove the reason for the local member's exit, and start it again. */
+  private static List<Step> afterExit(Culprit reason) {
+    List<Step> steps =
+        reason.advice().stream()
+            .map(step -> reason.member().equals(step.node()) ? step.on(null) : step)
+            .toList();
+    boolean starts =
+        steps.stream()
+            .map(Step::action)
+            .anyMatch(action -> action == Step.Action.START || action == Step.Action.CHANGE_FLAGS);
+    return starts || reason.cause().needsRecovery()
+        ? steps
+        : Step.concat(steps, List.of(Step.start("Then start etcd.", null)));
   }
 
   private String noReason(MemberLog log) {
@@ -464,9 +472,7 @@ public record PastText(CheckReport present) {
           culprit == null || culprit.member().equals(Finding.CLUSTER) || blames(problem, log)
               ? "the other members"
               : culprit.member();
-      return List.of(
-          TIMELINE,
-          Step.run("This log is only one side. Also run on " + where, "sudo etcd-probe check"));
+      return List.of(TIMELINE, Step.check("This log is only one side, so see the others", where));
     }
     // The usual advice for a slow member looks at the present, in which there is nothing to see.
     return culprit.cause().affectsAllMembers()

@@ -7,6 +7,7 @@ import io.etcdprobe.core.common.stall.Stall;
 import io.etcdprobe.core.common.stall.StallOrigin;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.WaitReason;
+import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.timing.ClientDeadlines;
 import io.etcdprobe.core.common.timing.ElectionTiming;
@@ -92,7 +93,7 @@ public final class DiskAdvice {
       case IO_ERROR ->
           List.of(
               Step.run(
-                  "Replace the disk. The kernel log shows its errors", "sudo dmesg -l err,warn"));
+                  "Replace the disk. The kernel log shows its errors", HostCommand.KERNEL_ERRORS));
       case TARGET -> fixTarget();
       case STALL, WAL_FSYNC_P99, BACKEND_COMMIT_P99, SEQUENTIAL_IOPS ->
           otherCause().map(this::thenAgain).orElseGet(this::aboutTheDisk);
@@ -144,7 +145,10 @@ public final class DiskAdvice {
   private Optional<List<Step>> suspectedCause(boolean stalled) {
     if (stalled && longestStall().filter(stall -> stall.origin() == StallOrigin.HOST).isPresent()) {
       return Optional.of(
-          List.of(Step.run("Check the host for CPU steal, overload and swapping", "vmstat 1 10")));
+          List.of(
+              Step.run(
+                  "Check the host for CPU steal, overload and swapping",
+                  HostCommand.STEAL_AND_SWAP)));
     }
     return advice(TargetWarning.CPU_LIMIT)
         .filter(limit -> main.status() == Status.UNKNOWN)

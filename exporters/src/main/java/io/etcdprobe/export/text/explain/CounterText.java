@@ -56,8 +56,8 @@ public final class CounterText {
   public static List<Step> next(CountedProblem problem) {
     return List.of(
         Step.run(
-            "Counters have no dates. To get the time and the cause from the log, run on "
-                + (problem.kind().blamesMember() ? "that member" : "each member"),
-            "sudo etcd-probe explain"));
+                "Counters have no dates. To get the time and the cause from the log",
+                "sudo etcd-probe explain")
+            .on(problem.kind().blamesMember() ? "that member" : Step.EACH_MEMBER));
   }
 }

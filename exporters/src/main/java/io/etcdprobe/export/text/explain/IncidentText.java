@@ -49,9 +49,8 @@ record IncidentText(
 
   private static final List<Step> WHERE_LOGS_ARE =
       List.of(
-          Step.run(
-              "The log is in /var/log/pods, or in the journal (unit etcd, k3s or rke2-server)",
-              "journalctl -u etcd"));
+          Step.run("Without arguments, explain finds the log", "sudo etcd-probe explain")
+              .on(Step.EACH_MEMBER));
 
   /**
    * Returns the verdict line with the member, the cause and the confidence. A lost quorum is

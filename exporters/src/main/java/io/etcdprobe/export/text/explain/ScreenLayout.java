@@ -92,7 +92,8 @@ final class ScreenLayout {
    * Adds the next steps. If space is short, whole steps are dropped from the end, and then the text
    * of the first one is shortened. A command is never cut.
    */
-  void next(List<Step> steps) {
+  void next(List<Step> general) {
+    List<Step> steps = page.style().installation().fit(general);
     List<Consumer<Page>> variants = new ArrayList<>();
     for (int count = steps.size(); count > 0; count--) {
       List<Step> kept = steps.subList(0, count);
@@ -100,10 +101,7 @@ final class ScreenLayout {
     }
     Step first = steps.getFirst();
     variants.add(
-        limited(
-            first.text(),
-            5,
-            (to, text) -> to.footer("Next", List.of(new Step(text, first.command())))));
+        limited(first.text(), 5, (to, text) -> to.footer("Next", List.of(first.withText(text)))));
     add(Priority.NEXT_STEP, variants);
   }
 
@@ -178,7 +176,11 @@ final class ScreenLayout {
    */
   private int lines(Consumer<Page> form) {
     StringBuilder text = new StringBuilder();
-    form.accept(new Page(text, new Style(false, page.style().unicode(), COLUMNS)));
+    form.accept(
+        new Page(
+            text,
+            new Style(false, page.style().unicode(), COLUMNS)
+                .fittedTo(page.style().installation())));
     return (int) text.chars().filter(character -> character == '\n').count();
   }
 }

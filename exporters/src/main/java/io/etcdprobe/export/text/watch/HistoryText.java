@@ -222,10 +222,7 @@ public final class HistoryText {
       return List.of();
     }
     if (!local && (finding.stallNanos() > 0 || finding.cause() != Cause.CPU_STARVED)) {
-      return List.of(
-          Step.run(
-              "Only its own node sees the reason. Run on " + finding.member(),
-              "sudo etcd-probe check"));
+      return List.of(Step.check("Only its own node sees the reason", finding.member()));
     }
     String search =
         switch (reason == null ? null : reason.kind()) {
@@ -249,8 +246,7 @@ public final class HistoryText {
   }
 
   private static Step measureDisk(String member, boolean local) {
-    return Step.run(
-        "Measure the disk" + (local ? "" : " on " + member) + " at a quiet time",
-        "sudo etcd-probe disk --no-burst");
+    return Step.run("Measure the disk at a quiet time", "sudo etcd-probe disk --no-burst")
+        .on(local ? null : member);
   }
 }

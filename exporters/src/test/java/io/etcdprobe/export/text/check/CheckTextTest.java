@@ -6,9 +6,10 @@ import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.check.CheckReport.Item;
 import io.etcdprobe.core.check.MachineChecklist;
 import io.etcdprobe.core.check.Topic;
+import io.etcdprobe.core.common.installation.Installation;
+import io.etcdprobe.core.common.installation.Shell;
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.limit.Status;
-import io.etcdprobe.core.common.text.Etcdctl;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.finding.Cause;
@@ -248,12 +249,13 @@ class CheckTextTest {
             "/etc/kubernetes/pki/etcd/client.crt",
             "ETCDCTL_KEY",
             "/etc/my keys/client.key");
-    Step defrag = Step.run("Then", "etcdctl defrag");
     List<Step> advice =
-        Etcdctl.withCertificates(
-            List.of(
-                Etcdctl.step("Compact", "https://m1:2379", "compact 7"), defrag, defrag, defrag),
-            files);
+        Installation.without(Shell.UNKNOWN.connected(List.of(), files))
+            .fit(
+                List.of(
+                    Step.etcdctl("Compact", "https://m1:2379", "compact 7"),
+                    Step.etcdctl("Then", "https://m1:2379", "alarm disarm"),
+                    Step.run("Finally", "sudo etcd-probe check")));
     Finding finding =
         new Finding(
             "m1", Cause.ALARM, Severity.CRITICAL, WatchReports.NOW, "NOSPACE", List.of(), advice);

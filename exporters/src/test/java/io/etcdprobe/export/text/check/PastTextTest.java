@@ -82,7 +82,7 @@ class PastTextTest {
     assertThat(StepText.line(onNode.next()))
         .contains("explain -v --from 2026-12-01T11:54 --to 2026-12-01T11:56");
     assertThat(StepText.line(new PastText(onNode).through("http://cp1:9579/", "m1").next()))
-        .contains("at a quiet time, on m1: `sudo etcd-probe disk", "See http://cp1:9579/ for")
+        .contains("at a quiet time (on m1): `sudo etcd-probe disk", "See http://cp1:9579/ for")
         .doesNotContain("explain");
   }
 

@@ -17,6 +17,7 @@ import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.history.Risk;
 import io.etcdprobe.core.watch.history.WeekBuilder;
+import io.etcdprobe.export.text.StepText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -155,7 +156,7 @@ class RecordedPastTest {
         .contains(
             "WARNING Risk m3: mean fsync 5ms in the last day, 1ms at a similar load 1 day ago, and"
                 + " at most 1ms on its peers");
-    assertThat(report.next().getFirst().text()).isEqualTo("Measure the disk on m3 at a quiet time");
+    assertThat(StepText.line(report.next())).startsWith("Measure the disk at a quiet time (on m3)");
   }
 
   @ParameterizedTest

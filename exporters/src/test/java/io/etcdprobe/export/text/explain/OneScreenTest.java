@@ -2,6 +2,7 @@ package io.etcdprobe.export.text.explain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.explain.Confidence;
@@ -85,7 +86,9 @@ class OneScreenTest {
       assertThat(joined(text)).contains(cause.text(), "(" + confidence.key() + " confidence)");
       // Check that no command is truncated.
       String advice =
-          StepText.line(explanation.incidents().getFirst().culprit().orElseThrow().advice());
+          StepText.line(
+              Installation.UNKNOWN.fit(
+                  explanation.incidents().getFirst().culprit().orElseThrow().advice()));
       assertThat(text.substring(text.indexOf("\nNext ")).lines())
           .filteredOn(line -> line.matches(" {10}\\S.*[^\\\\]"))
           .allSatisfy(command -> assertThat(advice).contains("`" + command.strip() + "`"));
@@ -103,7 +106,9 @@ class OneScreenTest {
 
     assertFits(text);
     String advice =
-        StepText.line(explanation.incidents().getFirst().culprit().orElseThrow().advice());
+        StepText.line(
+            Installation.UNKNOWN.fit(
+                explanation.incidents().getFirst().culprit().orElseThrow().advice()));
     assertThat(joined(text))
         .contains(ERROR, "previous.log:4711)")
         .contains(joined(advice.replaceAll("`[.,;]?", " ")).strip());

@@ -1,5 +1,6 @@
 package io.etcdprobe.fsync.host.facts;
 
+import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.disk.TargetWarning;
 import java.io.IOException;
@@ -41,12 +42,12 @@ final class RaidState {
       notes.add(
           note(
               name + " is busy (" + action + "), which slows writes",
-              Step.run("Wait for it to finish", "cat /proc/mdstat")));
+              Step.run("Wait for it to finish", HostCommand.RAID_STATE)));
     } else if (missing != null && missing > 0) {
       notes.add(
           note(
               name + " is missing " + missing + " of its disks",
-              Step.run("Replace the failed disks", "cat /proc/mdstat")));
+              Step.run("Replace the failed disks", HostCommand.RAID_STATE)));
     }
     Path slaves = device.resolve("slaves");
     if (Files.isDirectory(slaves)) {

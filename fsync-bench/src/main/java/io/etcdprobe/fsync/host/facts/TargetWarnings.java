@@ -1,5 +1,6 @@
 package io.etcdprobe.fsync.host.facts;
 
+import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.disk.TargetFacts;
 import io.etcdprobe.core.disk.TargetWarning;
@@ -205,7 +206,7 @@ final class TargetWarnings {
             "not-durable",
             "fsync is so fast that it may not be durable",
             target.fileSystem().equals("zfs")
-                ? Step.run("Check that sync is not disabled", "zfs get sync")
+                ? Step.run("Check that sync is not disabled", HostCommand.ZFS_SYNC)
                 : Step.of(
                     "Check that the drive has power-loss protection, or that the hypervisor's disk"
                         + " cache honors flushes.")));

@@ -7,12 +7,13 @@ import io.etcdprobe.core.attribution.host.Attribution.User;
 import io.etcdprobe.core.attribution.host.Totals.Span;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.WaitReason;
+import io.etcdprobe.core.common.text.HostCommand;
+import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Contributor;
 import io.etcdprobe.core.finding.Contributor.Use;
 import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Culprit.Kind;
-import io.etcdprobe.core.finding.CulpritSearch;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.StallPeriod;
@@ -21,12 +22,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /**
  * Extends a member's findings with the processes that caused disk, CPU or memory load. It looks at
@@ -65,6 +69,17 @@ public final class FindingUsers {
    * because both times can be wrong by one or two seconds.
    */
   private static final long SAME_START_NANOS = 4 * SECOND;
+
+  private static final Set<Use> PAUSABLE = EnumSet.of(Use.DISK_WRITES, Use.DISK_READS, Use.CPU);
+
+  /** Matches the processes and kernel threads that a node or its control plane needs. */
+  private static final Pattern ESSENTIAL =
+      Pattern.compile(
+          "(etcd|k3s|rke2|k0s|kube|containerd|crio|conmon|docker|runc|systemd|sshd|rsyslog|auditd"
+              + "|kworker|kswapd|jbd2|xfsaild|btrfs-|md\\d|txg_|z_).*");
+
+  private static final Pattern ESSENTIAL_POD =
+      Pattern.compile("(kube-system|openshift-[\\w-]+)/.*");
 
   private static final Step SEPARATE_DISK =
       Step.of("Move etcd's data to a disk that the container runtime does not use.");
@@ -183,7 +198,10 @@ public final class FindingUsers {
     if (culprit.contributors().isEmpty()) {
       return completed;
     }
-    List<Step> remedy = List.of(remedy(finding.member(), culprit.contributors()));
+    List<Step> remedy =
+        Step.concat(
+            relief(finding.member(), culprit.contributors().getFirst()),
+            List.of(remedy(finding.member(), culprit.contributors())));
     StallReason reason = finding.reason();
     if (reason != null && !"etcd".equals(culprit.contributors().getFirst().process())) {
       reason = reason.withBusyDevice(baseline);
@@ -194,14 +212,47 @@ public final class FindingUsers {
       boolean remains = reason.kind() == WaitReason.IO_LIMIT || reason.kind() == WaitReason.DEVICE;
       List<Step> first =
           finding.advice().stream().filter(step -> remains || step.protectsClients()).toList();
-      return completed.withAdvice(Step.concat(first, remedy));
+      return completed.withAdvice(Step.leastDrasticFirst(remedy, first));
     }
-    List<Step> kept = finding.advice().stream().takeWhile(step -> !CulpritSearch.is(step)).toList();
-    return completed.withAdvice(
-        kept.equals(finding.advice()) ? Step.concat(remedy, kept) : Step.concat(kept, remedy));
+    // The steps from the search for the process on are for the case that there is none.
+    List<Step> before =
+        finding.advice().stream().takeWhile(step -> step.action() != Step.Action.CHECK).toList();
+    if (before.equals(finding.advice())) {
+      return completed.withAdvice(Step.concat(remedy, before));
+    }
+    List<Step> failover =
+        finding.advice().stream().filter(step -> step.action() == Step.Action.FAIL_OVER).toList();
+    return completed.withAdvice(Step.leastDrasticFirst(remedy, Step.concat(before, failover)));
   }
 
-  /** Never advises stopping the process, because it may be etcd or a part of the control plane. */
+  /** Returns the step that ends a load now, unless the node or the cluster needs its source. */
+  private static List<Step> relief(String member, Contributor source) {
+    String pod = Objects.requireNonNullElse(source.pod(), "");
+    if (!PAUSABLE.contains(source.use())
+        || ESSENTIAL.matcher(Objects.requireNonNullElse(source.process(), "")).matches()
+        || ESSENTIAL_POD.matcher(pod).matches()) {
+      return List.of();
+    }
+    if (source.pid() != null && source.pid() > 1) {
+      return List.of(
+          Step.run(
+                  "If %s can wait, pause it (-CONT resumes it)".formatted(source.name()),
+                  HostCommand.PAUSE_PROCESS)
+              .value(source.pid().toString())
+              .on(member));
+    }
+    int slash = pod.indexOf('/');
+    return slash < 0
+        ? List.of()
+        : List.of(
+            Step.run(
+                    "If pod " + OneLine.brief(pod) + " can be interrupted, delete it",
+                    HostCommand.DELETE_POD)
+                .value(pod.substring(0, slash))
+                .value(pod.substring(slash + 1)));
+  }
+
+  /** Returns what keeps the load from coming back. */
   private static Step remedy(String member, List<Contributor> contributors) {
     if (contributors.stream()
         .anyMatch(each -> each.use() == Use.IMAGE_PULL || each.use() == Use.CONTAINER_REMOVAL)) {

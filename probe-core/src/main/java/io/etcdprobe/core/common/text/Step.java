@@ -1,22 +1,63 @@
 package io.etcdprobe.core.common.text;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.etcdprobe.core.common.json.Keyed;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * One thing that the user should do.
+ * One thing that the user should do. A rule creates it without knowing how etcd is installed, and
+ * {@code Installation.fit} then adapts it (decision 0064).
  *
  * @param text the instruction. It has no final punctuation if a command follows
  * @param command the words of the command, without shell quotes; empty if there is none. A word
  *     that is a shell operator, such as a pipe, joins two commands
+ * @param action what the step does; null if that does not affect how it is selected or adapted
+ * @param node the member on whose node the command must run, or a phrase such as "each member";
+ *     null if it runs where etcd-probe ran
  */
-public record Step(String text, List<String> command) {
+public record Step(
+    String text,
+    List<String> command,
+    @JsonInclude(NON_NULL) @Nullable Action action,
+    @JsonInclude(NON_NULL) @Nullable String node) {
+
+  /** What a step does. The command of all but the first three depends on the installation. */
+  public enum Action implements Keyed {
+    /** Measures a member on its own node. */
+    CHECK,
+    /** Moves the leadership away from a member, which harms no client. */
+    MOVE_LEADER,
+    /** Cuts the clients off from a member, so that they use another one. */
+    FAIL_OVER,
+    /** Runs etcdctl. */
+    ETCDCTL,
+    /** Shows a member's log. */
+    READ_LOG,
+    /** Restarts a member with other flags. Until it is adapted, the command is those flags. */
+    CHANGE_FLAGS,
+    /** Starts a member that is down. */
+    START,
+    /** Renews a member's certificates. */
+    RENEW_CERTIFICATES
+  }
+
+  /** The {@link #node} of a step that is repeated on all nodes. */
+  public static final String EACH_MEMBER = "each member";
 
   /** The only words that a shell may interpret. All other words are literal. */
   public static final Set<String> OPERATORS = Set.of("|", "&&", ";", "</dev/null", "2>/dev/null");
+
+  /** The start of the word that gives etcdctl its endpoint. */
+  public static final String ENDPOINTS = "ETCDCTL_ENDPOINTS=";
 
   private static final Pattern WORD = Pattern.compile("'([^']*)'|;|[^ ;]+");
 
@@ -24,19 +65,102 @@ public record Step(String text, List<String> command) {
     command = List.copyOf(command);
   }
 
+  /** Creates a step that runs where etcd-probe ran. */
+  public Step(String text, List<String> command) {
+    this(text, command, null, null);
+  }
+
   /** Creates a step without a command, from full sentences. */
   public static Step of(String text) {
     return new Step(text, List.of());
   }
 
-  /** Creates a step with a command, which is written as for {@link #words}. */
+  /** Creates a step that runs etcd-probe. The command is written as for {@link #words}. */
   public static Step run(String text, String constant) {
     return of(text).words(constant);
+  }
+
+  /** Creates a step that runs another program. */
+  public static Step run(String text, HostCommand command) {
+    return of(text).words(command.line());
+  }
+
+  /** Creates a step that runs {@code check} on a node. It is left out if that is what just ran. */
+  public static Step check(String text, String node) {
+    return run(text, "sudo etcd-probe check").as(Action.CHECK).on(node);
+  }
+
+  /** Creates a step that runs etcdctl against the endpoint that etcd-probe used. */
+  public static Step etcdctl(String text, String arguments) {
+    return of(text).words("etcdctl " + arguments).as(Action.ETCDCTL);
+  }
+
+  /**
+   * Creates a step that runs etcdctl against an endpoint. It sets a variable, because etcdctl
+   * rejects a flag whose variable is set in the user's shell.
+   */
+  public static Step etcdctl(String text, String endpoint, String arguments) {
+    return run(text, "env")
+        .value(ENDPOINTS + endpoint)
+        .words("etcdctl " + arguments)
+        .as(Action.ETCDCTL);
+  }
+
+  /** Creates a step that shows a member's log. */
+  public static Step readLog(String text, @Nullable String node) {
+    return run(text, "sudo etcd-probe explain").as(Action.READ_LOG).on(node);
+  }
+
+  /**
+   * Creates a step that restarts a member with other flags.
+   *
+   * @param text the purpose, such as "Raise the quota"
+   * @param flags each {@code --name=value} to set it, or {@code --name} to remove it
+   */
+  public static Step changeFlags(String text, @Nullable String node, List<String> flags) {
+    return new Step(text, flags, Action.CHANGE_FLAGS, node);
+  }
+
+  /** Creates a step that starts a member. The text is a full sentence. */
+  public static Step start(String text, @Nullable String node) {
+    return of(text).as(Action.START).on(node);
+  }
+
+  /** Creates a step that renews a member's certificates. The text is a full sentence. */
+  public static Step renewCertificates(String text, @Nullable String node) {
+    return of(text).as(Action.RENEW_CERTIFICATES).on(node);
   }
 
   /** Returns the steps of both lists, in order. */
   public static List<Step> concat(List<Step> first, List<Step> then) {
     return Stream.concat(first.stream(), then.stream()).toList();
+  }
+
+  /** Puts a remedy after a move of the leadership and before a failover, which is more drastic. */
+  public static List<Step> leastDrasticFirst(List<Step> remedy, List<Step> others) {
+    Map<Boolean, List<Step>> last =
+        others.stream().collect(Collectors.partitioningBy(step -> step.action == Action.FAIL_OVER));
+    return Stream.of(last.get(false), remedy, last.get(true)).flatMap(List::stream).toList();
+  }
+
+  /** Returns a copy with another {@link #action}. */
+  public Step as(@Nullable Action other) {
+    return new Step(text, command, other, node);
+  }
+
+  /** Returns a copy with another {@link #node}. */
+  public Step on(@Nullable String other) {
+    return new Step(text, command, action, other);
+  }
+
+  /** Returns a copy with another text. */
+  public Step withText(String other) {
+    return new Step(other, command, action, node);
+  }
+
+  /** Returns a copy with another command. */
+  public Step withCommand(List<String> other) {
+    return new Step(text, other, action, node);
   }
 
   /**
@@ -62,16 +186,11 @@ public record Step(String text, List<String> command) {
   }
 
   private Step append(Stream<String> words) {
-    return new Step(text, Stream.concat(command.stream(), words).toList());
+    return withCommand(Stream.concat(command.stream(), words).toList());
   }
 
-  /** Returns whether this step helps to move the clients or the leadership away from a member. */
+  /** Returns whether this step moves the clients or the leadership away from a member. */
   public boolean protectsClients() {
-    return Stream.of("can-stop", "REJECT", "move-leader").anyMatch(command::contains);
-  }
-
-  /** Returns whether the command starts with this program. */
-  public boolean runs(String program) {
-    return !command.isEmpty() && command.getFirst().equals(program);
+    return action == Action.MOVE_LEADER || action == Action.FAIL_OVER;
   }
 }

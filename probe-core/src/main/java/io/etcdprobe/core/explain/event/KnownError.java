@@ -26,6 +26,14 @@ public record KnownError(Cause cause, String meaning, List<Step> fix) {
     return other == cause || (other == Cause.CERTIFICATE_EXPIRY && cause == Cause.CERTIFICATE);
   }
 
+  /** Works like {@link #advice(String)}, but uses what the error's text names. */
+  public List<Step> advice(String member, String text) {
+    List<Step> change = cause == Cause.CONFIGURATION ? FlagError.steps(text, member) : List.of();
+    return change.isEmpty()
+        ? advice(member)
+        : Step.concat(Cause.forMember(List.of(Step.of(meaning)), member), change);
+  }
+
   /** Explains in full sentences what the error means and how to fix it on the given member. */
   public List<Step> advice(String member) {
     return Step.concat(

@@ -4,6 +4,7 @@ import static com.fasterxml.jackson.annotation.JsonProperty.Access.READ_ONLY;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.SecretNames;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
@@ -88,15 +89,13 @@ public record ClientLogError(long line, @Nullable String address, String error) 
                       + " directory, and let it join again.")),
           rule(
               "^x509: .* is after ",
-              Step.run(
-                  "If the server is etcd, renew its serving certificate and restart it. With"
-                      + " kubeadm, run",
-                  "kubeadm certs renew etcd-server")),
+              Step.renewCertificates(
+                  "If the server is etcd, renew its serving certificate.", "that member")),
           rule(
               "^x509: .* is before ",
               Step.run(
                   "Check the clocks of the client and of the host that issued the certificate",
-                  "timedatectl")),
+                  HostCommand.TIME_STATUS)),
           rule(
               "^etcdserver: member not found",
               Step.of(

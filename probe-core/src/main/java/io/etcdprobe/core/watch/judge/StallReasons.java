@@ -32,14 +32,15 @@ final class StallReasons {
       return finding;
     }
     List<Step> remedy = Remedies.of(finding.member(), reason);
-    // A limit can be lifted at once. A slow device cannot, so protecting the clients comes first.
+    // A limit can be lifted at once. A slow device cannot, so the clients need protection.
     List<Step> protection =
         reason.kind() == WaitReason.DEVICE || reason.kind() == WaitReason.CPU_WAIT
             ? finding.advice().stream().filter(Step::protectsClients).toList()
             : List.of();
     return finding
         .withReason(cause, reason)
-        .withAdvice(remedy.isEmpty() ? finding.advice() : Step.concat(protection, remedy));
+        .withAdvice(
+            remedy.isEmpty() ? finding.advice() : Step.leastDrasticFirst(remedy, protection));
   }
 
   /**
@@ -52,13 +53,17 @@ final class StallReasons {
     if (member.local().waits().isEmpty() || host == null || host.memberVolumes() == null) {
       return finding;
     }
-    Step check = Cause.UNRESPONSIVE.advice(finding.member()).getFirst();
     Step load =
         Step.run(
             "etcd's threads did not show what it waits for. See which requests keep it busy",
             "sudo etcd-probe top");
     return finding.withAdvice(
-        finding.advice().stream().map(step -> step.equals(check) ? load : step).toList());
+        finding.advice().stream()
+            .map(step ->
+                step.action() == Step.Action.CHECK && finding.cause() == Cause.UNRESPONSIVE
+                    ? load
+                    : step)
+            .toList());
   }
 
   private static Cause cause(Cause suspected, WaitReason reason) {

@@ -10,8 +10,6 @@ import io.etcdprobe.core.watch.window.NodeReading.Stopped;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,10 +18,6 @@ import org.jspecify.annotations.Nullable;
  * node, its files are compared with the cluster's member list.
  */
 public final class Absence {
-
-  /** Matches the URL of a StatefulSet's pod, and captures the pod and its namespace. */
-  private static final Pattern POD =
-      Pattern.compile("https?://([a-z0-9-]+-\\d+)\\.[a-z0-9-]+\\.([a-z0-9-]+)\\.svc[.:].*");
 
   private Absence() {}
 
@@ -37,7 +31,8 @@ public final class Absence {
     MemberInfo member = cluster.membership().member(id).orElse(null);
     Stopped local = cluster.membership().node().stopped();
     if (member == null || local == null || !isOfThisNode(member, local, cluster)) {
-      return absent.advice(Step.concat(findReason(absent.member(), member), remove(id, facts)));
+      return absent.advice(
+          Step.concat(findReason(absent.member(), member), giveUp(id, facts, false)));
     }
     List<Step> steps = new ArrayList<>();
     String text = absent.text();
@@ -48,7 +43,7 @@ public final class Absence {
               "Move the old data directory away. Then start etcd with"
                   + " --initial-cluster-state=existing and all members in --initial-cluster."));
     } else {
-      steps.add(Step.run("Find out why etcd exited", local.logCommand()));
+      steps.add(Step.readLog("Find out why etcd exited", null));
       if (!local.peerUrls().isEmpty() && !member.hasPeerUrl(local.peerUrls())) {
         String urls = String.join(",", local.peerUrls());
         text +=
@@ -60,8 +55,9 @@ public final class Absence {
                 .words("--peer-urls")
                 .value(urls));
       }
+      steps.add(Step.start("If it should run, start it.", null));
     }
-    return absent.text(text).advice(Step.concat(steps, remove(id, facts)));
+    return absent.text(text).advice(Step.concat(steps, giveUp(id, facts, true)));
   }
 
   /** Returns this node's stopped member if the cluster has removed it and not added it again. */
@@ -88,21 +84,9 @@ public final class Absence {
 
   private static List<Step> findReason(String name, @Nullable MemberInfo member) {
     Step look =
-        Optional.ofNullable(member).stream()
-            .flatMap(known -> known.peerUrls().stream())
-            .map(POD::matcher)
-            .filter(Matcher::matches)
-            .findFirst()
-            .map(pod ->
-                Step.run(
-                        "If the pod should run, see why it exits",
-                        "kubectl logs --previous --namespace")
-                    .value(pod.group(2))
-                    .value(pod.group(1)))
-            .orElseGet(() ->
-                Step.run(
-                    "If " + name + " should run, make sure that its node is up. Then run there",
-                    "sudo etcd-probe check"));
+        Step.check(
+            "If " + name + " should run, make sure that its node is up. Then see why etcd is down",
+            name);
     return member != null && member.neverStarted()
         ? List.of(
             Step.of(
@@ -112,10 +96,18 @@ public final class Absence {
         : List.of(look);
   }
 
-  /** Returns how to give up a member. A removal needs a quorum. */
-  private static List<Step> remove(String id, Facts facts) {
+  /**
+   * Returns how to give up a member. A removal needs a quorum.
+   *
+   * @param local whether the member is this node's, so that the node is there to replace it
+   */
+  private static List<Step> giveUp(String id, Facts facts, boolean local) {
     if (id.isEmpty() || !facts.quorum().known() || facts.quorum().serving() == 0) {
       return List.of();
+    }
+    if (local && facts.quorum().margin() >= 0) {
+      return List.of(
+          Step.of("If it has lost its data, follow \"Replace a member\" in docs/runbook.md."));
     }
     return List.of(
         facts.quorum().margin() < 0
@@ -123,9 +115,7 @@ public final class Absence {
                 "If a majority is gone for good, follow \"Recover from a lost majority\" in"
                     + " docs/runbook.md.")
             : Advice.etcdctl(
-                    "Only if it is gone for good or has lost its data, remove it",
-                    facts.window(),
-                    "member remove")
+                    "Only if it is gone for good, remove it", facts.window(), "member remove")
                 .value(id));
   }
 }

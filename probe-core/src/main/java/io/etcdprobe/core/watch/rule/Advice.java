@@ -1,6 +1,6 @@
 package io.etcdprobe.core.watch.rule;
 
-import io.etcdprobe.core.common.text.Etcdctl;
+import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.member.EtcdMetric;
@@ -28,7 +28,7 @@ public final class Advice {
 
   /** Returns a step that runs etcdctl against this member. */
   public static Step etcdctl(String text, MemberWindow member, String arguments) {
-    return Etcdctl.step(text, member.endpoint(), arguments);
+    return Step.etcdctl(text, member.endpoint(), arguments);
   }
 
   /** Returns a step that runs etcdctl against a member that responds. */
@@ -76,11 +76,12 @@ public final class Advice {
    * Returns a step that moves the leadership, if the member leads and another voter is healthier.
    */
   public static List<Step> moveLeader(MemberWindow member, Facts facts) {
-    return successor(member, facts).stream()
-        .map(next ->
-            etcdctl("First move the leadership to " + next.name(), member, "move-leader")
-                .value(next.id()))
-        .toList();
+    return successor(member, facts).isEmpty()
+        ? List.of()
+        : List.of(
+            canStop("First move the leadership away from " + member.name(), member.name())
+                .words("--move-leader")
+                .as(Step.Action.MOVE_LEADER));
   }
 
   private static Optional<MemberWindow> successor(MemberWindow leader, Facts facts) {
@@ -110,10 +111,18 @@ public final class Advice {
     List<Step> usual = Cause.DISK_SLOW.advice(member.name());
     Step replace =
         Step.of(
-            "If nothing does, replace the disk or raise its IOPS limit, because it is too slow for"
-                + " etcd.");
+            "Unless another process slows it, replace the disk or raise its IOPS limit, because it"
+                + " is too slow for etcd.");
     return Step.concat(
         moveLeader(member, facts), hopeless ? List.of(usual.getFirst(), replace) : usual);
+  }
+
+  /** Returns the first steps for a disk that hangs now. A measurement would hang too. */
+  public static List<Step> hangingDisk(MemberWindow member) {
+    return List.of(
+        Step.check("See what the write is waiting for", member.name()),
+        Step.run("Check the disk and its storage. To see errors", HostCommand.KERNEL_ERRORS)
+            .on(member.name()));
   }
 
   /** Returns a step that asks whether a member can be stopped. */

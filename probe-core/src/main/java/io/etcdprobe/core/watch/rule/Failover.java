@@ -1,13 +1,12 @@
 package io.etcdprobe.core.watch.rule;
 
+import io.etcdprobe.core.common.installation.ClientPort;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -20,14 +19,12 @@ import java.util.stream.Stream;
  */
 public final class Failover {
 
-  private static final Pattern PORT = Pattern.compile(":(\\d+)/?$");
-  private static final String DEFAULT_PORT = "2379";
-
   private Failover() {}
 
   /**
-   * Returns advice on how to move clients away from a hanging member. Returns empty if the member
-   * is the leader, or if there is no proof that the cluster works without the member.
+   * Returns advice on how to move clients away from a hanging member. It is the last resort, so
+   * callers put it after their other steps. Returns empty if the member is the leader, or if there
+   * is no proof that the cluster works without the member.
    *
    * @param fromNanos the monotonic time from which the member was seen hanging
    * @param toNanos the monotonic time until which the member was seen hanging
@@ -41,30 +38,14 @@ public final class Failover {
         || !othersServed(member, cluster, fromNanos, toNanos)) {
       return Optional.empty();
     }
-    // The advice starts with "If", because etcd does not know which endpoints an API server is
+    // The advice has a condition, because etcd does not know which endpoints an API server is
     // configured to use.
-    String check =
+    String text =
         facts.apiServers().on(member).isPresent()
-            ? "If its API server uses only this member (kubeadm), take that server out of the load"
-                + " balancer. Otherwise, check on another node"
-            : "Check on another node that the cluster can spare this member";
-    return Optional.of(
-        List.of(
-            Advice.canStop(check, member.name()),
-            Step.run(
-                "If yes, make clients fail over. Run on "
-                    + member.name()
-                    + " (to undo, change -I to -D)",
-                block(member.endpoint()))));
-  }
-
-  /** Returns the command that rejects new client connections and resets the open ones. */
-  static String block(String endpoint) {
-    Matcher matcher = PORT.matcher(endpoint);
-    String port = matcher.find() ? matcher.group(1) : DEFAULT_PORT;
-    return ("sudo %s -I INPUT -p tcp --dport %s -j REJECT --reject-with tcp-reset"
-            + " && sudo ss -K sport = :%s")
-        .formatted(endpoint.contains("[") ? "ip6tables" : "iptables", port, port);
+            ? "If it still hangs and its API server uses only this member (kubeadm), take that"
+                + " server out of the load balancer. Otherwise, make its clients fail over"
+            : "If it still hangs, make its clients fail over";
+    return Optional.of(List.of(ClientPort.block(text, member.name(), member.endpoint())));
   }
 
   /** Returns whether a request through another member started and succeeded within the period. */

@@ -92,10 +92,8 @@ public record NodeReading(
    * @param id the member ID in its WAL
    * @param clusterId the cluster ID in its WAL
    * @param peerUrls its {@code --initial-advertise-peer-urls}; empty if unknown
-   * @param logCommand the command that prints its log
    */
-  public record Stopped(
-      String name, String id, String clusterId, List<String> peerUrls, String logCommand) {
+  public record Stopped(String name, String id, String clusterId, List<String> peerUrls) {
 
     public Stopped {
       peerUrls = List.copyOf(peerUrls);

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
  */
 class AdviceTest {
   private static final String MOVE =
-      "First move the leadership to m2: `etcdctl --endpoints http://m1 move-leader m2` ";
+      "First move the leadership away from m1: `sudo etcd-probe can-stop m1 --move-leader` ";
 
   private static Suspicion only(Samples... members) {
     assertThat(Samples.judge(cluster(members))).hasSize(1);
@@ -46,9 +46,9 @@ class AdviceTest {
                 only(leader().healthy(26), follower("m2").healthy(24).fsync(1.5).healthy(2), well)
                     .advice()))
         .isEqualTo(
-            "On m2, find what else uses the disk (needs sysstat): `sudo pidstat -d 1 5` If nothing"
-                + " does, check for throttling or exhausted burst credits, and measure the disk at"
-                + " a quiet time: `sudo etcd-probe disk --no-burst`");
+            "Find what else uses the disk (on m2): `sudo etcd-probe check` Check the storage for"
+                + " throttling or exhausted burst credits, and measure the disk at a quiet time (on"
+                + " m2): `sudo etcd-probe disk --no-burst`");
     assertThat(
             Steps.flat(
                 only(leader().healthy(24).fsync(1.5).healthy(2), follower("m2").healthy(26), well)
@@ -59,7 +59,7 @@ class AdviceTest {
 
   @Test
   void advisesMovingLeadershipBeforeMeasuringLeadersDisk() {
-    String measure = "at a quiet time: `sudo etcd-probe disk --no-burst`";
+    String measure = "): `sudo etcd-probe disk --no-burst`";
 
     assertThat(only(slow(leader()), follower("m2").healthy(18), follower("m3").healthy(18)))
         .satisfies(one -> assertThat(one.cause()).isEqualTo(Cause.DISK_SLOW))
@@ -86,7 +86,7 @@ class AdviceTest {
     Suspicion found = only(late, follower("m2").healthy(23), follower("m3").healthy(23));
 
     assertThat(found.text()).contains("sent heartbeats late").doesNotContain("CPU");
-    assertThat(Steps.flat(found.advice())).contains("run on m1", "sudo etcd-probe check");
+    assertThat(Steps.flat(found.advice())).contains("(on m1)", "sudo etcd-probe check");
   }
 
   @Test
@@ -99,14 +99,14 @@ class AdviceTest {
   }
 
   @Test
-  void advisesMovingLeadershipOnlyToAMemberWithAFasterDisk() {
+  void advisesMovingLeadershipOnlyIfAMemberHasAFasterDisk() {
     assertThat(
             Steps.flat(
                 Samples.judge(
                         cluster(slow(leader()), slow(follower("m2")), follower("m3").healthy(18)))
                     .getFirst()
                     .advice()))
-        .contains("move-leader m3");
+        .contains("--move-leader");
     assertThat(Samples.judge(cluster(slow(leader()), slow(follower("m2")), slow(follower("m3")))))
         .isNotEmpty()
         .noneMatch(one -> Steps.flat(one.advice()).contains("move-leader"));

@@ -5,6 +5,7 @@ import static io.etcdprobe.core.watch.judge.Samples.follower;
 import static io.etcdprobe.core.watch.judge.Samples.leader;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.common.installation.ClientPort;
 import io.etcdprobe.core.member.ApiServerKeys;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.ReadError;
@@ -24,9 +25,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class FailoverTest {
 
   private static final String STEPS =
-      ": `sudo etcd-probe can-stop m2` If yes, make clients fail over. Run on m2 (to undo, change"
-          + " -I to -D): `sudo iptables -I INPUT -p tcp --dport 2379 -j REJECT --reject-with"
-          + " tcp-reset && sudo ss -K sport = :2379`";
+      "make its clients fail over (to undo, repeat the rule with -D for -I) (on m2): `sudo"
+          + " etcd-probe can-stop m2 && sudo iptables -I INPUT -p tcp --dport 2379 -j REJECT"
+          + " --reject-with tcp-reset && sudo ss -K sport = :2379`";
 
   /** Returns m2 in three states: with a hanging WAL, paused, and hanging without metrics. */
   static Stream<Samples> hanging() {
@@ -55,9 +56,10 @@ class FailoverTest {
 
   @ParameterizedTest
   @MethodSource("hanging")
-  void advisesCanStopCommandAndThenBlockingClientPortOfHangingMember(Samples m2) {
+  void advisesBlockingTheClientPortLastAndOnlyIfCanStopSaysYes(Samples m2) {
     assertThat(advice(cluster(leader().healthy(28), m2, follower("m3").healthy(28))))
-        .startsWith("Check on another node that the cluster can spare this member" + STEPS);
+        .containsSubsequence("sudo etcd-probe check", "If it still hangs")
+        .endsWith(STEPS);
   }
 
   @ParameterizedTest
@@ -82,7 +84,7 @@ class FailoverTest {
   @Test
   void mentionsLoadBalancerIfNodeRunsAnApiServer() {
     assertThat(advice(withApiServers(Map.of("10.0.0.1", "m1", "10.0.0.2", "m2"))))
-        .startsWith("If its API server uses only this member (kubeadm), take that server out of")
+        .contains("its API server uses only this member (kubeadm), take that server out of")
         .endsWith(STEPS);
   }
 
@@ -93,8 +95,9 @@ class FailoverTest {
 
   @Test
   void usesThePortAndAddressFamilyOfTheEndpoint() {
-    assertThat(Failover.block("https://[fd00::2]:12379"))
-        .isEqualTo(
+    assertThat(
+            String.join(" ", ClientPort.block("Block", "m2", "https://[fd00::2]:12379").command()))
+        .endsWith(
             "sudo ip6tables -I INPUT -p tcp --dport 12379 -j REJECT --reject-with tcp-reset"
                 + " && sudo ss -K sport = :12379");
   }

@@ -9,6 +9,7 @@ import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.fact.StallRole;
 import io.etcdprobe.core.watch.fact.StallSeverity;
 import io.etcdprobe.core.watch.fact.WalHang;
+import io.etcdprobe.core.watch.rule.Advice;
 import io.etcdprobe.core.watch.rule.Failover;
 import io.etcdprobe.core.watch.rule.MemberRule;
 import io.etcdprobe.core.watch.rule.Suspicion;
@@ -67,9 +68,10 @@ public final class DiskHangRule implements MemberRule {
         .evidence("hanging_seconds", nanos / 1e9, EtcdMetric.WAL_FSYNC)
         .advice(
             Failover.advice(member, facts, now - nanos, member.metrics().getLast().startNanos())
+                .map(steps -> Step.concat(Advice.hangingDisk(member), steps))
                 .orElse(
                     Step.concat(
                         List.of(Step.of("Do not stop any member now.")),
-                        Cause.WRITES_STALLED.advice(member.name()))));
+                        Advice.hangingDisk(member))));
   }
 }

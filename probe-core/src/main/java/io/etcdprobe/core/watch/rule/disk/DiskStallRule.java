@@ -5,6 +5,7 @@ import io.etcdprobe.core.common.stall.Periodicity;
 import io.etcdprobe.core.common.stall.Stall;
 import io.etcdprobe.core.common.stall.StallOrigin;
 import io.etcdprobe.core.common.stall.WalStall;
+import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Severity;
@@ -176,7 +177,10 @@ public final class DiskStallRule implements MemberRule {
                 scale.riskSeconds(),
                 "election timeout minus one heartbeat interval")
             .evidence("late_heartbeats", failures, EtcdMetric.HEARTBEAT_SEND_FAILURES)
-            .advice(failover.orElseGet(() -> Advice.disk(member, facts, hopeless)));
+            .advice(
+                failover
+                    .map(steps -> Step.concat(Advice.hangingDisk(member), steps))
+                    .orElseGet(() -> Advice.disk(member, facts, hopeless)));
     // Mark the stall as measured only if the member really waited for its disk. etcd's histogram
     // alone does not prove that, because it also includes waits for a CPU.
     return facts.waitedForDisk(facts.of(member)) ? stall.asMeasured() : stall;
@@ -217,9 +221,9 @@ public final class DiskStallRule implements MemberRule {
         .evidence("stalls", member.stalls().size(), EtcdMetric.WAL_FSYNC)
         .advice(
             Step.run(
-                "Look for a scheduled job on "
-                    + member.name()
-                    + " or its storage, such as a backup or log rotation",
-                "systemctl list-timers"));
+                    "Look for a scheduled job on the node or its storage, such as a backup or log"
+                        + " rotation. To list the timers",
+                    HostCommand.TIMERS)
+                .on(member.name()));
   }
 }

@@ -114,9 +114,10 @@ public final class SharedStallRule implements Rule {
     return compacting
         ? suspicion.advice(
             Step.run(
-                "Compact more often (kube-apiserver --etcd-compaction-interval), and measure each"
-                    + " member's disk at a quiet time",
-                "sudo etcd-probe disk --no-burst"))
+                    "Compact more often (kube-apiserver --etcd-compaction-interval), and measure"
+                        + " the disk at a quiet time",
+                    "sudo etcd-probe disk --no-burst")
+                .on(Step.EACH_MEMBER))
         : suspicion;
   }
 

@@ -1,6 +1,7 @@
 package io.etcdprobe.core.watch.rule.disk;
 
 import io.etcdprobe.core.common.latency.ValueText;
+import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Severity;
@@ -106,7 +107,7 @@ public final class VolumeRule implements MemberRule {
       return suspicion(member, volume, Severity.CRITICAL)
           .text(name + " is read-only, so etcd will exit at its next write")
           .advice(
-              Step.run("Look for I/O errors on " + member.name(), "sudo dmesg --level err"),
+              Step.run("Look for I/O errors", HostCommand.KERNEL_ERRORS).on(member.name()),
               Step.of("Check the file system before you remount it."));
     }
     Long inodes = volume.freeInodes();
@@ -133,10 +134,10 @@ public final class VolumeRule implements MemberRule {
                   + " at the rate of the last 3m")
           .advice(
               Step.run(
-                  "Find what else grows on that volume of "
-                      + member.name()
-                      + ", such as logs, images or backups. To see the volumes",
-                  "df -h"));
+                      "Find what else grows on that volume, such as logs, images or backups. To see"
+                          + " the volumes",
+                      HostCommand.FREE_SPACE)
+                  .on(member.name()));
     }
     double part = (double) volume.freeBytes() / volume.sizeBytes();
     return volume.freeBytes() >= LOW_SPACE_RATIO * volume.sizeBytes()

@@ -1,6 +1,7 @@
 package io.etcdprobe.core.watch.rule.network;
 
 import io.etcdprobe.core.common.latency.ValueText;
+import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.finding.Cause;
@@ -154,9 +155,8 @@ public final class PathRule implements Rule {
         .evidence("peer_path_mtu_bytes", mtu, SOCKETS)
         .evidence("peer_round_trip_seconds", faulty.path().roundTripNanos() / 1e9, SOCKETS)
         .advice(
-            Step.run(
-                "As a workaround, run on " + faulty.from,
-                "sudo sysctl -w net.ipv4.tcp_mtu_probing=1"),
+            Step.run("As a workaround, let TCP find the MTU", HostCommand.MTU_PROBING)
+                .on(faulty.from),
             Step.of("Then lower the MTU of the interfaces to that of the network path."))
         .after(Thresholds.LASTING_NANOS);
   }
@@ -185,7 +185,7 @@ public final class PathRule implements Rule {
             Step.run(
                 "Check the firewall rules for the peer port, and whether the conntrack table is"
                     + " full on either host",
-                "sysctl net.netfilter.nf_conntrack_count net.netfilter.nf_conntrack_max"))
+                HostCommand.CONNTRACK))
         .after(Thresholds.CONFIRM_NANOS);
   }
 

@@ -127,8 +127,7 @@ public final class RoundTripRule implements Rule {
                       .formatted(ValueText.seconds(seconds), assumed(name, cluster)))
               .evidence("peer_round_trip_seconds", seconds, EtcdMetric.PEER_RTT)
               .advice(
-                  Step.run(
-                      "Measure the real round trip on a member's node", "sudo etcd-probe watch"),
+                  Step.check("Measure the real round trip", Step.EACH_MEMBER),
                   Step.of(
                       "If the link cannot be faster, raise --heartbeat-interval and"
                           + " --election-timeout on all members."))

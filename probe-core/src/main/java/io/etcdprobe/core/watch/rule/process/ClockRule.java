@@ -1,6 +1,7 @@
 package io.etcdprobe.core.watch.rule.process;
 
 import io.etcdprobe.core.common.latency.ValueText;
+import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
@@ -146,6 +147,6 @@ public final class ClockRule implements Rule {
         .advice(
             Step.run(
                 "Check the time synchronization on the machine that runs etcd-probe",
-                "timedatectl"));
+                HostCommand.TIME_STATUS));
   }
 }

@@ -1,9 +1,9 @@
 package io.etcdprobe.core.watch.rule.process;
 
 import io.etcdprobe.core.common.latency.ValueText;
+import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
-import io.etcdprobe.core.finding.CulpritSearch;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.Thresholds;
@@ -49,7 +49,9 @@ public final class HostRule implements MemberRule {
               "tasks on its node wait for memory %s of the time, which can stall etcd"
                   .formatted(ValueText.percent(memory)))
           .evidence("memory_pressure_ratio", memory, "/proc/pressure/memory")
-          .advice(Step.run("Find what uses the memory on " + member.name(), CulpritSearch.MEMORY));
+          .advice(
+              Step.run("Free or add memory. To see what uses it", HostCommand.MEMORY_USERS)
+                  .on(member.name()));
     }
     double cpu = ratio(member, cluster, host -> host.pressure().cpuNanos(), false);
     return cpu < Thresholds.CPU_PRESSURE_RATIO

@@ -57,7 +57,7 @@ public final class ResponseRule implements MemberRule {
         .evidence("silent_seconds", since / 1e9, "/debug/vars")
         .advice(
             Failover.advice(member, facts, now - since, now)
-                .map(steps -> Step.concat(steps, diagnosis))
+                .map(steps -> Step.concat(diagnosis, steps))
                 .orElse(diagnosis));
   }
 

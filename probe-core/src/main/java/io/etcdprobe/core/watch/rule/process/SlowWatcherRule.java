@@ -57,10 +57,7 @@ public final class SlowWatcherRule implements MemberRule {
         ? suspicion.text(text + ", and " + Math.round(pending) + " events are waiting to be sent")
         : suspicion
             .text(text + ", more than etcd catches up in one round (" + PER_ROUND + ")")
-            .advice(
-                Step.run(
-                    "See how many watches the clients open. Run on " + member.name(),
-                    "sudo etcd-probe top"));
+            .advice(Step.run("See how many watches the clients open", "sudo etcd-probe top"));
   }
 
   private static boolean behind(MetricsReading metrics) {

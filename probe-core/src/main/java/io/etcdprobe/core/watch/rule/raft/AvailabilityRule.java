@@ -184,10 +184,9 @@ public final class AvailabilityRule implements Rule {
                 + (error == null ? "" : " (" + reason(member, error) + ")"))
         .evidence("unreached_seconds", since / 1e9, "Maintenance.Status")
         .advice(
-            Step.run(
-                "Check --endpoints, --cacert, --cert, --key and --user, or run on the member's"
-                    + " node",
-                "sudo etcd-probe check"))
+            Step.of(
+                "Check --endpoints, --cacert, --cert, --key and --user, or run check with sudo on a"
+                    + " member's node."))
         .after(Thresholds.LASTING_NANOS);
   }
 
@@ -222,14 +221,12 @@ public final class AvailabilityRule implements Rule {
         .evidence("quorum", quorum.needed(), "Cluster.MemberList")
         .advice(
             quorum.margin() < 0
-                ? Step.run(
+                ? Step.check(
                     "Start the members that are down until "
                         + quorum.needed()
-                        + " are up. To see why one is down, run on its node",
-                    "sudo etcd-probe check")
-                : Step.run(
-                    "Check the disk and the network on each member's node",
-                    "sudo etcd-probe check"));
+                        + " are up. To see why one is down",
+                    "its node")
+                : Step.check("Check the disk and the network", Step.EACH_MEMBER));
   }
 
   /**

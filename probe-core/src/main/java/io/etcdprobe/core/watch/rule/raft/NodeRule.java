@@ -164,9 +164,7 @@ public final class NodeRule implements Rule {
                 .text(text)
                 .evidence("peers_unreachable", lost.size(), SOURCE)
                 .advice(
-                    Step.run(
-                        "Check that etcd runs on " + names(lost) + ". Run there",
-                        "sudo etcd-probe check"),
+                    Step.check("Check that etcd runs", names(lost)),
                     Step.of("If it does, open these peer ports in the firewalls of all nodes."))
                 .asMeasured());
   }

@@ -86,16 +86,14 @@ public final class RaftRule implements Rule {
                 + " for a hanging database commit or a very large request")
         .evidence("seconds_without_apply", nanos / 1e9, EtcdMetric.PROPOSALS_APPLIED)
         .advice(
-            Failover.advice(member, facts, now - nanos, now)
-                .orElse(
-                    List.of(
-                        Step.run(
-                            "Check the database disk on "
-                                + member.name()
-                                + ", which may not be the WAL's",
-                            "iostat -x 1 5"),
-                        Step.of(
-                            "Then look for requests that write or delete many keys at once."))));
+            Step.concat(
+                Cause.RAFT_STUCK.advice(member.name()),
+                Failover.advice(member, facts, now - nanos, now)
+                    .orElse(
+                        List.of(
+                            Step.of(
+                                "Check the database's disk, which may not be the WAL's, and look"
+                                    + " for requests that write or delete many keys at once.")))));
   }
 
   /**
@@ -129,8 +127,9 @@ public final class RaftRule implements Rule {
                 + " while other members respond, so its disk may hang (no disk metrics)")
         .evidence("unanswered_seconds", seconds, "KV.Range")
         .advice(
-            Failover.advice(member, facts, now - nanos, now)
-                .orElse(Cause.SLOW_REQUESTS.advice(member.name())));
+            Step.concat(
+                Cause.SLOW_REQUESTS.advice(member.name()),
+                Failover.advice(member, facts, now - nanos, now).orElse(List.of())));
   }
 
   /**

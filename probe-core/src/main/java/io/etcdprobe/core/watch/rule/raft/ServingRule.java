@@ -80,7 +80,7 @@ public final class ServingRule implements Rule {
         .text("it runs but has not joined a quorum, and " + facts.quorum().text())
         .advice(
             waiting.peers().isEmpty()
-                ? Step.run("To test the peer ports, run on each node", "sudo etcd-probe check")
+                ? Step.check("Test the peer ports", Step.EACH_MEMBER)
                 : Step.of(
                     "The peer ports respond, so look in etcd's log for rejected peer certificates"
                         + " or a cluster ID mismatch."));

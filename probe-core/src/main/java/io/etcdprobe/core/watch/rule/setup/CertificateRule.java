@@ -1,5 +1,8 @@
 package io.etcdprobe.core.watch.rule.setup;
 
+import io.etcdprobe.core.common.installation.Installation;
+import io.etcdprobe.core.common.installation.InstallationKind;
+import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.finding.Cause;
@@ -19,7 +22,8 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reports certificates that have expired or whose renewal is overdue ({@link Certificate}). Open
@@ -33,10 +37,8 @@ public final class CertificateRule implements Rule {
   private static final String KUBEADM_CA = "etcd-ca";
 
   /** kubeadm's client certificates, by common name. */
-  private static final Map<String, String> KUBEADM_CLIENTS =
-      Map.of(
-          "kube-etcd-healthcheck-client", "etcd-healthcheck-client",
-          "kube-apiserver-etcd-client", "apiserver-etcd-client");
+  private static final Set<String> KUBEADM_CLIENTS =
+      Set.of("kube-etcd-healthcheck-client", "kube-apiserver-etcd-client");
 
   private static final String KUBEADM_DIRECTORY = "/etc/kubernetes/pki/etcd/";
 
@@ -47,9 +49,7 @@ public final class CertificateRule implements Rule {
   private static final Duration TOGETHER = Duration.ofMinutes(1);
 
   private static final Step RENEW_CA =
-      Step.run(
-          "Renew the CA, then restart each member and client, one at a time. To check a CA file",
-          "openssl x509 -noout -subject -enddate -in FILE");
+      Step.of("Renew the CA, then restart each member and client, one at a time.");
 
   /** A certificate that is due for renewal, and the chain that contains it. */
   private record Due(CertificateChain chain, Certificate certificate, boolean authority) {}
@@ -148,83 +148,61 @@ public final class CertificateRule implements Rule {
             .anyMatch(authority -> authority.expired(now))) {
       steps.add(RENEW_CA);
     }
-    List<String> names =
-        leaves.stream()
-            .map(CertificateRule::kubeadmName)
-            .filter(name -> !name.isEmpty())
-            .distinct()
-            .sorted()
-            .toList();
-    if (!names.isEmpty()) {
-      String member = leaves.getFirst().chain.member();
-      steps.add(
-          Step.run(
-              "Renew %s on %s"
-                  .formatted(
-                      names.size() == 1 ? "it" : "them",
-                      member.equals(Finding.CLUSTER) ? "etcd-probe's node" : member),
-              names.stream()
-                  .map(name -> "sudo kubeadm certs renew " + name)
-                  .collect(Collectors.joining(" && "))));
-    }
+    // kubeadm issues a node's certificates together, so those that we cannot see are due too.
     leaves.stream()
-        .filter(it -> kubeadmName(it).isEmpty())
-        .map(it -> replace(it.chain))
+        .filter(CertificateRule::ofKubeadm)
+        .findFirst()
+        .ifPresent(
+            it -> steps.addAll(Installation.renewal(InstallationKind.KUBEADM, node(it.chain))));
+    leaves.stream()
+        .filter(it -> !ofKubeadm(it))
+        .flatMap(it -> replace(it.chain).stream())
         .distinct()
         .forEach(steps::add);
-    if (names.contains("apiserver-etcd-client")) {
-      steps.add(
-          Step.run(
-              "Then restart the API server. Its other certificates may be due too",
-              "sudo kubeadm certs check-expiration"));
-    }
     return steps;
   }
 
+  private static @Nullable String node(CertificateChain chain) {
+    return chain.member().equals(Finding.CLUSTER) ? null : chain.member();
+  }
+
   /** Returns the advice for a certificate that kubeadm did not issue. */
-  private static Step replace(CertificateChain chain) {
+  private static List<Step> replace(CertificateChain chain) {
     String source = chain.source();
     if (source.startsWith(RANCHER_DIRECTORY)) {
-      return Step.of(
-          "Restart k3s or RKE2 on one server at a time. It renews its certificates when it"
-              + " starts.");
+      return Installation.renewal(
+          source.startsWith(RANCHER_DIRECTORY + "rke2/")
+              ? InstallationKind.RKE2
+              : InstallationKind.K3S,
+          node(chain));
     }
     if (source.startsWith("https://")) {
-      return Step.run(
-              "Replace the certificate file on "
-                  + chain.member()
-                  + ", which needs no restart. To check it",
-              "openssl s_client -connect")
-          .value(source.replaceAll("^https://|/$", ""))
-          .words("</dev/null 2>/dev/null | openssl x509 -noout -issuer -enddate");
+      return List.of(
+          Step.of(
+              "Replace the certificate file on " + chain.member() + ", which needs no restart."));
     }
-    return Step.run(
-            chain.use() == Use.API_SERVER
-                ? "Replace the file, and restart the API server. To check it"
-                : "Replace the file, which needs no restart. To check it",
-            "openssl x509 -noout -issuer -enddate -in")
-        .value(source);
+    return List.of(
+        Step.of(
+            "Replace "
+                + OneLine.of(source)
+                + (chain.use() == Use.API_SERVER
+                    ? ", and restart the API server."
+                    : ", which needs no restart.")));
   }
 
   /**
-   * Returns the name that kubeadm uses for a certificate, or an empty string if kubeadm did not
-   * issue it. The CA name alone does not identify kubeadm, because other installers use the same CA
-   * name. But those installers use neither kubeadm's directory nor the member's name as the
-   * subject.
+   * Returns whether kubeadm issued a certificate. The CA name alone does not identify kubeadm,
+   * because other installers use the same CA name. But those installers use neither kubeadm's
+   * directory nor the member's name as the subject.
    */
-  private static String kubeadmName(Due due) {
+  private static boolean ofKubeadm(Due due) {
     String subject = due.certificate.subject();
-    if (!due.certificate.issuer().equals(KUBEADM_CA)) {
-      return "";
-    }
-    String use = due.chain.use().key();
-    return switch (due.chain.use()) {
-      case CLIENT, API_SERVER -> KUBEADM_CLIENTS.getOrDefault(subject, "");
-      case SERVER, PEER ->
-          subject.equals(due.chain.member())
-                  || due.chain.source().equals(KUBEADM_DIRECTORY + use + ".crt")
-              ? "etcd-" + use
-              : "";
-    };
+    return due.certificate.issuer().equals(KUBEADM_CA)
+        && switch (due.chain.use()) {
+          case CLIENT, API_SERVER -> KUBEADM_CLIENTS.contains(subject);
+          case SERVER, PEER ->
+              subject.equals(due.chain.member())
+                  || due.chain.source().equals(KUBEADM_DIRECTORY + due.chain.use().key() + ".crt");
+        };
   }
 }

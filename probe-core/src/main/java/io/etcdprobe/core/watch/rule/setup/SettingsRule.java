@@ -75,18 +75,26 @@ public final class SettingsRule implements Rule {
   private static Suspicion suspicion(List<Difference> differences, Facts facts) {
     String member = differences.getFirst().member;
     boolean warns = differences.stream().anyMatch(Difference::harmful) && !mayBeRolling(facts);
-    String fix = WordList.of(differences.stream().map(Difference::fix).toList());
     return Suspicion.of(member, Cause.SETTINGS_DIFFER, warns ? Severity.WARNING : Severity.INFO)
         .text(differences.stream().map(Difference::text).collect(Collectors.joining(", and ")))
-        .advice(
-            member.equals(Finding.CLUSTER)
-                ? Step.of("Restart the members one at a time with " + fix + ".")
-                : Advice.canStop(
-                    "Restart %s with %s. First check on its node that this is safe"
-                        .formatted(member, fix),
-                    member))
+        .advice(advice(member, differences))
         // Wait briefly, because a member has a temporary name until the member list is read.
         .after(Thresholds.LASTING_NANOS);
+  }
+
+  private static List<Step> advice(String member, List<Difference> differences) {
+    List<String> fixes = differences.stream().map(Difference::fix).toList();
+    if (member.equals(Finding.CLUSTER)) {
+      return List.of(Step.of("Restart the members one at a time with " + WordList.of(fixes) + "."));
+    }
+    return List.of(
+        Advice.canStop("Check that " + member + " can be restarted", member),
+        fixes.stream().allMatch(fix -> fix.startsWith("--"))
+            ? Step.changeFlags(
+                "If yes, match the other members",
+                member,
+                List.of(String.join(" ", fixes).split(" ", -1)))
+            : Step.of("If yes, restart it with " + WordList.of(fixes) + "."));
   }
 
   /**

@@ -311,7 +311,7 @@ class PathRuleTest {
           assertThat(hole.afterNanos()).isLessThanOrEqualTo(3 * SECOND);
           assertThat(hole.text())
               .contains("1500-byte packets from m1 to m2 are lost", "3 retransmissions", "24.6 kB");
-          assertThat(Steps.flat(hole.advice())).contains("run on m1", "net.ipv4.tcp_mtu_probing=1");
+          assertThat(Steps.flat(hole.advice())).contains("(on m1)", "net.ipv4.tcp_mtu_probing=1");
         });
   }
 
@@ -510,7 +510,7 @@ class PathRuleTest {
           assertThat(processSilent.member()).isEqualTo("m2");
           assertThat(processSilent.cause()).isEqualTo(Cause.UNRESPONSIVE);
           assertThat(processSilent.text()).contains("has sent nothing", "its host still responds");
-          assertThat(Steps.flat(processSilent.advice())).contains("run on m2");
+          assertThat(Steps.flat(processSilent.advice())).contains("(on m2)");
         });
   }
 

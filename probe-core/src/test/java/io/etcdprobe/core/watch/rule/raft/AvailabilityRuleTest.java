@@ -198,7 +198,7 @@ class AvailabilityRuleTest {
           assertThat(only.text())
               .contains("3 of 4 members are available (quorum is 3)", "none to spare");
           assertThat(Steps.flat(only.advice()))
-              .contains("`etcdctl --endpoints http://m1 member remove 4d`");
+              .contains("`env ETCDCTL_ENDPOINTS=http://m1 etcdctl member remove 4d`");
         });
   }
 

@@ -2,6 +2,7 @@ package io.etcdprobe.core.watch.rule.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.member.MemberInfo;
@@ -91,8 +92,9 @@ class NodeRuleTest {
     Suspicion found =
         only(judgeAdded(NodeReading.NONE, new MemberInfo("4d", "", List.of(), urls, false)));
 
-    assertThat(Steps.flat(found.advice()))
-        .contains("`kubectl logs --previous --namespace app etcd-2`", "empty", "member remove 4d`");
+    Installation pods = Installation.UNKNOWN.measuring(null, List.of(found.member()));
+    assertThat(Steps.flat(pods.fit(found.advice())))
+        .contains("`kubectl logs --tail 50 --namespace app etcd-2`", "empty", "member remove 4d`");
   }
 
   @Test
@@ -103,7 +105,7 @@ class NodeRuleTest {
     assertThat(Steps.flat(changed.advice()))
         .contains("member update m3 --peer-urls http://new:2380`");
     assertThat(Steps.flat(judgeDown(stopped("c", "http://m3:2380")).advice()))
-        .contains("`journalctl -u k3s`")
+        .contains("Find out why etcd exited", "start it", "Replace a member")
         .doesNotContain("member update");
   }
 
@@ -142,8 +144,7 @@ class NodeRuleTest {
   }
 
   private static NodeReading stopped(String cluster, String peerUrl) {
-    return new NodeReading(
-        null, null, new Stopped("m3", "m3", cluster, List.of(peerUrl), "journalctl -u k3s"));
+    return new NodeReading(null, null, new Stopped("m3", "m3", cluster, List.of(peerUrl)));
   }
 
   private static Samples down(String name) {

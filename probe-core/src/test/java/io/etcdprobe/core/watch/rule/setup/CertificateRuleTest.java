@@ -120,8 +120,10 @@ class CertificateRuleTest {
             "its server certificate and the API server's client certificate expired 3 days ago");
     assertThat(Steps.flat(found.advice()))
         .contains(
-            "`sudo kubeadm certs renew apiserver-etcd-client && sudo kubeadm certs renew"
-                + " etcd-server`",
+            "renew etcd-server",
+            "renew etcd-peer",
+            "renew etcd-healthcheck-client",
+            "renew apiserver-etcd-client",
             "restart the API server");
   }
 
@@ -144,12 +146,12 @@ class CertificateRuleTest {
 
   @ParameterizedTest
   @CsvSource({
-    "PEER, m1, m1, etcd-ca, 'on m1: `sudo kubeadm certs renew etcd-peer`'",
+    "PEER, m1, m1, etcd-ca, '(on m1): `sudo kubeadm certs renew'",
     "SERVER, m1, m1, etcd-ca, sudo kubeadm certs renew etcd-server",
     "CLIENT, cluster, kube-etcd-healthcheck-client, etcd-ca, renew etcd-healthcheck-client",
-    "PEER, m1, etcd-member-m1, etcd-ca, openssl s_client -connect 10.0.0.1:2380 <",
-    "PEER, m1, m1, vault, openssl s_client",
-    "CLIENT, cluster, probe, etcd-ca, openssl x509 -noout -issuer -enddate -in /pki/client.crt"
+    "PEER, m1, etcd-member-m1, etcd-ca, Replace the certificate file on m1",
+    "PEER, m1, m1, vault, Replace the certificate file on m1",
+    "CLIENT, cluster, probe, etcd-ca, Replace /pki/client.crt"
   })
   void advisesKubeadmRenewalOnlyForCertificatesThatKubeadmIssued(
       Use use, String member, String subject, String issuer, String advice) {

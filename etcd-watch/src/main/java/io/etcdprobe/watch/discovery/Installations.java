@@ -1,0 +1,175 @@
+package io.etcdprobe.watch.discovery;
+
+import io.etcdprobe.core.common.installation.FlagFile;
+import io.etcdprobe.core.common.installation.Installation;
+import io.etcdprobe.core.common.installation.InstallationKind;
+import io.etcdprobe.core.common.installation.Shell;
+import io.etcdprobe.core.common.text.OneLine;
+import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.fsync.host.EtcdProcess;
+import io.etcdprobe.watch.client.start.StartSettings;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Finds out how the member on this machine is installed, so that advice fits it. */
+public final class Installations {
+
+  private static final Pattern FLAG = Pattern.compile("--([a-z0-9][a-z0-9-]*)");
+  private static final Pattern COMMENT = Pattern.compile("(?m)^\\s*#.*");
+
+  /** Where the official images and Bitnami's have etcdctl. */
+  private static final List<String> IN_IMAGE =
+      List.of("usr/local/bin/etcdctl", "usr/bin/etcdctl", "opt/bitnami/etcd/bin/etcdctl");
+
+  private static final List<String> UNIT_DIRECTORIES =
+      List.of("/etc/systemd/system/", "/usr/lib/systemd/system/", "/lib/systemd/system/");
+
+  private static final String STOPPED_MANIFEST = "/etc/kubernetes/etcd.yaml";
+
+  private final EtcdFinder finder;
+  private final Shell shell;
+
+  public Installations(EtcdFinder finder, Shell shell) {
+    this.finder = finder;
+    this.shell = shell;
+  }
+
+  /**
+   * Returns the installation of a member.
+   *
+   * @param etcd the member on this machine, or null if there is none
+   */
+  public Installation of(@Nullable LocalEtcd etcd) {
+    if (etcd == null || !(etcd.ofNode() || etcd.log() instanceof LogSource.Docker)) {
+      return Installation.without(shell);
+    }
+    EtcdProcess process = etcd.running() ? LocalMembers.serving(etcd.endpoint()) : null;
+    StartSettings running = process == null ? null : LocalMembers.settings(process);
+    Layout layout = Layout.named(etcd.distribution());
+    String name = (running == null ? finder.flags(etcd) : running).value("name");
+    LogSource log = etcd.running() ? finder.log(etcd) : etcd.log();
+    return of(
+        layout, process, Objects.requireNonNullElse(name, "default"), log, etcd.dataDirectory());
+  }
+
+  /** Returns the installation of a member that has never stored anything, if there is one. */
+  public Installation withoutData() {
+    Layout layout = finder.installedLayout();
+    if (layout == null) {
+      return Installation.without(shell);
+    }
+    String name = Objects.requireNonNullElse(finder.settings(layout).value("name"), "default");
+    // A sidecar in a pod does not see the node's logs.
+    LogSource log = shell.user() == Shell.User.SERVICE ? null : finder.installedLog();
+    return of(layout, null, name, log, finder.futureDataDirectory());
+  }
+
+  private Installation of(
+      Layout layout,
+      @Nullable EtcdProcess process,
+      String member,
+      @Nullable LogSource log,
+      @Nullable Path data) {
+    InstallationKind kind = layout.kind();
+    String unit = process == null ? null : process.unit();
+    String service = Objects.requireNonNullElse(unit, "etcd");
+    if (log instanceof LogSource.Docker docker && kind == InstallationKind.OTHER) {
+      kind = InstallationKind.DOCKER;
+      service = docker.container();
+    } else if (kind == InstallationKind.OTHER
+        && (unit != null || (process == null && !unitText(service).isEmpty()))) {
+      kind = InstallationKind.SYSTEMD;
+    }
+    if (kind == InstallationKind.SYSTEMD && !shell.has().test("systemctl")) {
+      kind = InstallationKind.OTHER;
+    }
+    return new Installation(
+        kind,
+        OneLine.of(member),
+        service,
+        log == null ? List.of() : Step.run("", "sudo " + log.command()).command(),
+        kind == InstallationKind.DOCKER ? null : flagFile(layout, process, service),
+        data == null ? "" : OneLine.of(data.toString()),
+        etcdctl(process),
+        false,
+        shell);
+  }
+
+  private @Nullable FlagFile flagFile(Layout layout, @Nullable EtcdProcess process, String unit) {
+    String path = layout.settingsFile();
+    if (layout.kind() == InstallationKind.KUBEADM) {
+      path =
+          finder.text(path) == null && finder.text(STOPPED_MANIFEST) != null
+              ? STOPPED_MANIFEST
+              : path;
+      return new FlagFile(path, FlagFile.Syntax.MANIFEST, Set.of(), Set.of());
+    }
+    if (layout.kind() == InstallationKind.K3S || layout.kind() == InstallationKind.RKE2) {
+      return null;
+    }
+    if (process != null) {
+      String file =
+          StartSettings.configFile(
+              process.commandLine(), Objects.requireNonNullElse(process.environment(), Map.of()));
+      if (file != null) {
+        Path ours = process.ourPath(process.absolute(file));
+        return ours.startsWith(process.root())
+            ? null
+            : new FlagFile(ours.toString(), FlagFile.Syntax.YAML, Set.of(), Set.of());
+      }
+    }
+    String text = finder.text(path);
+    if (text == null) {
+      return null;
+    }
+    Set<String> elsewhere =
+        flags(process == null ? unitText(unit) : String.join(" ", process.commandLine()));
+    elsewhere.removeAll(flags(text));
+    return new FlagFile(path, FlagFile.Syntax.VARIABLES, flags(text), elsewhere);
+  }
+
+  private static Set<String> flags(String text) {
+    return FLAG.matcher(COMMENT.matcher(text).replaceAll(""))
+        .results()
+        .map(flag -> flag.group(1))
+        .collect(Collectors.toCollection(HashSet::new));
+  }
+
+  private String unitText(String unit) {
+    return UNIT_DIRECTORIES.stream()
+        .flatMap(directory -> Stream.ofNullable(finder.text(directory + unit + ".service")))
+        .findFirst()
+        .orElse("");
+  }
+
+  /**
+   * Returns how to call etcdctl. It is a static program, so the one in the member's image runs on
+   * the node too. That path has the process ID, so it is only for a user who is waiting for it.
+   */
+  private String etcdctl(@Nullable EtcdProcess process) {
+    if (shell.user() != Shell.User.SERVICE && shell.has().test("etcdctl")) {
+      return "etcdctl";
+    }
+    if (shell.user() == Shell.User.SERVICE) {
+      return finder.installedLayout() == Layout.named("kubeadm") ? "" : "etcdctl";
+    }
+    // Root must not be told to run a program that another user controls.
+    return process == null || !process.ofNode() || !process.hasOurRights()
+        ? ""
+        : IN_IMAGE.stream()
+            .map(process.root()::resolve)
+            .filter(Files::isExecutable)
+            .map(Path::toString)
+            .findFirst()
+            .orElse("");
+  }
+}

@@ -1,0 +1,54 @@
+package io.etcdprobe.cli.common;
+
+import io.etcdprobe.core.common.installation.Shell;
+import io.etcdprobe.fsync.host.ProcessOwner;
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Describes the shell from which the user ran this program. */
+public final class UserShell {
+
+  /** Directories that are in root's PATH, but often not in that of the user who will run sudo. */
+  private static final String SYSTEM_PATH = ":/usr/local/sbin:/usr/sbin:/sbin";
+
+  private UserShell() {}
+
+  /** Returns the shell, without any connection options. */
+  public static Shell get() {
+    Path home = home();
+    Path launcher = home == null ? null : home.resolve("bin/" + Shell.PROGRAM);
+    Path runbook = home == null ? null : home.resolve(Shell.RUNBOOK);
+    Shell.User user =
+        ProcessOwner.of(Path.of("/proc/self")).uid() != 0
+            ? Shell.User.ORDINARY
+            : System.getenv("SUDO_USER") == null ? Shell.User.ROOT : Shell.User.SUDO;
+    return new Shell(
+        user,
+        UserShell::has,
+        launcher == null || has(Shell.PROGRAM) ? Shell.PROGRAM : launcher.toString(),
+        runbook != null && Files.exists(runbook) ? runbook.toString() : Shell.RUNBOOK,
+        List.of(),
+        Map.of());
+  }
+
+  /** Returns the directory of the unpacked archive, or null if the program runs without one. */
+  private static @Nullable Path home() {
+    String jar = "/lib/" + Shell.PROGRAM + ".jar";
+    String path = System.getProperty("java.class.path", "");
+    return path.endsWith(jar) ? Path.of(path.substring(0, path.length() - jar.length())) : null;
+  }
+
+  private static boolean has(String program) {
+    String path = Objects.requireNonNullElse(System.getenv("PATH"), "/usr/bin:/bin") + SYSTEM_PATH;
+    return program.startsWith("/")
+        ? new File(program).canExecute()
+        : Stream.of(path.split(":"))
+            .anyMatch(directory -> new File(directory, program).canExecute());
+  }
+}

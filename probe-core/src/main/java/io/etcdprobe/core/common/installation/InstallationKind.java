@@ -1,0 +1,72 @@
+package io.etcdprobe.core.common.installation;
+
+/**
+ * The commands that differ between the ways to install etcd. {@code docs/reference/steps.md} shows
+ * them, and says which ones a test runs.
+ *
+ * <p>In a command, {@code SERVICE} stands for the unit, container or StatefulSet, {@code NAMESPACE}
+ * for the pod's namespace, and {@code MEMBER} for the member's name. An empty command means that
+ * there is none. Discovery supplies the log's command for the kinds that run on a node.
+ */
+public enum InstallationKind {
+  /** A static pod. The kubelet restarts it when its manifest changes, and after a crash. */
+  KUBEADM(
+      "sudo systemctl restart kubelet",
+      "kubectl exec --namespace kube-system etcd-MEMBER --",
+      "sudo kubeadm certs renew etcd-server && sudo kubeadm certs renew etcd-peer"
+          + " && sudo kubeadm certs renew etcd-healthcheck-client"
+          + " && sudo kubeadm certs renew apiserver-etcd-client"),
+
+  /** A part of the k3s server, which has no etcdctl. Source: docs.k3s.io/cli/certificate. */
+  K3S(
+      "sudo systemctl restart k3s",
+      "",
+      "sudo systemctl stop k3s && sudo k3s certificate rotate && sudo systemctl start k3s"),
+
+  /** A static pod that the RKE2 server writes. Source: docs.rke2.io/security/certificates. */
+  RKE2(
+      "sudo systemctl restart rke2-server",
+      "",
+      "sudo systemctl stop rke2-server && sudo rke2 certificate rotate"
+          + " && sudo systemctl start rke2-server"),
+
+  /** A unit of its own, as from a Debian or Red Hat package, or kubespray. */
+  SYSTEMD("sudo systemctl restart SERVICE", "", ""),
+
+  /** A container, whose flags change only when it is created again. */
+  DOCKER("sudo docker restart SERVICE", "sudo docker exec SERVICE", ""),
+
+  /** A pod of a StatefulSet, which has the member's name. */
+  POD(
+      "kubectl delete pod --namespace NAMESPACE MEMBER",
+      "kubectl exec --namespace NAMESPACE MEMBER --",
+      ""),
+
+  /** Anything else. The steps then say in words what to do. */
+  OTHER("", "", "");
+
+  private final String restart;
+  private final String enter;
+  private final String renew;
+
+  InstallationKind(String restart, String enter, String renew) {
+    this.restart = restart;
+    this.enter = enter;
+    this.renew = renew;
+  }
+
+  /** Returns the command that starts a member, or restarts it with its current settings. */
+  String restart() {
+    return restart;
+  }
+
+  /** Returns the words before a command that should run in the member's container. */
+  String enter() {
+    return enter;
+  }
+
+  /** Returns the command that renews all certificates of a member. */
+  String renew() {
+    return renew;
+  }
+}

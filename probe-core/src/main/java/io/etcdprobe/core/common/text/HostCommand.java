@@ -1,0 +1,53 @@
+package io.etcdprobe.core.common.text;
+
+/**
+ * The commands of other programs that advice can contain, apart from those that depend on the
+ * installation and those in {@code known-errors.txt}. A test runs each one. A word in capitals is
+ * for the user to fill in, and some commands get a last argument from the rule.
+ */
+public enum HostCommand {
+  KERNEL_ERRORS("sudo dmesg --level err,warn | tail"),
+  OOM_KILLS("sudo dmesg | grep -i oom"),
+  FREE_SPACE("df -h"),
+  FILE_ACCESS("namei -l FILE"),
+  RAID_STATE("cat /proc/mdstat"),
+  ZFS_SYNC("zfs get sync"),
+  THAW_FILE_SYSTEM("sudo fsfreeze --unfreeze"),
+  CPU_USERS("ps -eo pcpu,pid,comm --sort=-pcpu | head"),
+  MEMORY_USERS("ps -eo rss,pid,comm --sort=-rss | head"),
+  STEAL_AND_SWAP("vmstat 1 10"),
+  ETCD_PROCESSES("pgrep -a etcd"),
+  PAUSE_PROCESS("sudo kill -STOP"),
+  RESUME_PROCESS("sudo kill -CONT"),
+  TIMERS("systemctl list-timers"),
+  BOOTS("journalctl --list-boots"),
+  TIME_STATUS("timedatectl"),
+  TIME_SYNC("sudo timedatectl set-ntp true"),
+  INTERFACES("ip link"),
+  INTERFACE_ERRORS("ip -s link"),
+  LINK_CHANGES("ip monitor link route"),
+  CLEAR_CACHED_MTU("sudo ip route flush cache"),
+  MTU_PROBING("sudo sysctl -w net.ipv4.tcp_mtu_probing=1"),
+  CONNTRACK("sysctl net.netfilter.nf_conntrack_count net.netfilter.nf_conntrack_max"),
+  HOST_DROPS("cat /proc/net/softnet_stat"),
+  CONNECTIONS("sudo ss -tnp"),
+  CONNECTION_DETAILS("ss -ti"),
+  LISTENERS("sudo ss -ltnp"),
+  LOOK_UP_NAME("getent hosts NAME"),
+  PEER_MEMBERS("curl PEER_URL/members"),
+  CERTIFICATE_DETAILS("openssl x509 -noout -text -in FILE"),
+
+  V2_STORE("sudo etcdutl check v2store --data-dir DATA_DIR"),
+  DELETE_POD("kubectl delete pod --namespace");
+
+  private final String line;
+
+  HostCommand(String line) {
+    this.line = line;
+  }
+
+  /** Returns the command, written as for {@link Step#words}. */
+  public String line() {
+    return line;
+  }
+}

@@ -1,0 +1,232 @@
+package io.etcdprobe.core.common.installation;
+
+import static io.etcdprobe.core.common.installation.InstallationKind.K3S;
+import static io.etcdprobe.core.common.installation.InstallationKind.KUBEADM;
+import static io.etcdprobe.core.common.installation.InstallationKind.OTHER;
+import static io.etcdprobe.core.common.installation.InstallationKind.SYSTEMD;
+import static io.etcdprobe.core.common.text.Step.EACH_MEMBER;
+import static java.util.function.Predicate.not;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.common.installation.FlagFile.Syntax;
+import io.etcdprobe.core.common.installation.Shell.User;
+import io.etcdprobe.core.common.text.HostCommand;
+import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.testing.Steps;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class InstallationTest {
+
+  private static final Map<String, String> TLS =
+      Map.of("ETCDCTL_CACERT", "/pki/ca.crt", "ETCDCTL_ENDPOINTS", "https://127.0.0.1:2379");
+  private static final Step QUOTA =
+      Step.changeFlags("Raise the quota", "m1", List.of("--quota-backend-bytes=8000"));
+
+  @TempDir Path directory;
+
+  private static Shell shell(User user, String... missing) {
+    return new Shell(
+        user, not(Set.of(missing)::contains), "etcd-probe", "docs/runbook.md", List.of(), TLS);
+  }
+
+  private static Installation installed(
+      InstallationKind kind, @Nullable FlagFile flags, String etcdctl, Shell shell) {
+    return new Installation(
+            kind, "m1", "etcd", List.of("sudo", "log"), flags, "/data", etcdctl, false, shell)
+        .measuring(null, List.of());
+  }
+
+  private static String fit(Shell shell, Step... steps) {
+    return Steps.flat(installed(SYSTEMD, null, "etcdctl", shell).fit(List.of(steps)));
+  }
+
+  @Test
+  void neverAsksForTheCheckThatJustRanAsRoot() {
+    Step[] steps = {
+      Step.check("Look", "m1"), Step.check("Look", "m2"), Step.check("Look", EACH_MEMBER)
+    };
+
+    assertThat(fit(shell(User.SUDO), steps))
+        .isEqualTo(
+            "Look (on m2): `sudo etcd-probe check` Look (on each other member): `sudo etcd-probe"
+                + " check`");
+    assertThat(fit(shell(User.ORDINARY), steps[0])).isEqualTo("Look: `sudo etcd-probe check`");
+    assertThat(fit(shell(User.SERVICE), steps[0]))
+        .isEqualTo("Look (on m1): `sudo etcd-probe check`");
+    assertThat(fit(shell(User.SUDO), steps[0])).isEqualTo("Read etcd's log: `sudo log`");
+  }
+
+  @Test
+  void namesNoProgramThatThisNodeLacks() {
+    Shell shell = shell(User.SUDO, "systemctl", "timedatectl", "sudo");
+
+    assertThat(
+            fit(
+                shell,
+                Step.run("Look for a job. To list the timers", HostCommand.TIMERS).on("m1"),
+                Step.run("Turn on NTP", HostCommand.TIME_SYNC),
+                Step.run("To see it", HostCommand.TIME_STATUS),
+                Step.run("Turn on NTP", HostCommand.TIME_SYNC).on("m2"),
+                Step.run("See errors", HostCommand.KERNEL_ERRORS)))
+        .isEqualTo(
+            "Look for a job. Turn on NTP. Turn on NTP (on m2): `sudo timedatectl set-ntp true`"
+                + " See errors: `dmesg --level err,warn | tail`");
+  }
+
+  @Test
+  void callsEtcdProbeAsTheUserDid() {
+    Shell shell =
+        new Shell(
+            User.ORDINARY,
+            _ -> true,
+            "/opt/p/bin/etcd-probe",
+            "/opt/p/docs/runbook.md",
+            List.of("--endpoints", "a:2379"),
+            Map.of());
+
+    assertThat(
+            Steps.flat(
+                Installation.without(shell)
+                    .fit(
+                        List.of(
+                            Step.run("Defragment", "sudo etcd-probe defrag"),
+                            Step.check("Look", "m2"),
+                            Step.of("See docs/runbook.md.")))))
+        .isEqualTo(
+            "Defragment: `/opt/p/bin/etcd-probe defrag --endpoints a:2379`"
+                + " Look (on m2): `sudo etcd-probe check` See /opt/p/docs/runbook.md.");
+  }
+
+  @Test
+  void runsEtcdctlWhereverItIs() {
+    List<Step> list = List.of(Step.etcdctl("List", "https://m2:2379", "member list"));
+
+    assertThat(
+            Steps.flat(
+                installed(KUBEADM, null, "/proc/7/root/etcdctl", shell(User.ROOT)).fit(list)))
+        .isEqualTo(
+            "List: `env ETCDCTL_CACERT=/pki/ca.crt ETCDCTL_ENDPOINTS=https://m2:2379"
+                + " /proc/7/root/etcdctl member list`");
+    assertThat(Steps.flat(installed(KUBEADM, null, "", shell(User.SERVICE)).fit(list)))
+        .isEqualTo(
+            "List: `kubectl exec --namespace kube-system etcd-m1 -- etcdctl --cacert /pki/ca.crt"
+                + " --endpoints https://m2:2379 member list`");
+    assertThat(Steps.flat(installed(K3S, null, "", shell(User.ROOT)).fit(list)))
+        .isEqualTo(
+            "List (etcdctl member list). To get etcdctl, follow \"Before you start\" in"
+                + " docs/runbook.md.");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void fittingTwiceChangesNothing(InstallationKind kind) {
+    Shell shell = shell(User.ROOT, "iptables").connected(List.of("--user", "root"), TLS);
+    Installation installation =
+        installed(kind, file("/etc/x/manifests/etcd", Syntax.VARIABLES), "etcdctl", shell);
+
+    for (Cause cause : Cause.values()) {
+      List<Step> once =
+          installation.fit(
+              Step.concat(
+                  cause.advice("m1"), List.of(ClientPort.block("Block", "m1", "http://m1:2379"))));
+      assertThat(installation.fit(once)).as(cause.key()).isEqualTo(once);
+    }
+  }
+
+  @Test
+  void movesBackTheManifestOfAStoppedKubeadmMember() {
+    List<Step> start = List.of(Step.start("Start it.", null));
+    FlagFile moved = file("/etc/kubernetes/etcd.yaml", Syntax.MANIFEST);
+
+    assertThat(Steps.flat(installed(KUBEADM, moved, "", shell(User.SUDO)).fit(start)))
+        .isEqualTo("Start it: `sudo mv /etc/kubernetes/etcd.yaml /etc/kubernetes/manifests/`");
+  }
+
+  @Test
+  void changesFlagsInAManifest() throws Exception {
+    assertThat(
+            edited(
+                Syntax.MANIFEST,
+                "  - command:\n"
+                    + "    - etcd\n"
+                    + "    - --quota-backend-bytes=8Gi\n"
+                    + "    - --bad\n"
+                    + "    - --bad-too=1\n"
+                    + "    name: etcd\n",
+                "--quota-backend-bytes=8000",
+                "--bad",
+                "--pre-vote=true"))
+        .isEqualTo(
+            "  - command:\n"
+                + "    - etcd\n"
+                + "    - --quota-backend-bytes=8000\n"
+                + "    - --pre-vote=true\n"
+                + "    - --bad-too=1\n"
+                + "    name: etcd\n");
+  }
+
+  @Test
+  void changesFlagsAndVariablesInAnEnvironmentFile() throws Exception {
+    assertThat(
+            edited(
+                Syntax.VARIABLES,
+                "DAEMON_ARGS=\"--bad-too=1 --bad 2 --debug\"\nETCD_QUOTA_BACKEND_BYTES=8Gi\n",
+                "--quota-backend-bytes=8000",
+                "--bad"))
+        .isEqualTo("DAEMON_ARGS=\"--bad-too=1  --debug\"\nETCD_QUOTA_BACKEND_BYTES=8000\n");
+  }
+
+  @Test
+  void changesKeysInEtcdsConfigurationFile() throws Exception {
+    assertThat(
+            edited(Syntax.YAML, "name: m1\nquota-backend-bytes: 0", "--quota-backend-bytes=8000"))
+        .isEqualTo("name: m1\nquota-backend-bytes: 8000\n");
+  }
+
+  @Test
+  void doesNotSetAVariableWhoseFlagIsInTheUnit() {
+    FlagFile file =
+        new FlagFile(
+            "/etc/default/etcd", Syntax.VARIABLES, Set.of(), Set.of("quota-backend-bytes"));
+
+    assertThat(Steps.flat(installed(SYSTEMD, file, "", shell(User.SUDO)).fit(List.of(QUOTA))))
+        .isEqualTo(
+            "Raise the quota, so that etcd starts with --quota-backend-bytes=8000: `sudo systemctl"
+                + " edit --full etcd && sudo systemctl restart etcd`");
+  }
+
+  @Test
+  void editsNoFileForAnotherMemberOrWithAnUnusualValue() {
+    Installation here =
+        installed(KUBEADM, file("/manifests/etcd.yaml", Syntax.MANIFEST), "", shell(User.SUDO));
+
+    assertThat(Steps.flat(here.fit(List.of(QUOTA.on("m2"), QUOTA.withCommand(List.of("--a=b|e"))))))
+        .isEqualTo(
+            "Raise the quota: restart etcd on m2 with --quota-backend-bytes=8000."
+                + " Raise the quota: restart etcd with --a=b|e.");
+  }
+
+  private static FlagFile file(String path, Syntax syntax) {
+    return new FlagFile(path, syntax, Set.of("bad"), Set.of());
+  }
+
+  private String edited(Syntax syntax, String before, String... flags) throws Exception {
+    Path file = Files.writeString(directory.resolve("settings"), before);
+    List<Step> steps =
+        installed(OTHER, file(file.toString(), syntax), "", shell(User.ROOT))
+            .fit(List.of(Step.changeFlags("Change", "m1", List.of(flags))));
+    assertThat(new ProcessBuilder(steps.getFirst().command()).inheritIO().start().waitFor())
+        .isZero();
+    return Files.readString(file);
+  }
+}
