@@ -96,7 +96,7 @@ public final class Installations {
         kind,
         OneLine.of(member),
         service,
-        log == null ? List.of() : Step.run("", "sudo " + log.command()).command(),
+        log == null ? List.of() : Step.of("").words("sudo " + log.command()).command(),
         kind == InstallationKind.DOCKER ? null : flagFile(layout, process, service),
         data == null ? "" : OneLine.of(data.toString()),
         etcdctl(process),

@@ -191,7 +191,7 @@ class LookbackIT {
 
       assertThat(onceFine(List.of(), "check", endpoints).text())
           .startsWith("WARNING m1 lost contact with its peers (cause unknown)")
-          .contains("Also run on the other members");
+          .contains("Check the other side (on the other members)");
     }
   }
 }

@@ -133,7 +133,8 @@ class StallReasonsIT {
             .out()
             .replace("\\\n", "")
             .lines()
-            .filter(line -> line.contains("sudo "))
+            .dropWhile(line -> !line.startsWith("Next"))
+            .filter(line -> line.startsWith(" ".repeat(10)))
             .findFirst()
             .orElseThrow();
     run("sh", "-c", "sudo() { \"$@\"; }; " + command);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.testing.Concurrent;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdCluster;
@@ -17,6 +18,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,7 +66,17 @@ class LeadershipIT {
               return false;
             });
         int leader = next.get() % 3;
+        // The recognized move may be an earlier one, so the latest can still be counted later.
+        until(
+            watch,
+            "the latest move is seen",
+            report ->
+                report.members().stream()
+                    .anyMatch(member ->
+                        member.name().equals(cluster.member(leader).name())
+                            && member.role().equals("leader")));
         WatchReport.Cluster before = watch.judge().cluster();
+        List<Long> planned = window(watch).leaderChangesNanos();
 
         // This MoveLeader request names the current leader, so it succeeds without moving the
         // leadership. The election that follows must not count as a planned move.
@@ -76,18 +88,17 @@ class LeadershipIT {
             "an election",
             report -> report.cluster().leaderChanges() > before.leaderChanges());
         paused.resume();
-        WatchReport last =
-            until(
-                watch,
-                "the previous leader is a follower",
-                report ->
-                    report.members().stream()
-                        .anyMatch(member ->
-                            member.name().equals(paused.name())
-                                && member.reachable()
-                                && member.role().equals("follower")));
+        until(
+            watch,
+            "the previous leader is a follower",
+            report ->
+                report.members().stream()
+                    .anyMatch(member ->
+                        member.name().equals(paused.name())
+                            && member.reachable()
+                            && member.role().equals("follower")));
 
-        assertThat(last.cluster().leaderMoves()).isEqualTo(before.leaderMoves());
+        assertThat(window(watch).leaderMovesNanos()).isNotEmpty().isSubsetOf(planned);
       }
     }
   }
@@ -124,6 +135,10 @@ class LeadershipIT {
     } finally {
       etcd.destroyForcibly().waitFor();
     }
+  }
+
+  private static ClusterWindow window(Watch watch) {
+    return Objects.requireNonNull(watch.evaluation()).facts().window();
   }
 
   private static WatchOptions options(List<URI> endpoints) {

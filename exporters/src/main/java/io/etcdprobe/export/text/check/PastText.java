@@ -472,7 +472,8 @@ public record PastText(CheckReport present) {
           culprit == null || culprit.member().equals(Finding.CLUSTER) || blames(problem, log)
               ? "the other members"
               : culprit.member();
-      return List.of(TIMELINE, Step.check("This log is only one side, so see the others", where));
+      return List.of(
+          TIMELINE, Step.check("This log is only one side. Check the other side", where));
     }
     // The usual advice for a slow member looks at the present, in which there is nothing to see.
     return culprit.cause().affectsAllMembers()

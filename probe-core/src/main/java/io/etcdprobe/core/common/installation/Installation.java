@@ -130,14 +130,7 @@ public record Installation(
       case READ_LOG -> List.of(readLog(step));
       case CHANGE_FLAGS -> changeFlags(step);
       case START -> List.of(start(step));
-      case RENEW_CERTIFICATES ->
-          kind.renew().isEmpty()
-              ? Step.concat(
-                  List.of(Step.of(step.text())),
-                  check(
-                      Step.check(
-                          "To get the commands", Objects.requireNonNullElse(step.node(), member))))
-              : renewal(kind, step.node());
+      case RENEW_CERTIFICATES -> renew(step);
     };
   }
 
@@ -174,6 +167,17 @@ public record Installation(
       return List.of(step.on("each other member"));
     }
     return measured && isHere(step) ? List.of() : List.of(step);
+  }
+
+  private List<Step> renew(Step step) {
+    if (!kind.renew().isEmpty()) {
+      return renewal(kind, step.node());
+    }
+    // On its own node, check can tell from the files who issued them.
+    Step words = Step.of(step.text());
+    return isHere(step) || kind == InstallationKind.POD
+        ? List.of(words)
+        : List.of(words, Step.check("To get the commands", String.valueOf(step.node())));
   }
 
   private Step readLog(Step step) {
@@ -220,9 +224,9 @@ public record Installation(
             && !variables.containsKey("ETCDCTL_CACERT");
     Step call = Step.of(step.text() + (lacksTls ? " (with your ETCDCTL_ certificates)" : ""));
     if (!etcdctl.isEmpty()) {
-      if (!variables.isEmpty()) {
-        call = call.words(shell.user() == Shell.User.ORDINARY || lacksTls ? "env" : "sudo env");
-      }
+      // sudo would remove the variables that have the user's own certificates.
+      call = call.words(shell.user() == Shell.User.ORDINARY || lacksTls ? "" : "sudo");
+      call = call.words(variables.isEmpty() ? "" : "env");
       for (Map.Entry<String, String> variable : variables.entrySet()) {
         call = call.value(variable.getKey() + "=" + variable.getValue());
       }

@@ -126,7 +126,7 @@ public record ClientLogError(long line, @Nullable String address, String error) 
               "[nN]o route to host",
               Step.of(
                   "The host is off, or a firewall rejects the port. Try the port from the client's"
-                      + " host (nc -vz), and check that etcd is running.")),
+                      + " host, and check that etcd is running.")),
           rule(
               "deadline exceeded|Read timed out",
               Step.of(
@@ -136,7 +136,7 @@ public record ClientLogError(long line, @Nullable String address, String error) 
               "i/o timeout|^timed out",
               Step.of(
                   "The connection timed out because the host is off, or a firewall drops the"
-                      + " packets. Try the port from the client's host (nc -vz).")),
+                      + " packets. Try the port from the client's host.")),
           rule(
               "not enough started members|unhealthy cluster",
               Step.of(
