@@ -201,15 +201,18 @@ public enum Cause implements Keyed {
   /** The member acknowledges writes that are not yet on disk ({@code --unsafe-no-fsync}). */
   NOT_DURABLE(
       "writes not durable",
-      Step.changeFlags("Make its writes durable", "%", List.of("--unsafe-no-fsync"))),
+      Step.run("Check that % can be restarted", "sudo etcd-probe can-stop").on("%"),
+      Step.changeFlags("If yes, make its writes durable", "%", List.of("--unsafe-no-fsync"))),
   /** Much of the database file is unused space. */
   FRAGMENTATION(
       "database fragmented", Step.run("Defragment at a quiet time", "sudo etcd-probe defrag")),
   /** Old revisions pile up because the history has never been compacted. */
   NOT_COMPACTED(
       "history never compacted",
+      Step.run("Change one member at a time. Ask before each", "sudo etcd-probe can-stop")
+          .on(Step.EACH_MEMBER),
       Step.changeFlags(
-          "Compact every hour, on one member after another",
+          "If yes, turn on hourly compaction",
           Step.EACH_MEMBER,
           List.of("--auto-compaction-retention=1h"))),
   /** Members return different data. */

@@ -1,14 +1,9 @@
 package io.etcdprobe.core.common.installation;
 
 import io.etcdprobe.core.common.text.Step;
-import io.etcdprobe.core.common.text.WordList;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +34,6 @@ public record Installation(
   /** An installation about which nothing is known. */
   public static final Installation UNKNOWN = without(Shell.UNKNOWN);
 
-  private static final String ETCDCTL = "etcdctl";
   private static final String DATA_DIR = "DATA_DIR";
 
   /** Matches the URL of a StatefulSet's pod, and captures the set and its namespace. */
@@ -56,7 +50,7 @@ public record Installation(
   }
 
   private static Installation of(InstallationKind kind, String service, Shell shell) {
-    String etcdctl = shell.has().test(ETCDCTL) ? ETCDCTL : "";
+    String etcdctl = shell.has().test(EtcdctlCall.PROGRAM) ? EtcdctlCall.PROGRAM : "";
     return new Installation(kind, "", service, List.of(), null, "", etcdctl, false, shell);
   }
 
@@ -67,8 +61,7 @@ public record Installation(
         ? List.of(renew.withText("Renew the certificates, on one server at a time"))
         : List.of(
             renew,
-            // The kubelet starts it again. The pattern spares an API server that runs as a
-            // workload.
+            // The kubelet starts it again. The pattern spares API servers of other clusters.
             Step.of("Then restart the API server")
                 .words("sudo pkill -f '^kube-apiserver .*/etc/kubernetes/pki/apiserver-etcd'")
                 .on(node),
@@ -126,9 +119,9 @@ public record Installation(
       case CHECK -> check(step);
       case FAIL_OVER ->
           List.of(ClientPort.forPrograms(step, isHere(step) ? shell.has() : _ -> true));
-      case ETCDCTL -> List.of(etcdctl(step));
+      case ETCDCTL -> List.of(new EtcdctlCall(this).fit(step));
       case READ_LOG -> List.of(readLog(step));
-      case CHANGE_FLAGS -> changeFlags(step);
+      case CHANGE_FLAGS -> new FlagChange(this, step).steps();
       case START -> List.of(start(step));
       case RENEW_CERTIFICATES -> renew(step);
     };
@@ -146,7 +139,7 @@ public record Installation(
     return step.withCommand(command).on(shell.present() ? null : step.node());
   }
 
-  private boolean isHere(Step step) {
+  boolean isHere(Step step) {
     return step.node() == null || step.node().equals(member);
   }
 
@@ -155,7 +148,7 @@ public record Installation(
         && String.valueOf(step.node()).startsWith(statefulSet() + "-");
   }
 
-  private String statefulSet() {
+  String statefulSet() {
     return service.substring(service.indexOf('/') + 1);
   }
 
@@ -212,138 +205,8 @@ public record Installation(
         fill(template, Objects.requireNonNullElse(step.node(), "POD").replaceFirst("\\..*", "")));
   }
 
-  private Step etcdctl(Step step) {
-    List<String> words = step.command();
-    int program = words.indexOf(ETCDCTL);
-    Map<String, String> variables = new TreeMap<>(shell.etcdctl());
-    if (program > 0) {
-      variables.put("ETCDCTL_ENDPOINTS", words.get(program - 1).substring(Step.ENDPOINTS.length()));
-    }
-    boolean lacksTls =
-        variables.getOrDefault("ETCDCTL_ENDPOINTS", "").startsWith("https:")
-            && !variables.containsKey("ETCDCTL_CACERT");
-    Step call = Step.of(step.text() + (lacksTls ? " (with your ETCDCTL_ certificates)" : ""));
-    if (!etcdctl.isEmpty()) {
-      // sudo would remove the variables that have the user's own certificates.
-      call = call.words(shell.user() == Shell.User.ORDINARY || lacksTls ? "" : "sudo");
-      call = call.words(variables.isEmpty() ? "" : "env");
-      for (Map.Entry<String, String> variable : variables.entrySet()) {
-        call = call.value(variable.getKey() + "=" + variable.getValue());
-      }
-      call = call.value(etcdctl);
-    } else if (canEnter() && !words.contains("snapshot")) {
-      // A snapshot would stay in the container.
-      String name = kind == InstallationKind.POD ? statefulSet() + "-0" : member;
-      call = call.withCommand(fill(kind.enter(), name)).words(ETCDCTL);
-      for (Map.Entry<String, String> variable : variables.entrySet()) {
-        if (kind != InstallationKind.POD && kind != InstallationKind.DOCKER) {
-          String option = variable.getKey().replace("ETCDCTL_", "--").toLowerCase(Locale.ROOT);
-          call = call.words(option).value(variable.getValue());
-        }
-      }
-    } else {
-      return Step.of(
-          "%s (etcdctl %s). To get etcdctl, follow \"Before you start\" in %s."
-              .formatted(
-                  step.text(),
-                  String.join(" ", words.subList(program + 1, words.size())),
-                  Shell.RUNBOOK));
-    }
-    List<String> command = new ArrayList<>(call.command());
-    command.addAll(words.subList(program + 1, words.size()));
-    return call.withCommand(command);
-  }
-
-  /** Returns whether etcdctl can run in the member's container. */
-  private boolean canEnter() {
-    // On a node, etcdctl is taken from the running container, so this one is down.
-    return !kind.enter().isEmpty()
-        && !(kind == InstallationKind.KUBEADM && shell.privileged())
-        && shell.has().test(kind == InstallationKind.DOCKER ? "docker" : "kubectl");
-  }
-
-  private List<Step> changeFlags(Step step) {
-    List<Flag> changes = step.command().stream().flatMap(each -> Flag.of(each).stream()).toList();
-    boolean local = isHere(step) || Step.EACH_MEMBER.equals(step.node());
-    if (changes.size() < step.command().size() || !(local || kind == InstallationKind.POD)) {
-      return List.of(inWords(step));
-    }
-    Step edit = step.as(null).withCommand(List.of());
-    return switch (kind) {
-      case KUBEADM ->
-          edit(edit, changes)
-              .map(found ->
-                  List.of(
-                      found,
-                      Step.of(
-                          "Change the kubeadm-config ConfigMap too, or an upgrade undoes this.")))
-              .orElse(List.of(inWords(step)));
-      case SYSTEMD ->
-          List.of(
-              restarting(
-                  edit(edit, changes)
-                      .orElseGet(() ->
-                          edit.withText(step.text() + ", so that etcd starts " + change(step))
-                              .words("sudo systemctl edit --full")
-                              .value(service))));
-      case K3S, RKE2 ->
-          changes.size() == 1 && changes.getFirst().value() != null
-              ? List.of(restarting(dropIn(edit, changes.getFirst())))
-              : List.of(inWords(step));
-      case POD -> {
-        Step set = inPod(edit, "kubectl set env --namespace NAMESPACE statefulset/SERVICE");
-        for (Flag flag : changes) {
-          set = set.value(flag.variable() + (flag.value() == null ? "-" : "=" + flag.value()));
-        }
-        yield List.of(set);
-      }
-      case DOCKER, OTHER ->
-          edit(edit, changes)
-              .map(found -> List.of(found, Step.of("Then restart etcd.")))
-              .orElse(List.of(inWords(step)));
-    };
-  }
-
-  private Optional<Step> edit(Step step, List<Flag> changes) {
-    return Optional.ofNullable(flags).flatMap(file -> file.edit(changes)).map(step::withCommand);
-  }
-
-  /** Adds a flag to k3s or RKE2. Source: docs.k3s.io/installation/configuration. */
-  private Step dropIn(Step step, Flag flag) {
-    String directory = "/etc/rancher/" + kind.name().toLowerCase(Locale.ROOT) + "/config.yaml.d";
-    return step.words("sudo mkdir -p " + directory)
-        .words("&& echo 'etcd-arg+: [" + flag.name() + "=" + flag.value() + "]'")
-        .words("| sudo tee " + directory + "/etcd-" + flag.name() + ".yaml");
-  }
-
-  private Step restarting(Step edit) {
-    List<String> command = new ArrayList<>(edit.command());
-    command.add("&&");
-    command.addAll(fill(kind.restart(), member));
-    return edit.withCommand(command);
-  }
-
-  private Step inWords(Step step) {
-    return Step.of(
-        "%s: %s%s %s."
-            .formatted(
-                step.text(),
-                kind == InstallationKind.DOCKER ? "recreate etcd's container" : "restart etcd",
-                step.node() == null || (isHere(step) && shell.present())
-                    ? ""
-                    : " on " + step.node(),
-                change(step)));
-  }
-
-  private static String change(Step step) {
-    return WordList.of(
-        step.command().stream()
-            .map(flag -> (flag.contains("=") ? "with " : "without ") + flag)
-            .toList());
-  }
-
   /** Returns a command of the table, with this installation's names. */
-  private List<String> fill(String template, String name) {
+  List<String> fill(String template, String name) {
     int slash = service.indexOf('/');
     Step command = Step.of("");
     for (String word : template.split(" ", -1)) {

@@ -85,7 +85,7 @@ public record Shell(
     boolean here = step.node() == null;
     List<String> words = new ArrayList<>();
     for (List<String> command : commands(step.command())) {
-      boolean sudo = command.getFirst().equals(SUDO);
+      boolean sudo = command.size() > 1 && command.getFirst().equals(SUDO);
       List<String> rest = new ArrayList<>(command.subList(sudo ? 1 : 0, command.size()));
       String name = rest.getFirst();
       if (here && name.equals(PROGRAM)) {
@@ -108,7 +108,7 @@ public record Shell(
   /** Adds the connection options to a command that connects, and returns whether there are any. */
   private boolean addOptions(List<String> command) {
     if (options.isEmpty()
-        || !CONNECTING.contains(command.get(1))
+        || command.stream().limit(2).noneMatch(CONNECTING::contains)
         || command.contains("--replay")
         || command.contains(options.getFirst())) {
       return false;

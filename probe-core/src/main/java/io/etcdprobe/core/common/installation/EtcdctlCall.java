@@ -1,0 +1,76 @@
+package io.etcdprobe.core.common.installation;
+
+import io.etcdprobe.core.common.text.Step;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Finds the way to run etcdctl in an installation: on the node, in etcd's container, or none. */
+record EtcdctlCall(Installation here) {
+
+  static final String PROGRAM = "etcdctl";
+
+  private static final String ENDPOINTS = "ETCDCTL_ENDPOINTS";
+
+  /** Returns the step with a command that runs here, or with words if there is no etcdctl. */
+  Step fit(Step step) {
+    List<String> words = step.command();
+    List<String> arguments = words.subList(words.indexOf(PROGRAM) + 1, words.size());
+    Map<String, String> variables = new TreeMap<>(here.shell().etcdctl());
+    words.stream()
+        .filter(word -> word.startsWith(Step.ENDPOINTS))
+        .forEach(word -> variables.put(ENDPOINTS, word.substring(Step.ENDPOINTS.length())));
+    Step call;
+    if (!here.etcdctl().isEmpty()) {
+      call = onNode(step.text(), variables);
+    } else if (canEnter() && !arguments.contains("snapshot")) {
+      // A snapshot would stay in the container.
+      call = inContainer(step.text(), variables);
+    } else {
+      return Step.of(
+          "%s (etcdctl %s). To get etcdctl, follow \"Before you start\" in %s."
+              .formatted(step.text(), String.join(" ", arguments), Shell.RUNBOOK));
+    }
+    return call.withCommand(Stream.concat(call.command().stream(), arguments.stream()).toList());
+  }
+
+  private Step onNode(String text, Map<String, String> variables) {
+    boolean lacksTls =
+        variables.getOrDefault(ENDPOINTS, "").startsWith("https:")
+            && !variables.containsKey("ETCDCTL_CACERT");
+    // sudo would remove the variables that have the user's own certificates.
+    Step call =
+        Step.of(text + (lacksTls ? " (with your ETCDCTL_ certificates)" : ""))
+            .words(here.shell().user() == Shell.User.ORDINARY || lacksTls ? "" : "sudo")
+            .words(variables.isEmpty() ? "" : "env");
+    for (Map.Entry<String, String> variable : variables.entrySet()) {
+      call = call.value(variable.getKey() + "=" + variable.getValue());
+    }
+    return call.value(here.etcdctl());
+  }
+
+  private Step inContainer(String text, Map<String, String> variables) {
+    String pod = here.kind() == InstallationKind.POD ? here.statefulSet() + "-0" : here.member();
+    Step call = new Step(text, here.fill(here.kind().enter(), pod)).words(PROGRAM);
+    // Only a static pod sees the node's addresses and files as we do.
+    if (here.kind() == InstallationKind.KUBEADM) {
+      for (Map.Entry<String, String> variable : variables.entrySet()) {
+        String option = variable.getKey().replace("ETCDCTL_", "--").toLowerCase(Locale.ROOT);
+        call = call.words(option).value(variable.getValue());
+      }
+    }
+    return call;
+  }
+
+  private boolean canEnter() {
+    return switch (here.kind()) {
+      case DOCKER -> here.shell().has().test("docker");
+      case POD -> here.shell().has().test("kubectl");
+      // Root would have found etcdctl in the container, unless that is down.
+      case KUBEADM -> !here.shell().privileged() && here.shell().has().test("kubectl");
+      case K3S, RKE2, SYSTEMD, OTHER -> false;
+    };
+  }
+}

@@ -1,0 +1,105 @@
+package io.etcdprobe.core.common.installation;
+
+import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.common.text.WordList;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Finds the way to restart a member with other flags.
+ *
+ * @param step a step whose command is the flags
+ */
+record FlagChange(Installation here, Step step) {
+
+  private static final Step KUBEADM_CONFIG =
+      Step.of("Change the kubeadm-config ConfigMap too, or an upgrade undoes this.");
+
+  /** Returns the commands that make the change, or else a step that describes it. */
+  List<Step> steps() {
+    List<Flag> changes = step.command().stream().flatMap(each -> Flag.of(each).stream()).toList();
+    boolean known =
+        here.isHere(step)
+            || Step.EACH_MEMBER.equals(step.node())
+            || here.kind() == InstallationKind.POD;
+    return (known && changes.size() == step.command().size()
+            ? commands(changes)
+            : Optional.<List<Step>>empty())
+        .orElseGet(() -> List.of(inWords()));
+  }
+
+  private Optional<List<Step>> commands(List<Flag> changes) {
+    Step empty = Step.of(step.text()).on(step.node());
+    Optional<Step> edit =
+        Optional.ofNullable(here.flags())
+            .flatMap(file -> file.edit(changes))
+            .map(empty::withCommand);
+    return switch (here.kind()) {
+      case KUBEADM -> edit.map(found -> List.of(found, KUBEADM_CONFIG));
+      case SYSTEMD -> Optional.of(restarting(edit.orElseGet(() -> editUnit(empty))));
+      case K3S, RKE2 ->
+          changes.size() == 1 && changes.getFirst().value() != null
+              ? Optional.of(restarting(dropIn(empty, changes.getFirst())))
+              : Optional.empty();
+      case POD -> Optional.of(List.of(setVariables(changes)));
+      case DOCKER, OTHER -> edit.map(found -> List.of(found, Step.of("Then restart etcd.")));
+    };
+  }
+
+  private Step editUnit(Step empty) {
+    return empty
+        .withText(step.text() + ", so that etcd starts " + change())
+        .words("sudo systemctl edit --full")
+        .value(here.service());
+  }
+
+  /** Adds a flag to k3s or RKE2. Source: docs.k3s.io/installation/configuration. */
+  private Step dropIn(Step empty, Flag flag) {
+    String product = here.kind().name().toLowerCase(Locale.ROOT);
+    String directory = "/etc/rancher/" + product + "/config.yaml.d";
+    return empty
+        .words("sudo mkdir -p " + directory)
+        .words("&& echo 'etcd-arg+: [" + flag.name() + "=" + flag.value() + "]'")
+        .words("| sudo tee " + directory + "/etcd-" + flag.name() + ".yaml");
+  }
+
+  private Step setVariables(List<Flag> changes) {
+    Step set =
+        new Step(
+            step.text(),
+            here.fill("kubectl set env --namespace NAMESPACE statefulset/SERVICE", ""));
+    for (Flag flag : changes) {
+      set = set.value(flag.variable() + (flag.value() == null ? "-" : "=" + flag.value()));
+    }
+    return set;
+  }
+
+  private List<Step> restarting(Step edit) {
+    List<String> command = new ArrayList<>(edit.command());
+    command.add("&&");
+    command.addAll(here.fill(here.kind().restart(), here.member()));
+    return List.of(edit.withCommand(command));
+  }
+
+  private Step inWords() {
+    boolean present = step.node() == null || (here.isHere(step) && here.shell().present());
+    return Step.of(
+        "%s: %s%s %s."
+            .formatted(
+                step.text(),
+                here.kind() == InstallationKind.DOCKER
+                    ? "recreate etcd's container"
+                    : "restart etcd",
+                present ? "" : " on " + step.node(),
+                change()));
+  }
+
+  private String change() {
+    return WordList.of(
+        step.command().stream()
+            .map(flag -> (flag.contains("=") ? "with " : "without ") + flag)
+            .toList());
+  }
+}
