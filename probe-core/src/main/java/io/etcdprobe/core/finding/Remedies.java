@@ -16,6 +16,11 @@ public final class Remedies {
     return Cause.forMember(detail == null ? general(reason) : at(detail, reason), member);
   }
 
+  /** Returns the steps for a stall of a test on this machine. */
+  public static List<Step> here(StallReason reason) {
+    return of("this machine", reason).stream().map(step -> step.on(null)).toList();
+  }
+
   private static List<Step> at(WaitDetail detail, StallReason reason) {
     return switch (reason.kind()) {
       case IO_LIMIT, CPU_LIMIT, MEMORY_LIMIT ->

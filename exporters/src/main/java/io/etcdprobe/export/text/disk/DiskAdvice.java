@@ -137,7 +137,7 @@ public final class DiskAdvice {
       case DEVICE, BUSY_DEVICE -> neighbor().or(() -> advice(TargetWarning.RAID));
       // A CPU reservation for etcd would not help the next run.
       case CPU_WAIT -> advice(TargetWarning.CPU_CONTENTION).or(() -> suspectedCause(stalled));
-      default -> Optional.ofNullable(reason).map(found -> Remedies.of("this machine", found));
+      default -> Optional.ofNullable(reason).map(found -> Remedies.here(found));
     };
   }
 
