@@ -1,8 +1,5 @@
 package io.etcdprobe.core.common.text;
 
-import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
-
-import com.fasterxml.jackson.annotation.JsonInclude;
 import io.etcdprobe.core.common.json.Keyed;
 import java.util.List;
 import java.util.Map;
@@ -25,10 +22,7 @@ import org.jspecify.annotations.Nullable;
  *     null if it runs where etcd-probe ran
  */
 public record Step(
-    String text,
-    List<String> command,
-    @JsonInclude(NON_NULL) @Nullable Action action,
-    @JsonInclude(NON_NULL) @Nullable String node) {
+    String text, List<String> command, @Nullable Action action, @Nullable String node) {
 
   /** What a step does. The command of all but the first three depends on the installation. */
   public enum Action implements Keyed {
