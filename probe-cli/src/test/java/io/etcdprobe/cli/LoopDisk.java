@@ -14,15 +14,15 @@ public final class LoopDisk implements AutoCloseable {
 
   private final Path image;
   private final String device;
+  private @Nullable Path mount;
 
   private LoopDisk(Path image, String device) {
     this.image = image;
     this.device = device;
   }
 
-  /** Creates a loop device, or returns null if this machine does not allow it. */
-  public static @Nullable LoopDisk create(Path scratch, long bytes)
-      throws IOException, InterruptedException {
+  /** Creates a loop device, or skips the test if this machine does not allow it. */
+  public static LoopDisk create(Path scratch, long bytes) throws IOException, InterruptedException {
     Require.root();
     Require.programs("losetup");
     Path image = Files.createTempFile(scratch, "disk", ".img");
@@ -35,8 +35,21 @@ public final class LoopDisk implements AutoCloseable {
           Programs.run(new ProcessBuilder("losetup", "--find", "--show", image.toString()))
               .strip());
     } catch (IOException unavailable) {
-      return null;
+      Require.that(false, "a loop device");
+      throw unavailable;
     }
+  }
+
+  /**
+   * Creates an ext4 file system on the device, and mounts it at a new directory until it is closed.
+   */
+  public Path mountExt4(Path directory, String options) throws IOException, InterruptedException {
+    Require.programs("mkfs.ext4");
+    Programs.run(new ProcessBuilder("mkfs.ext4", "-q", device));
+    Files.createDirectory(directory);
+    Programs.run(new ProcessBuilder("mount", "-o", options, device, directory.toString()));
+    mount = directory;
+    return directory;
   }
 
   public String device() {
@@ -55,6 +68,9 @@ public final class LoopDisk implements AutoCloseable {
   @Override
   public void close() throws IOException {
     try {
+      if (mount != null) {
+        run("umount", "--lazy", mount.toString());
+      }
       run("losetup", "--detach", device);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();

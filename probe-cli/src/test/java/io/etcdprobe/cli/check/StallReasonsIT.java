@@ -16,7 +16,6 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -44,17 +43,12 @@ class StallReasonsIT {
   @BeforeEach
   void startMemberOnItsOwnDisk() throws Exception {
     EtcdBuild.onPath().require();
-    Require.programs("mkfs.ext4", "fsfreeze", "setpriv");
-    LoopDisk created = LoopDisk.create(memory, 1L << 30);
-    Require.that(created != null, "a loop device");
-    LoopDisk disk = Objects.requireNonNull(created);
+    Require.programs("fsfreeze", "setpriv");
+    LoopDisk disk = LoopDisk.create(memory, 1L << 30);
     undo.push(disk);
     Path name = Path.of(disk.device()).getFileName();
     device = Files.readString(Path.of("/sys/class/block/" + name + "/dev")).strip();
-    mount = Files.createDirectory(scratch.resolve("volume"));
-    run("mkfs.ext4", "-q", disk.device());
-    run("mount", "-o", "noinit_itable", disk.device(), mount.toString());
-    undo.push(() -> run("umount", "--lazy", mount.toString()));
+    mount = disk.mountExt4(scratch.resolve("volume"), "noinit_itable");
     member = EtcdMember.launch(EtcdBuild.onPath(), mount);
     undo.push(member);
     EtcdMember.awaitHealthy(member.url());

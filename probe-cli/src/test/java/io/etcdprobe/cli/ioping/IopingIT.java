@@ -307,7 +307,6 @@ class IopingIT {
   @Test
   void refusesToWriteToDeviceInUse() throws Exception {
     try (LoopDisk disk = LoopDisk.create(scratch, 16 << 20)) {
-      Require.that(disk != null, "root and a loop device");
       assertThat(LoopDisk.run("mkfs.ext4", "-q", disk.device())).isZero();
       Path mount = Files.createDirectory(scratch.resolve("mount"));
       assertThat(LoopDisk.run("mount", disk.device(), mount.toString())).isZero();

@@ -118,7 +118,6 @@ class IopingMatrixIT {
   @Test
   void printsSameOutputAsOriginalIopingWhenTargetIsABlockDevice() throws Exception {
     try (LoopDisk disk = LoopDisk.create(scratch, 1 << 20)) {
-      Require.that(disk != null, "root and a loop device");
       // Skip -N (fail instead of waiting), because its result depends on how busy the loop device
       // is at that moment.
       List<String> certain = REQUESTS.stream().filter(request -> !request.contains("-N")).toList();
