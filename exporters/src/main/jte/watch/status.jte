@@ -28,6 +28,9 @@
       @if(page.stale())
         <p class="hangs">The last report is ${LatencyText.span(page.age())} old. <a href="runbook#etcdprobeblind">Runbook</a></p>
       @endif
+      @if(report.self().historyProblem() != null)
+        <p class="hangs">A restart will lose the history: <bdi>${report.self().historyProblem()}</bdi>.</p>
+      @endif
     </div>
     @template.watch.dashboard(report.watch(), page.history(), report.member(), page.week())
     @if(page.heatmap() != null)

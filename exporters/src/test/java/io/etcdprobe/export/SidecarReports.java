@@ -273,7 +273,17 @@ public final class SidecarReports {
 
   private static SelfReading self(double startSeconds) {
     return new SelfReading(
-        812 * SECOND, 96_000_000, 51_000_000, 21, 48, 118, 640 * MILLI, 3 * MILLI, 0, startSeconds);
+        812 * SECOND,
+        96_000_000,
+        51_000_000,
+        21,
+        48,
+        118,
+        640 * MILLI,
+        3 * MILLI,
+        0,
+        null,
+        startSeconds);
   }
 
   private static Stall stall(long secondsAgo, long nanos, StallOrigin origin) {

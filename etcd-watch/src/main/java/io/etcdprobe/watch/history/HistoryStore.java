@@ -13,6 +13,7 @@ import io.etcdprobe.core.watch.sidecar.DiskSample;
 import io.etcdprobe.core.watch.window.WatchReadings;
 import io.etcdprobe.watch.trace.TraceWriter;
 import java.io.IOException;
+import java.nio.file.AccessMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -69,6 +70,11 @@ public final class HistoryStore implements AutoCloseable {
   private final Semaphore work = new Semaphore(0);
   private final Thread thread;
   private volatile boolean closing;
+  private volatile @Nullable String failure;
+
+  /** When the store's thread began to save, or null while it waits. */
+  private volatile @Nullable Long savingSinceNanos;
+
   private volatile Map<String, Path> traces = Map.of();
 
   // Guarded by this.
@@ -83,7 +89,6 @@ public final class HistoryStore implements AutoCloseable {
   // Only the store's thread uses these.
   private @Nullable HistoryWriter writer;
   private boolean loaded;
-  private boolean failing;
   private String brokenTrace = "";
   private String openTrace = "";
 
@@ -152,6 +157,28 @@ public final class HistoryStore implements AutoCloseable {
     return traces;
   }
 
+  /** Returns why the history cannot be saved, or null if it can or is only in memory. */
+  public @Nullable String problem() {
+    Long since = savingSinceNanos;
+    return files != null && since != null && System.nanoTime() - since > RETRY.toNanos()
+        ? "writing to " + files.directory() + " hangs"
+        : failure;
+  }
+
+  /**
+   * Checks that a sidecar could save its history in a directory, without creating anything.
+   *
+   * @throws IOException with the reason if it could not
+   */
+  public static void check(Path directory) throws IOException {
+    HistoryWriter.refuseDataDirectory(directory);
+    Path existing = HistoryWriter.existingPart(directory);
+    if (!Files.isDirectory(existing)) {
+      throw new IOException(existing + " is not a directory");
+    }
+    existing.getFileSystem().provider().checkAccess(existing, AccessMode.WRITE);
+  }
+
   /** Queues the recorder's records. The recorder calls it while this store is locked. */
   private final class Saver implements HistoryRecorder.Listener {
 
@@ -195,12 +222,15 @@ public final class HistoryStore implements AutoCloseable {
       while (true) {
         work.drainPermits();
         boolean last = closing;
+        savingSinceNanos = System.nanoTime();
         boolean saved = save(target);
+        savingSinceNanos = null;
         if (last) {
           break;
         }
         if (saved) {
-          work.acquire();
+          // Wakes up without work too, to notice a directory that is full or deleted.
+          var _ = work.tryAcquire(RETRY.toNanos(), TimeUnit.NANOSECONDS);
         } else {
           awaitRetry();
         }
@@ -236,20 +266,22 @@ public final class HistoryStore implements AutoCloseable {
         open.prune(clock.instant(), recorder.incidentIds());
         traces = target.traces();
       }
-      if (failing && wrote) {
-        failing = false;
+      open.requireSpace();
+      if (failure != null) {
+        failure = null;
         notices.accept("saving to " + target.directory() + " again");
       }
       return true;
     } catch (IOException failed) {
       closeWriter();
       dropTraces();
-      if (!failing) {
-        failing = true;
+      boolean first = failure == null;
+      failure = "cannot write to " + target.directory() + ": " + TraceWriter.reason(failed);
+      if (first) {
         notices.accept(
-            ("cannot write to %s: %s. A restart will lose the history. Fix that, or set --history"
-                    + " to another directory.")
-                .formatted(target.directory(), TraceWriter.reason(failed)));
+            failure
+                + ". A restart will lose the history. Fix that, or set --history to another"
+                + " directory.");
       }
       return false;
     }

@@ -96,15 +96,35 @@ final class HistoryWriter implements Closeable {
   }
 
   /** A restore and {@code kubeadm join} refuse a data directory that is not empty. */
-  private static void refuseDataDirectory(Path directory) throws IOException {
-    Path existing = directory.toAbsolutePath();
-    while (Files.notExists(existing) && existing.getParent() != null) {
-      existing = existing.getParent();
-    }
-    for (Path each = existing.toRealPath(); each != null; each = each.getParent()) {
+  static void refuseDataDirectory(Path directory) throws IOException {
+    for (Path each = existingPart(directory).toRealPath(); each != null; each = each.getParent()) {
       if (Files.isDirectory(each.resolve("member/snap"))
           || Files.isDirectory(each.resolve("member/wal"))) {
         throw new IOException("it is inside etcd's data directory " + each);
+      }
+    }
+  }
+
+  /** Returns the path itself, or its nearest parent that exists. */
+  static Path existingPart(Path path) {
+    Path existing = path.toAbsolutePath();
+    while (!Files.exists(existing) && existing.getParent() != null) {
+      existing = existing.getParent();
+    }
+    return existing;
+  }
+
+  /**
+   * Fails if an incident could not be saved. It tries a write only if the file system looks full or
+   * read-only, because root may still have reserved blocks.
+   */
+  void requireSpace() throws IOException {
+    if (files.directory().toFile().getUsableSpace() < HistoryFiles.INCIDENT_BYTES
+        || !Files.isWritable(files.directory())) {
+      try {
+        Channels.newOutputStream(lock).write(new byte[(int) HistoryFiles.INCIDENT_BYTES]);
+      } finally {
+        lock.truncate(0);
       }
     }
   }

@@ -321,6 +321,10 @@ public enum MetricCatalog {
       "etcd_probe_self_gc_collections_total", COUNTER, "Garbage collections of etcd-probe."),
   SELF_DROPPED_EVENTS(
       "etcd_probe_self_dropped_events_total", COUNTER, "Events that could not be written."),
+  SELF_HISTORY_FAILING(
+      "etcd_probe_self_history_failing",
+      GAUGE,
+      "1 while the history cannot be saved, so that a restart would lose it."),
   SELF_ANONYMOUS_MEMORY(
       "etcd_probe_self_anonymous_memory_bytes", GAUGE, "Anonymous resident memory of etcd-probe."),
   SELF_THREADS("etcd_probe_self_threads", GAUGE, "Threads of etcd-probe."),

@@ -15,6 +15,7 @@ record SelfSeries(MetricFamilies families) {
     families.putSeconds(MetricCatalog.SELF_GC_SECONDS, self.gcNanos());
     families.put(MetricCatalog.SELF_GC_COLLECTIONS, self.gcCount());
     families.put(MetricCatalog.SELF_DROPPED_EVENTS, self.droppedEvents());
+    families.put(MetricCatalog.SELF_HISTORY_FAILING, self.historyProblem() == null ? 0 : 1);
     families.put(MetricCatalog.SELF_ANONYMOUS_MEMORY, self.anonymousBytes());
     families.put(MetricCatalog.SELF_THREADS, self.threads());
     families.putSeconds(MetricCatalog.PROCESS_CPU, self.cpuNanos());

@@ -31,7 +31,7 @@ class FleetPagesTest {
 
   @BeforeAll
   static void open() throws ListenException {
-    SelfReading self = new SelfReading(0, 1, 1, 1, 1, 0, 1, 1, 1, 1.0);
+    SelfReading self = new SelfReading(0, 1, 1, 1, 1, 0, 1, 1, 1, null, 1.0);
     listener =
         HttpListener.start(
             new ListenOptions("127.0.0.1", 0, null),

@@ -67,8 +67,9 @@ public final class SelfReader {
    *
    * @param droppedEvents the number of events that the sidecar could not write. It is copied into
    *     the result
+   * @param historyProblem why the sidecar cannot save its history, or null. It is copied too
    */
-  public SelfReading read(long droppedEvents) {
+  public SelfReading read(long droppedEvents, @Nullable String historyProblem) {
     Kernel kernel = latest;
     if (kernel == null || System.nanoTime() - kernel.atNanos >= FRESH_NANOS) {
       kernel = kernel();
@@ -84,6 +85,7 @@ public final class SelfReader {
         pauses.collectionNanos(),
         pauses.longestDelayNanos(),
         droppedEvents,
+        historyProblem,
         startSeconds);
   }
 

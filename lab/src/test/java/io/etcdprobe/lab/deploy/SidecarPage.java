@@ -265,6 +265,7 @@ final class SidecarPage implements AutoCloseable {
         scrape * MILLI,
         2 * MILLI,
         scrape,
+        null,
         (double) Instant.now().getEpochSecond());
   }
 

@@ -361,7 +361,7 @@ public final class Settings {
   }
 
   /** Returns whether the user set a value. */
-  boolean given(Setting<?> setting) {
+  public boolean given(Setting<?> setting) {
     SettingValue value = get(setting);
     return value != null
         && !value.origin().equals(SettingValue.DEFAULT)

@@ -148,7 +148,7 @@ final class FleetSidecar implements AutoCloseable {
       FleetMetrics metrics =
           new FleetMetrics(
               this::listed,
-              () -> self.read(events.dropped()),
+              () -> self.read(events.dropped(), null),
               Version.number(),
               Version.revision());
       listener =

@@ -6,6 +6,7 @@ import io.etcdprobe.cli.settings.OutputOptions;
 import io.etcdprobe.core.finding.FindingEvent;
 import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.log.LineSink;
+import io.etcdprobe.watch.history.HistoryStore;
 import io.etcdprobe.watch.trace.TraceWriter;
 import java.io.FileDescriptor;
 import java.io.IOException;
@@ -55,6 +56,19 @@ final class OutputTargets {
     }
     if (options.trace() != null) {
       check("trace", options.trace());
+    }
+  }
+
+  /** Checks that the history can be saved, without creating its directory. Null is off. */
+  static void checkHistory(@Nullable Path directory) throws UsageException {
+    try {
+      if (directory != null) {
+        HistoryStore.check(directory);
+      }
+    } catch (IOException refused) {
+      throw new UsageException(
+          "history: cannot write to %s: %s. Use another directory, or off."
+              .formatted(directory, TraceWriter.reason(refused)));
     }
   }
 

@@ -243,7 +243,7 @@ public final class Sidecar implements AutoCloseable {
             probe,
             reading.answer(),
             host.waitTotals(),
-            self.read(components.events().dropped()),
+            self.read(components.events().dropped(), components.history().problem()),
             cluster.watch().quiet());
     metrics.update(report);
     SidecarReport before = latest;

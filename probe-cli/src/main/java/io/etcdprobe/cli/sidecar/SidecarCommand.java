@@ -8,6 +8,7 @@ import io.etcdprobe.cli.common.LibraryLogs;
 import io.etcdprobe.cli.common.ProbeCommand;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.settings.LocalSettings;
+import io.etcdprobe.cli.settings.OutputOptions;
 import io.etcdprobe.cli.settings.Setting;
 import io.etcdprobe.cli.settings.SettingOptions;
 import io.etcdprobe.cli.settings.Settings;
@@ -129,6 +130,10 @@ public final class SidecarCommand extends ProbeCommand {
         FleetJvm.require();
       }
       SidecarComponents.check(options);
+      // The default is not checked, because an init container does not mount it.
+      if (read.given(OutputOptions.HISTORY)) {
+        OutputTargets.checkHistory(options.output().history());
+      }
       spec.commandLine().getOut().print(read.effective());
       spec.commandLine().getOut().flush();
       return ExitStatus.OK;

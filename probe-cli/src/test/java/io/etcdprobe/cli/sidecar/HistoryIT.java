@@ -23,7 +23,6 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -45,14 +44,11 @@ class HistoryIT {
   @BeforeEach
   void startMemberAndDisk() throws Exception {
     EtcdBuild.onPath().require();
-    Require.programs("mkfs.ext4", "fsfreeze");
-    LoopDisk created = LoopDisk.create(memory, 16 << 20);
-    Require.that(created != null, "a loop device");
-    disk = Objects.requireNonNull(created);
+    Require.programs("fsfreeze");
+    disk = LoopDisk.create(memory, 16 << 20);
     undo.push(disk);
-    run("mkfs.ext4", "-q", disk.device());
     // Without a periodic commit, only what the sidecar flushes reaches the device.
-    volume = mount(disk.device(), "commit=600", "volume");
+    volume = disk.mountExt4(scratch.resolve("volume"), "commit=600");
     member = EtcdMember.launch(EtcdBuild.onPath(), memory);
     undo.push(member);
     EtcdMember.awaitHealthy(member.url());
@@ -96,7 +92,10 @@ class HistoryIT {
   private Path afterPowerCut() throws Exception {
     Path image = Files.createTempFile(memory, "copy", "");
     run("dd", "if=" + disk.device(), "of=" + image, "bs=1M", "iflag=direct", "conv=sparse");
-    return mount(image.toString(), "loop", String.valueOf(image.getFileName())).resolve("history");
+    Path copy = Files.createTempDirectory(scratch, "copy");
+    run("mount", "-o", "loop", image.toString(), copy.toString());
+    undo.push(() -> run("umount", "--lazy", copy.toString()));
+    return copy.resolve("history");
   }
 
   private static boolean hasTheStall(Path history) {
@@ -110,7 +109,7 @@ class HistoryIT {
   }
 
   @Test
-  void logsOneLineWhileItsDiskIsFullAndSavesTheIncidentAfterward() throws Exception {
+  void saysThatItsDiskIsFullAndSavesTheIncidentAfterward() throws Exception {
     Path history = volume.resolve("history");
     Path filler = volume.resolve("filler");
     ProbeProcess sidecar = start(history);
@@ -120,11 +119,16 @@ class HistoryIT {
     LoopDisk.run(
         "dd", "if=/dev/zero", "of=" + filler, "bs=1k", "conv=fsync,notrunc", "oflag=append,dsync");
 
-    stall(sidecar);
     sidecar.until("the log line", () -> sidecar.stderr().contains("history: cannot write"));
+    stall(sidecar);
+    assertThat(get(sidecar, "/metrics")).contains("\netcd_probe_self_history_failing 1");
+    assertThat(get(sidecar, "/")).contains("A restart will lose the history", "No space left");
     Files.delete(filler);
     sidecar.until("the history is saved", () -> sidecar.stderr().contains("history: saving to"));
 
+    sidecar.until(
+        "the metric is reset",
+        () -> get(sidecar, "/metrics").contains("\netcd_probe_self_history_failing 0"));
     assertThat(sidecar.stderr()).containsOnlyOnce("No space left on device");
     assertThat(new HistoryFiles(history).read(Instant.now()).history().incidents()).isNotEmpty();
   }
@@ -163,13 +167,6 @@ class HistoryIT {
     try (InputStream in = URI.create("http://" + address + page).toURL().openStream()) {
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     }
-  }
-
-  private Path mount(String source, String options, String name) throws Exception {
-    Path directory = Files.createDirectory(scratch.resolve(name));
-    run("mount", "-o", options, source, directory.toString());
-    undo.push(() -> run("umount", "--lazy", directory.toString()));
-    return directory;
   }
 
   private static void run(String... command) throws Exception {

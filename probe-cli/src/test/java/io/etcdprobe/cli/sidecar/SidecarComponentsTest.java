@@ -68,7 +68,7 @@ class SidecarComponentsTest {
         probe,
         null,
         Map.of(),
-        new SelfReader(pauses).read(0),
+        new SelfReader(pauses).read(0, null),
         false);
   }
 

@@ -107,4 +107,25 @@ class SidecarUsageTest {
       taken.stop(0);
     }
   }
+
+  @Test
+  void checkConfigRejectsAHistoryThatCannotBeSaved() throws Exception {
+    Path file = Files.createFile(scratch.resolve("file"));
+    Files.createDirectories(disk.resolve("member/wal"));
+
+    assertThat(checkHistory(file.resolve("history")).errLines())
+        .singleElement()
+        .asString()
+        .contains("history: cannot write", file + " is not a directory");
+    assertThat(checkHistory(disk.resolve("history")))
+        .returns(3, Result::status)
+        .satisfies(result -> assertThat(result.err()).contains("inside etcd's data directory"));
+    assertThat(checkHistory(scratch.resolve("new/history")).status()).isZero();
+    assertThat(scratch.resolve("new")).doesNotExist();
+  }
+
+  private static Result checkHistory(Path directory) {
+    return ProbeProcess.inside(
+        "sidecar", "--check-config", CLOSED_ENDPOINT, "--history=" + directory);
+  }
 }

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param longestDelayNanos the longest wake-up delay of a sleeping thread in the last 15s, in
  *     nanoseconds. It shows a pause of this process or its machine
  * @param droppedEvents the number of events that could not be written
+ * @param historyProblem why the history cannot be saved; null if it can, or is off
  * @param startSeconds when the process started, in seconds since the epoch; null if unknown
  */
 public record SelfReading(
@@ -27,4 +28,5 @@ public record SelfReading(
     long gcNanos,
     long longestDelayNanos,
     long droppedEvents,
+    @Nullable String historyProblem,
     @Nullable Double startSeconds) {}
