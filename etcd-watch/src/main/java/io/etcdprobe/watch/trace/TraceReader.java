@@ -95,7 +95,7 @@ public final class TraceReader implements AutoCloseable {
    */
   public @Nullable WatchReadings next() throws IOException {
     try {
-      if (in.nextToken() == null) {
+      if (atEnd()) {
         if (previous == null) {
           throw new EOFException();
         }
@@ -114,6 +114,15 @@ public final class TraceReader implements AutoCloseable {
     } catch (IOException | RuntimeException damaged) {
       // A RuntimeException here means that an index is out of range or a record rejected a value.
       throw unusable("is truncated or damaged", evaluations, damaged);
+    }
+  }
+
+  private boolean atEnd() throws IOException {
+    try {
+      return in.nextToken() == null;
+    } catch (EOFException unfinished) {
+      // A sidecar that still runs, or was killed, has written whole lines but no gzip trailer.
+      return true;
     }
   }
 

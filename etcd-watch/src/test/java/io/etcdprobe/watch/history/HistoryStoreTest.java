@@ -1,11 +1,16 @@
 package io.etcdprobe.watch.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.history.History;
+import io.etcdprobe.core.watch.history.RiskJudge;
 import io.etcdprobe.core.watch.history.WatchedCluster;
 import io.etcdprobe.core.watch.history.WeekBuilder;
+import io.etcdprobe.core.watch.window.WatchReadings;
 import io.etcdprobe.testing.MemoryDirectory;
 import io.etcdprobe.testing.Waits;
 import io.etcdprobe.watch.trace.Replay;
@@ -19,12 +24,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class HistoryStoreTest {
 
@@ -109,6 +117,48 @@ class HistoryStoreTest {
       }
     }
     assertThat(statuses).startsWith(Status.OK).contains(Status.WARNING);
+  }
+
+  @Test
+  void replaysTheUnfinishedTraceOfAKilledSidecar() throws IOException {
+    HistoryFiles files = new HistoryFiles(directory());
+    List<WatchReadings> all = new ArrayList<>();
+    new WatchedCluster(WeekBuilder.START, (readings, _) -> all.add(readings)).healthy(3);
+
+    try (HistoryWriter writer = new HistoryWriter(files)) {
+      for (WatchReadings readings : all) {
+        writer.trace("20261201T000000Z", readings);
+      }
+      try (Replay replay = new Replay(files.trace("20261201T000000Z"))) {
+        for (WatchReadings _ : all) {
+          assertThat(replay.next()).isNotNull();
+        }
+        assertThat(replay.next()).isNull();
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(doubles = {0.3, 0.45, 0.55, 0.7, 1.5})
+  void givesTheHeadroomThatTheNearMissLeaves(double seconds) {
+    HistoryStore store = open(directory());
+    List<WatchReport> reports = new ArrayList<>();
+    WatchedCluster watched =
+        new WatchedCluster(
+            cluster.now().minusSeconds(60),
+            (readings, report) -> {
+              store.add(readings, report);
+              reports.add(store.longestStalls().addTo(report));
+            });
+    watched.healthy(20).stall(seconds);
+
+    Double headroom = reports.getLast().of("m2").members().getFirst().headroom();
+    assertThat(headroom).isCloseTo(1 - seconds, within(0.03));
+    // The alert fires at the headroom from which check warns.
+    assertThat(new RiskJudge(store.snapshot(), ElectionTiming.DEFAULT).judge(List.of("m1", "m2")))
+        .extracting(risk -> Objects.requireNonNull(risk.nearMiss()).stall().nanos() / 1e9)
+        .hasSize(seconds < RiskJudge.NEAR_MISS ? 0 : 1)
+        .allSatisfy(used -> assertThat(headroom).isCloseTo(1 - used, within(1e-6)));
   }
 
   @Test

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.etcdprobe.cli.Namespaces;
 import io.etcdprobe.cli.ProbeProcess;
 import io.etcdprobe.cli.ProbeProcess.Result;
 import io.etcdprobe.core.common.json.Json;
@@ -15,6 +16,7 @@ import io.etcdprobe.testing.Require;
 import io.etcdprobe.testing.Waits;
 import io.etcdprobe.watch.compress.Archives;
 import io.etcdprobe.watch.compress.Decompression;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -95,8 +97,9 @@ class BundleIT {
           .isEmpty();
       assertThat(redacted.text() + redacted.err()).containsPattern("member-1 +m1");
       Files.writeString(scratch.resolve("trace"), unpack("redacted.tgz").get("history/" + TRACE));
-      assertThat(ProbeProcess.inside("watch", "--replay", scratch + "/trace").out())
-          .contains("member-1");
+      Result replayed = ProbeProcess.inside("watch", "--replay", scratch + "/trace");
+      assertThat(replayed.out()).contains("member-1");
+      assertThat(replayed.err()).isEmpty();
     }
     assertThat(Files.readString(pod.resolve("0.log")))
         .contains("/registry/secrets/hush-space/hush-name", "orders/hush", "hush-user");
@@ -108,17 +111,19 @@ class BundleIT {
     Files.writeString(
         scratch.resolve("etc/kubernetes/manifests/etcd.yaml"),
         "    - --name=m1\n    - --initial-cluster-token=hush-token\n");
-    assertThat(run(node(), List.of("check", "-o", scratch + "/down.tgz")).status()).isEqualTo(2);
+    assertThat(
+            run(Namespaces.node(scratch), List.of("check", "-o", scratch + "/down.tgz")).status())
+        .isEqualTo(2);
     assertThat(unpack("down.tgz").get("flags/this-node.txt")).contains("--name=m1");
     assertThat(lines(unpack("down.tgz"), "hush")).isEmpty();
 
     Result refused =
         run(
-            node(),
+            Namespaces.node(scratch),
             List.of("check", "--sidecar=127.0.0.1:1", "--redact", "-o", scratch + "/alone.tgz"));
     assertThat(refused.status()).isEqualTo(3);
 
-    String onNode = verdict(run(node(), List.of("explain", "--format=json")));
+    String onNode = verdict(run(Namespaces.node(scratch), List.of("explain", "--format=json")));
     List<String> elsewhere = List.of("env", "TZ=Asia/Kathmandu");
     assertThat(onNode).contains("from");
     assertThat(verdict(run(elsewhere, List.of("explain", "--format=json", scratch + "/down.tgz"))))
@@ -127,13 +132,19 @@ class BundleIT {
         .isEqualTo(onNode.replaceAll("\\bm(\\d)", "member-$1"));
   }
 
-  /** Returns a history with the trace of the demo, whose members are m1 to m3 at 192.0.2.x. */
+  /**
+   * Returns a history with the trace of the demo, whose members are m1 to m3 at 192.0.2.x. The
+   * trace is unfinished, like that of a running sidecar.
+   */
   private Path historyWithTrace() throws IOException {
     Path history = Files.createDirectory(scratch.resolve("history"));
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (InputStream demo =
             BundleIT.class.getResourceAsStream("/io/etcdprobe/cli/watch/demo.trace.xz");
-        OutputStream out = new GZIPOutputStream(Files.newOutputStream(history.resolve(TRACE)))) {
+        OutputStream out = new GZIPOutputStream(bytes, true)) {
       Decompression.open(Objects.requireNonNull(demo), Decompression.XZ_BEST_KIB).transferTo(out);
+      out.flush();
+      Files.write(history.resolve(TRACE), bytes.toByteArray());
     }
     return history;
   }
@@ -167,7 +178,7 @@ class BundleIT {
 
     Result saved =
         run(
-            List.of("unshare", "--pid", "--fork", "--kill-child", "--mount-proc"),
+            Namespaces.REMOTE,
             List.of("check", "--endpoints=" + cluster.endpoints(), "-o", bundle + ""));
 
     assertThat(saved.err()).contains("Not collected: log: ");
@@ -196,23 +207,6 @@ class BundleIT {
       throws Exception {
     String[] all = Stream.concat(arguments.stream(), Stream.of(more)).toArray(String[]::new);
     return ProbeProcess.start(scratch, prefix, all);
-  }
-
-  /**
-   * Returns a wrapper that hides other processes and ports, and mounts the test's /var and /etc.
-   */
-  private List<String> node() {
-    return List.of(
-        "unshare",
-        "--pid",
-        "--net",
-        "--fork",
-        "--kill-child",
-        "--mount-proc",
-        "sh",
-        "-c",
-        "mount --bind \"$0\"/var /var && mount --bind \"$0\"/etc /etc && exec \"$@\"",
-        scratch.toString());
   }
 
   /** Returns the status, and the time, member and cause of each incident. */
