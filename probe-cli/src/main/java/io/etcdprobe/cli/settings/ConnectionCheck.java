@@ -1,11 +1,13 @@
 package io.etcdprobe.cli.settings;
 
+import io.etcdprobe.core.common.installation.ClientPort;
 import io.etcdprobe.core.member.Certificate;
 import io.etcdprobe.core.member.CertificateChain;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.member.StatusReading;
+import io.etcdprobe.export.text.StepText;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.client.access.ClientUrl;
 import io.etcdprobe.watch.discovery.EtcdFinder;
@@ -13,6 +15,11 @@ import io.etcdprobe.watch.discovery.LocalEndpoint;
 import io.etcdprobe.watch.discovery.LocalEtcd;
 import io.etcdprobe.watch.live.loop.MemberSource;
 import io.etcdprobe.watch.live.loop.MemberSources;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,6 +44,7 @@ final class ConnectionCheck {
   private static final Duration GRACE = Duration.ofSeconds(5);
 
   private static final int PEER_PORT = 2380;
+  private static final int CONNECT_MILLIS = 500;
 
   /** The errors that a gRPC request gets from a port that serves only HTTP. */
   private static final Set<ReadError.Kind> HTTP_ONLY =
@@ -99,6 +107,14 @@ final class ConnectionCheck {
    */
   void run(boolean allowExpired) throws ProbeException, InterruptedException {
     List<Reply> replies = query(given);
+    if (replies.stream().noneMatch(Reply::reached) && rejected(replies.getFirst().url())) {
+      throw new ProbeException(
+          StepText.line(
+              "etcd listens at "
+                  + replies.getFirst().url().authority()
+                  + ", but a firewall rule rejects connections",
+              ClientPort.unblock(given.getFirst().toString())));
+    }
     if (replies.stream().noneMatch(Reply::reached)
         && replies.stream().anyMatch(reply -> reply.failedWith(ReadError.Kind.NO_CONNECTION))) {
       LocalEtcd local = settings.local();
@@ -128,6 +144,20 @@ final class ConnectionCheck {
       replies = query(given);
     }
     checkAgainstMembers(replies);
+  }
+
+  /** Returns whether the local member listens at a URL, and connections are refused anyway. */
+  private boolean rejected(ClientUrl url) {
+    LocalEtcd local = settings.local();
+    if (local == null || !local.running() || !LocalEndpoint.isListening(url)) {
+      return false;
+    }
+    try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+      socket.connect(new InetSocketAddress(url.host(), url.port()), CONNECT_MILLIS);
+      return false;
+    } catch (IOException failed) {
+      return failed instanceof ConnectException && LocalEndpoint.isListening(url);
+    }
   }
 
   /**

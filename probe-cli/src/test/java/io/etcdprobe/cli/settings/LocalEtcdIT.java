@@ -82,6 +82,24 @@ class LocalEtcdIT {
 
   @Concurrent
   @Test
+  void remindsOfTheFirewallRuleThatRejectsTheClientPort() throws Exception {
+    Require.programs("iptables");
+    String script =
+        """
+        iptables -I INPUT -p tcp --dport 2379 -j REJECT --reject-with tcp-reset
+        "$@" check 2>/var/lib/error || cat /var/lib/error >&2
+        eval "$(grep -o 'iptables [^`]*' /var/lib/error)"
+        set -- "$@" top --duration=1s
+        """;
+
+    Result result = start(DEBIAN + script).await();
+
+    assertThat(result.err()).contains("but a firewall rule rejects connections");
+    assertThat(result.status()).as("%s", result).isZero();
+  }
+
+  @Concurrent
+  @Test
   void findsAMemberInAContainer() throws Exception {
     String container =
         """

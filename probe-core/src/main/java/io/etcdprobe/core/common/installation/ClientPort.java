@@ -20,15 +20,30 @@ public final class ClientPort {
 
   /** Returns a step that blocks the port, but only if {@code can-stop} says yes. */
   public static Step block(String text, String member, String endpoint) {
-    Matcher matcher = PORT.matcher(endpoint);
-    String port = matcher.find() ? matcher.group(1) : DEFAULT_PORT;
+    String port = port(endpoint);
     return Step.run(text + UNDO, "sudo etcd-probe can-stop")
         .value(member)
-        .words("&& sudo " + (endpoint.contains("[") ? "ip6tables" : "iptables"))
-        .words("-I INPUT -p tcp --dport " + port + " -j REJECT --reject-with tcp-reset")
+        .words("&& " + rule("-I", endpoint))
         .words("&& sudo ss -K sport = :" + port)
         .as(Step.Action.FAIL_OVER)
         .on(member);
+  }
+
+  /** Returns the steps that undo {@link #block}. */
+  public static List<Step> unblock(String endpoint) {
+    return List.of(
+        Step.run("If you added it to move clients away, remove it", rule("-D", endpoint)),
+        Step.run("If you used nft", "sudo nft delete table inet etcd"));
+  }
+
+  private static String rule(String action, String endpoint) {
+    return "sudo %s %s INPUT -p tcp --dport %s -j REJECT --reject-with tcp-reset"
+        .formatted(endpoint.contains("[") ? "ip6tables" : "iptables", action, port(endpoint));
+  }
+
+  private static String port(String endpoint) {
+    Matcher matcher = PORT.matcher(endpoint);
+    return matcher.find() ? matcher.group(1) : DEFAULT_PORT;
   }
 
   /** Returns the step with nft in place of iptables, if the node has only that. */

@@ -56,6 +56,9 @@ public final class AvailabilityRule implements Rule {
       // network works.
       led |= raft != null && raft.hasLeader();
     }
+    boolean noLeader = answered && !led && noneLed(facts);
+    // The finding about the missing leader already says how many members are left.
+    String left = noLeader ? "" : ", and " + quorum.text();
     for (MemberWindow member : cluster.members()) {
       ReadError error = facts.of(member).unreachable();
       if (error != null && error.kind() == ReadError.Kind.NO_ROUTE && !network) {
@@ -67,7 +70,10 @@ public final class AvailabilityRule implements Rule {
         suspicions.add(refusesUs(member, cluster));
       } else if (error != null) {
         suspicions.add(
-            Absence.explain(downSuspicion(member, facts, error, answered), member.id(), facts));
+            Absence.explain(
+                downSuspicion(member, facts, error, answered ? left : alone(cluster)),
+                member.id(),
+                facts));
       } else if (facts.of(member).misconfigured()) {
         suspicions.add(refusesUs(member, cluster));
       } else if (facts.of(member).cutOff()) {
@@ -76,10 +82,10 @@ public final class AvailabilityRule implements Rule {
     }
     for (MemberInfo member : cluster.membership().unwatched()) {
       if (PeerReachability.of(member, cluster) == PeerReachability.UNREACHED) {
-        suspicions.add(Absence.explain(unreachedByAll(member, quorum), member.id(), facts));
+        suspicions.add(Absence.explain(unreachedByAll(member, quorum, left), member.id(), facts));
       }
     }
-    if (answered && !led && noneLed(facts)) {
+    if (noLeader) {
       suspicions.add(noLeader(quorum));
     }
     return suspicions;
@@ -124,11 +130,10 @@ public final class AvailabilityRule implements Rule {
   /**
    * Creates the {@link Suspicion} that a member is down.
    *
-   * @param answered whether any member responds. If no member responds, the cause may be the
-   *     probe's own network
+   * @param others the end of the sentence, which is about the other members
    */
   private static Suspicion downSuspicion(
-      MemberWindow member, Facts facts, ReadError error, boolean answered) {
+      MemberWindow member, Facts facts, ReadError error, String others) {
     ClusterWindow cluster = facts.window();
     Quorum quorum = facts.quorum();
     double since = Lookback.failing(member.raft(), cluster.nowNanos());
@@ -137,17 +142,16 @@ public final class AvailabilityRule implements Rule {
             Cause.MEMBER_DOWN,
             facts.cannotSpare(member) ? Severity.CRITICAL : Severity.WARNING)
         .text(
-            "no response for %s (%s), and %s"
-                .formatted(
-                    ValueText.nanos(since),
-                    reason(member, error),
-                    answered
-                        ? quorum.text()
-                        : cluster.members().size() == 1
-                            ? "no other member is known"
-                            : "no other member responds, so check this machine's network too"))
+            "no response for %s (%s)%s"
+                .formatted(ValueText.nanos(since), reason(member, error), others))
         .evidence("silent_seconds", since / 1e9, "/debug/vars")
         .evidence("members_responding", quorum.serving(), "/debug/vars");
+  }
+
+  private static String alone(ClusterWindow cluster) {
+    return cluster.members().size() == 1
+        ? ", and no other member is known"
+        : ", and no other member responds, so check this machine's network too";
   }
 
   private static Suspicion notReachable(
@@ -163,14 +167,17 @@ public final class AvailabilityRule implements Rule {
                 + "), "
                 + (reached
                     ? "but the other members reach it"
+                        + (error.kind() == ReadError.Kind.REFUSED
+                            ? ". A firewall rule may reject its client port"
+                            : "")
                     : "so it may be down, although the cluster works"))
         .evidence("unreached_seconds", since / 1e9, "/debug/vars")
         .after(Thresholds.LASTING_NANOS);
   }
 
-  private static Suspicion unreachedByAll(MemberInfo member, Quorum quorum) {
+  private static Suspicion unreachedByAll(MemberInfo member, Quorum quorum, String left) {
     return Suspicion.of(member.displayName(), Cause.MEMBER_DOWN, Severity.WARNING)
-        .text("its peers cannot reach it, and " + quorum.text())
+        .text("its peers cannot reach it" + left)
         .evidence("members_responding", quorum.serving(), EtcdMetric.ACTIVE_PEERS)
         .after(Thresholds.SUSTAINED_NANOS);
   }

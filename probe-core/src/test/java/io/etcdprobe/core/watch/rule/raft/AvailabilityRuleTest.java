@@ -43,8 +43,23 @@ class AvailabilityRuleTest {
           assertThat(only.member()).isEqualTo("m3");
           assertThat(only.cause()).isEqualTo(Cause.NOT_REACHABLE);
           assertThat(only.severity()).isEqualTo(Severity.INFO);
-          assertThat(only.text()).contains("the other members reach it");
+          assertThat(only.text()).contains("the other members reach it", "firewall rule");
         });
+  }
+
+  @Test
+  void saysOnlyOnceHowManyMembersAreLeft() {
+    List<Suspicion> found =
+        judge(
+            Samples.follower("m1").healthy(10).state("StateFollower", "0").healthy(5),
+            Samples.follower("m2").healthy(10).silent(ReadError.Kind.REFUSED, 5),
+            Samples.follower("m3").healthy(10).silent(ReadError.Kind.REFUSED, 5));
+
+    assertThat(found)
+        .hasSize(3)
+        .filteredOn(each -> each.text().contains("1 of 3 members"))
+        .extracting(Suspicion::cause)
+        .containsExactly(Cause.NO_LEADER);
   }
 
   @Test
