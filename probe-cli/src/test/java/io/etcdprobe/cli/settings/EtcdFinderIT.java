@@ -531,4 +531,19 @@ class EtcdFinderIT {
   private static Path chmod(Path file, String mode) throws IOException {
     return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(mode));
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0::/system.slice/etcd.service, etcd",
+    "0::/kubepods/burstable/pod1/c1, etcd (kubeadm)"
+  })
+  void callsAMemberWithItsOwnCertificateDirectoryKubeadmOnlyInAPod(String cgroup, String name)
+      throws Exception {
+    certificate("ca", "/etc/etcd/ca");
+    certificate("both", "/etc/etcd/server");
+    process(50, 0, KUBEADM.replace(KUBEADM_PKI, "/etc/etcd/"), "", "/var/lib/etcd");
+    write("/proc/50/cgroup", cgroup + "\n");
+
+    assertThat(find().name()).isEqualTo(name);
+  }
 }
