@@ -29,6 +29,7 @@ import io.etcdprobe.fsync.disk.DiskRun;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -274,8 +275,9 @@ public final class DiskCommand extends ProbeCommand {
     ElectionTiming ofMember = null;
     Path target = directory;
     boolean live = false;
-    if (target == null) {
-      DefaultDirectory found = DefaultDirectory.find();
+    DefaultDirectory found =
+        target == null ? DefaultDirectory.find() : DefaultDirectory.insteadOf(target);
+    if (found != null) {
       if (!new OutputAudience(format.get()).monitors()) {
         System.err.println(found.reason());
       }
@@ -285,7 +287,7 @@ public final class DiskCommand extends ProbeCommand {
     }
     ElectionTiming used = timing.or(ofMember == null ? ElectionTiming.DEFAULT : ofMember);
     return new DiskOptions(
-        target,
+        Objects.requireNonNull(target),
         pattern,
         ratePerSecond(),
         bytes,

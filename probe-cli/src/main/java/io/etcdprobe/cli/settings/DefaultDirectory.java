@@ -6,6 +6,7 @@ import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.discovery.EtcdFinder;
 import io.etcdprobe.watch.discovery.LocalEtcd;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -37,20 +38,9 @@ public record DefaultDirectory(
     if (found == null || !found.etcd().ofNode()) {
       // Another etcd does not decide where we write, but it may be using the same disk.
       Path future = finder.futureDataDirectory();
-      Path existing = future;
-      while (!Files.isDirectory(existing) && existing.getParent() != null) {
-        existing = existing.getParent();
-      }
-      return Files.isWritable(existing)
-          ? new DefaultDirectory(
-              existing,
-              found != null,
-              null,
-              "Testing "
-                  + existing
-                  + (existing.equals(future)
-                      ? ", where etcd would store its data"
-                      : ", the disk for " + future))
+      DefaultDirectory parent = holding(future, found != null);
+      return Files.isWritable(parent.path)
+          ? parent
           : current(
               "etcd would use "
                   + future
@@ -68,6 +58,29 @@ public record DefaultDirectory(
             "this user can't write to the disk of "
                 + etcd.name()
                 + ". Run with sudo, or pass a directory");
+  }
+
+  /**
+   * Returns the directory that stands in for etcd's data directory before that exists. Returns null
+   * for any other path, because a typo or a missing mount must not test another disk.
+   */
+  public static @Nullable DefaultDirectory insteadOf(Path given) {
+    Path path = given.toAbsolutePath().normalize();
+    return Files.notExists(path, LinkOption.NOFOLLOW_LINKS)
+            && (path.equals(Path.of("/var/lib/etcd"))
+                || path.equals(LocalEtcd.futureDataDirectory()))
+        ? holding(path, false)
+        : null;
+  }
+
+  private static DefaultDirectory holding(Path future, boolean live) {
+    Path existing = future;
+    while (!Files.isDirectory(existing) && existing.getParent() != null) {
+      existing = existing.getParent();
+    }
+    String why =
+        existing.equals(future) ? ", where etcd would store its data" : ", the disk for " + future;
+    return new DefaultDirectory(existing, live, null, "Testing " + existing + why);
   }
 
   private static DefaultDirectory current(String reason) {
