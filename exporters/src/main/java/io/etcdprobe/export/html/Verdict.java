@@ -4,6 +4,7 @@ import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.export.text.CulpritText;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +22,8 @@ public record Verdict(WatchReport report) {
    * Returns the title of the page's banner. The title names the affected member and the problem.
    */
   public String title() {
-    return Headline.of(report).title();
+    Headline headline = Headline.of(report);
+    return headline.finding().map(CulpritText::title).orElse(headline.title());
   }
 
   /**

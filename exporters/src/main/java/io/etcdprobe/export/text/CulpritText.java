@@ -10,6 +10,7 @@ import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Contributor;
 import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.finding.KeyGroup;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -25,6 +26,19 @@ public final class CulpritText {
       DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
   private CulpritText() {}
+
+  /** Returns the title of a present finding, with the process or pod that is its main load. */
+  public static String title(Finding finding) {
+    if (finding.contributors().isEmpty()) {
+      return Headline.title(finding);
+    }
+    StallReason reason = finding.reason();
+    return reason != null && reason.kind() == WaitReason.BUSY_DEVICE
+        ? "%s: %s because %s keeps it busy"
+            .formatted(
+                finding.member(), finding.cause().text(), finding.contributors().getFirst().name())
+        : Headline.title(finding) + ", while " + mainLoad(finding);
+  }
 
   /** Returns the finding's description, followed by what is known about its limit or culprit. */
   public static String detail(Finding finding) {

@@ -17,6 +17,7 @@ import io.etcdprobe.export.WatchReports;
 import io.etcdprobe.export.text.check.CheckText;
 import io.etcdprobe.export.text.check.ClusterChecklist;
 import io.etcdprobe.export.text.watch.WatchText;
+import io.etcdprobe.testing.RecordBuilder;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -70,6 +71,7 @@ class CulpritTextTest {
         new ClusterChecklist(report).report(Tool.version("1"), ""), screen, ZoneOffset.UTC, check);
     WatchText.render(report, screen, ZoneOffset.UTC, watch);
 
+    assertThat(check).startsWith("CRITICAL  m1: disk stalls, while tar (pod jobs/nightly-1) wrote");
     assertThat(check).contains("(see -v)", "Suspect tar (pod jobs/nightly-1)");
     for (String text : List.of(check.toString(), watch.toString())) {
       Golden.assertFitsScreen(text);
@@ -117,5 +119,19 @@ class CulpritTextTest {
         .isEqualTo("slow. Most written: a: 5 writes/s of 300 kB, 99% of all written bytes");
     assertThat(detail(Cause.OVERLOAD, Culprit.of(new KeyGroup("a/*", 0, 30, 0, 0.98, 0))))
         .isEqualTo("slow. Most written: a/*: 30 deletes/s, 98% of all writes");
+  }
+
+  @Test
+  void doesNotAdviseLookingForAProcessThatWasRuledOut() {
+    Finding stall = finding(Cause.DISK_STALL, "slow");
+    Culprit none =
+        RecordBuilder.from(Culprit.of(List.of(tar(Contributor.Use.DISK_WRITES, 1e6))))
+            .with("kind", Culprit.Kind.AS_BEFORE)
+            .with("contributors", List.of())
+            .build();
+    WatchReport sidecar = WatchReports.healthy().withFindings(List.of(stall.withCulprit(none)));
+
+    assertThat(StepText.line(SidecarUsers.complete(stall, sidecar).advice()))
+        .startsWith("Check the storage");
   }
 }

@@ -102,7 +102,7 @@ public record ClusterChecklist(WatchReport watch) {
 
   private static String title(List<Finding> same) {
     return same.size() == 1
-        ? Headline.title(same.getFirst())
+        ? CulpritText.title(same.getFirst())
         : members(same) + ": " + same.getFirst().cause().text();
   }
 

@@ -189,12 +189,18 @@ public final class FindingUsers {
 
   /**
    * Adds a culprit to a finding. If it names a process, a remedy replaces the step that searches
-   * for that process and the steps after it, which apply only if the search finds nothing.
+   * for that process and the steps after it, which apply only if the search finds nothing. If it
+   * rules out all processes, only the search is left out.
    *
    * @param baseline whether the usage before the stall is known
    */
   static Finding with(Finding finding, Culprit culprit, boolean baseline) {
     Finding completed = finding.withCulprit(culprit);
+    if (culprit.kind() == Culprit.Kind.AS_BEFORE || culprit.kind() == Culprit.Kind.STALLED_FIRST) {
+      List<Step> rest =
+          finding.advice().stream().filter(step -> step.action() != Step.Action.CHECK).toList();
+      return rest.isEmpty() ? completed : completed.withAdvice(rest);
+    }
     if (culprit.contributors().isEmpty()) {
       return completed;
     }
