@@ -10,7 +10,6 @@ import io.etcdprobe.export.html.StatusStyle;
 import io.etcdprobe.export.text.Quantity;
 import io.etcdprobe.export.text.explain.IncidentSummary;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -43,12 +42,11 @@ public record ExplainChapter(Explanation result) implements Chapter {
     return result.status() == Conclusion.EXPLAINED ? summary : Sentence.capital(summary);
   }
 
-  /** Returns the worst incidents, oldest first. */
+  /** Returns the worst incidents, the worst first. */
   public List<IncidentCard> incidents() {
     return result.incidents().stream()
         .sorted(Incident.WORST_FIRST)
         .limit(SHOWN_INCIDENTS)
-        .sorted(Comparator.comparingLong(incident -> incident.time().fromNanos()))
         .map(incident -> new IncidentCard(result, incident))
         .toList();
   }

@@ -28,8 +28,8 @@ public record IncidentCard(Explanation result, Incident incident) {
   /** Returns the incident's start, duration and impact. */
   public String title() {
     LeaderOutage outage = incident.outage();
-    double nanos = incident.time().nanos();
-    return TIMES.day(incident.time().fromNanos())
+    double nanos = incident.timeWithStalls().nanos();
+    return TIMES.day(incident.timeWithStalls().fromNanos())
         + " UTC"
         + (nanos == 0 ? "" : ", " + LatencyText.of(nanos))
         + (outage != null && outage.quorumLost()

@@ -7,8 +7,10 @@ import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.HistoryCoverage;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.Suspect;
+import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.export.Explanations;
+import io.etcdprobe.testing.RecordBuilder;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -92,5 +94,15 @@ class ExplainChapterTest {
     String page = page(List.of(incident));
 
     assertThat(page).contains("m1, CPU starved").doesNotContain("m1, disk stalls");
+  }
+
+  @Test
+  void opensWithTheWorstIncident() throws Exception {
+    Incident mild = with(1, new Suspect("m2", Cause.CPU_STARVED, Confidence.LOW, List.of()));
+    Incident later = with(9, new Suspect("m1", Cause.DISK_STALL, Confidence.HIGH, List.of()));
+    long from = mild.time().toNanos() + 60_000_000_000L;
+    Incident worst = RecordBuilder.from(later).with("time", new TimeRange(from, from)).build();
+
+    assertThat(page(List.of(mild, worst))).containsSubsequence("high confidence", "low confidence");
   }
 }

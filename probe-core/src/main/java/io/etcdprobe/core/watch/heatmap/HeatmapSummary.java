@@ -83,8 +83,10 @@ public final class HeatmapSummary {
     Optional<Periodicity> period = period(late);
     List<Column> event = period.isPresent() ? late : event(late);
     if (event.size() == 1) {
-      return "Around "
+      return "Between "
           + time(event.getFirst().start())
+          + " and "
+          + time(event.getFirst().start().plus(map.interval()))
           + " UTC, an fdatasync took "
           + longest(map, event.getFirst())
           + ".";

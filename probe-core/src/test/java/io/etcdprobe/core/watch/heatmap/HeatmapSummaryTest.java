@@ -105,7 +105,7 @@ class HeatmapSummaryTest {
     quick("00:00", "09:00");
     fdatasyncs.put(at("05:01").toEpochMilli(), 300 * MILLI);
 
-    assertThat(at0900()).isEqualTo("Around 05:00 UTC, an fdatasync took 300ms.");
+    assertThat(at0900()).isEqualTo("Between 05:00 and 05:05 UTC, an fdatasync took 300ms.");
   }
 
   /**
@@ -132,6 +132,7 @@ class HeatmapSummaryTest {
 
     members.add(
         at("05:01").toEpochMilli(), Buckets.of(bounds, new long[] {8, 8, 9, 9}, 0.2), 140 * MILLI);
-    assertThat(at0900(members)).isEqualTo("Around 05:00 UTC, an fdatasync took about 140ms.");
+    assertThat(at0900(members))
+        .isEqualTo("Between 05:00 and 05:05 UTC, an fdatasync took about 140ms.");
   }
 }
