@@ -30,11 +30,7 @@ import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.explain.LookbackPeriod;
 import io.etcdprobe.core.explain.MemberLog;
-import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.watch.history.History;
-import io.etcdprobe.core.watch.history.HistoryInterval;
-import io.etcdprobe.core.watch.history.RecordedIncident;
 import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
 import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.monitor.CheckResult;
@@ -367,24 +363,12 @@ public final class CheckCommand extends ProbeCommand {
     if (log != null && log.failedSince(Instant.now().minus(LookbackPeriod.DEFAULT.recent()))) {
       return new PastText(MachineCheck.neverStarted(tool(), Instant.now())).withExit(log);
     }
-    refuseIfSidecarReportsTrouble();
-    return MachineCheck.run(duration, cluster.timing().or(ElectionTiming.DEFAULT));
-  }
-
-  /** A member in an unusual directory is found only while it runs, but its sidecar knows of it. */
-  private void refuseIfSidecarReportsTrouble()
-      throws UsageException, ProbeException, InterruptedException {
-    History recent =
-        history.start().await(Instant.now()).history().last(HistoryInterval.LENGTH.multipliedBy(2));
-    for (RecordedIncident incident : recent.incidents().reversed()) {
-      if (!incident.ended() && !incident.clusterId().isEmpty()) {
-        throw new ProbeException(
-            "no etcd found on this machine, but its sidecar has just reported \""
-                + Headline.title(incident.main().finding())
-                + "\". Run: etcd-probe check --sidecar 127.0.0.1:9579. To check it as a future"
-                + " member, pass --history off.");
-      }
-    }
+    // A member in an unusual directory is found only while it runs, but its sidecar knows of it.
+    CheckReport recorded =
+        MachineCheck.recorded(history.start().await(Instant.now()).history(), tool());
+    return recorded != null
+        ? recorded
+        : MachineCheck.run(duration, cluster.timing().or(ElectionTiming.DEFAULT));
   }
 
   private static String place(Settings settings) throws UsageException {

@@ -7,14 +7,22 @@ import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.check.MachineChecklist;
 import io.etcdprobe.core.check.Topic;
 import io.etcdprobe.core.common.json.Tool;
+import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.disk.DiskObserver;
 import io.etcdprobe.core.disk.DiskReport;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Headline;
+import io.etcdprobe.core.watch.history.History;
+import io.etcdprobe.core.watch.history.RecordedFinding;
+import io.etcdprobe.core.watch.history.RecordedIncident;
 import io.etcdprobe.core.watch.sidecar.HostReading;
+import io.etcdprobe.export.text.FindingImpactText;
 import io.etcdprobe.export.text.disk.DiskAdvice;
+import io.etcdprobe.export.text.watch.HistoryText;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.fsync.disk.DiskOptions;
 import io.etcdprobe.fsync.disk.DiskRun;
@@ -27,6 +35,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -124,6 +133,44 @@ final class MachineCheck {
         List.of(),
         "This node is not a working member of any cluster.",
         List.of(),
+        null,
+        null);
+  }
+
+  /** Returns the problems that a sidecar on this machine is recording, or null if it has none. */
+  static @Nullable CheckReport recorded(History history, Tool tool) {
+    List<RecordedFinding> open =
+        history.last(History.CONTINUED).problems().stream()
+            .filter(problem -> !problem.ended() && !problem.clusterId().isEmpty())
+            .map(RecordedIncident::main)
+            .sorted(
+                Comparator.comparing((RecordedFinding each) -> each.finding().severity())
+                    .reversed())
+            .toList();
+    if (open.isEmpty()) {
+      return null;
+    }
+    Finding main = open.getFirst().finding();
+    return new CheckReport(
+        tool,
+        history.time(),
+        main.severity().status(),
+        Headline.title(main) + ", according to the sidecar's history",
+        "Found no etcd on this machine, but its sidecar recorded a problem %s ago"
+            .formatted(LatencyText.span(Duration.between(open.getFirst().to(), history.time()))),
+        open.stream()
+            .map(each ->
+                new CheckReport.Item(
+                    Topic.of(each.finding().cause()),
+                    each.finding().severity().status(),
+                    each.finding().member() + ": " + HistoryText.facts(each, history.time())))
+            .toList(),
+        FindingImpactText.of(main),
+        List.of(
+            Step.run("See the evidence and the timeline", "sudo etcd-probe explain -v"),
+            Step.of(
+                "To check the other members, pass their addresses with --endpoints. To check this"
+                    + " machine as a future member, pass --history off.")),
         null,
         null);
   }

@@ -2,8 +2,16 @@ package io.etcdprobe.cli.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.cli.Namespaces;
 import io.etcdprobe.cli.ProbeProcess;
 import io.etcdprobe.cli.ProbeProcess.Result;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.history.History;
+import io.etcdprobe.core.watch.history.RecordedFinding;
+import io.etcdprobe.core.watch.history.RecordedIncident;
+import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdCluster;
 import io.etcdprobe.testing.EtcdMember;
@@ -15,6 +23,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,10 +33,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what {@code check} and {@code explain} say after the trouble, and about a dead member. */
 class LookbackIT {
-
-  /** Hides the members' processes, so that only the network is left. */
-  private static final List<String> REMOTE =
-      List.of("unshare", "--pid", "--fork", "--kill-child", "--mount-proc");
 
   @TempDir Path scratch;
 
@@ -48,7 +53,7 @@ class LookbackIT {
       assertThat(onceFine(List.of(), "check", endpoints).text())
           .startsWith("WARNING m1: disk stalls")
           .contains("ago. It is fine now.", "slow fdatasync");
-      assertThat(onceFine(REMOTE, "check", endpoints).text())
+      assertThat(onceFine(Namespaces.REMOTE, "check", endpoints).text())
           .startsWith("WARNING m1: disk stalled")
           .contains("of uptime", "Counters have no dates");
       assertThat(ProbeProcess.onceHealthy("check", endpoints, "--since=2s").text())
@@ -149,27 +154,85 @@ class LookbackIT {
   }
 
   @Test
+  void usesTheHistoryOfADeadMemberWhoseDataItCannotFind() throws Exception {
+    Files.createDirectory(scratch.resolve("etc"));
+    Path history = Files.createDirectories(scratch.resolve("var/history"));
+    Instant now = Instant.now();
+    Finding down =
+        new Finding(
+            "m1", Cause.MEMBER_DOWN, Severity.CRITICAL, now, "refused", List.of(), List.of());
+    RecordedIncident open =
+        new RecordedIncident(
+            "20261201T000000Z",
+            "c1",
+            false,
+            List.of(new RecordedFinding(down, now.minusSeconds(40), now)),
+            List.of());
+    Files.write(
+        history.resolve("incident-" + open.id() + ".json"),
+        DocumentType.HISTORY.bytes(new History(now, List.of(), List.of(open))));
+
+    Result checked = onNode("check", "--history=/var/history");
+
+    assertThat(checked.text())
+        .startsWith("CRITICAL m1: member down, according to the sidecar's history")
+        .contains("m1: for 40s from");
+    assertThat(checked.status()).isEqualTo(2);
+    assertThat(onNode("explain", "--history=/var/history").text())
+        .startsWith("CRITICAL m1: member down");
+  }
+
+  @Test
+  void testsTheDiskOfTheDataDirectoryBeforeItExists() throws Exception {
+    Files.createDirectory(scratch.resolve("etc"));
+    Path lib = Files.createDirectories(scratch.resolve("var/lib"));
+
+    Result result = onNode("disk", "/var/lib/etcd", "--pattern=fio", "--count=5");
+
+    assertThat(result.err()).contains("Testing /var/lib, the disk for /var/lib/etcd");
+    assertThat(result.out()).isNotEmpty();
+    assertThat(lib).isEmptyDirectory();
+    assertThat(onNode("disk", "/var/lib/typo").err()).contains("/var/lib/typo does not exist");
+  }
+
+  @Test
+  void warnsAboutAnotherMembersCrashButNotAboutItsCleanRestart() throws Exception {
+    Require.root();
+    try (EtcdCluster cluster = new EtcdCluster(data, 3)) {
+      EtcdMember other = cluster.member(2);
+      String endpoints = "--endpoints=" + cluster.url(0);
+      cluster.lead(1);
+
+      ProcessHandle.of(other.pid()).orElseThrow().destroy();
+      Waits.await("m3 has stopped").until(() -> !other.alive());
+      other.restart();
+      EtcdMember.awaitHealthy(other.url());
+      assertThat(onceFine(List.of(), "check", endpoints).text())
+          .doesNotStartWith("WARNING m3: member down");
+
+      other.kill();
+      Waits.await("m1 misses m3")
+          .until(() ->
+              Files.readString(cluster.member(0).log(), StandardCharsets.ISO_8859_1)
+                  .matches("(?s).*unexpected EOF.*connection refused.*"));
+      other.restart();
+      EtcdMember.awaitHealthy(other.url());
+      assertThat(onceFine(List.of(), "check", endpoints).text())
+          .startsWith("WARNING")
+          .contains("m3: member down");
+    }
+  }
+
+  @Test
   void rejectsAPeriodForAMonitor() {
     assertThat(ProbeProcess.inside("check", "--format=nagios", "--since=1h").out())
         .startsWith("UNKNOWN: --format nagios reports only the present");
   }
 
   /** Runs a command that sees no other process or port, and has the test's /var and /etc. */
-  private Result onNode(String command) throws Exception {
+  private Result onNode(String... arguments) throws Exception {
     Require.root();
-    List<String> node =
-        List.of(
-            "unshare",
-            "--pid",
-            "--net",
-            "--fork",
-            "--kill-child",
-            "--mount-proc",
-            "sh",
-            "-c",
-            "mount --bind \"$0\"/var /var && mount --bind \"$0\"/etc /etc && exec \"$@\"",
-            scratch.toString());
-    return ProbeProcess.start(scratch, node, command).await();
+    return ProbeProcess.start(scratch, Namespaces.node(scratch), arguments).await();
   }
 
   @Test

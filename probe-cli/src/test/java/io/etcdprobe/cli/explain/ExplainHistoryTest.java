@@ -104,10 +104,49 @@ class ExplainHistoryTest {
         "20261201T031000Z",
         List.of(new LeaderChange(at("03:10:00"), "m2", "m3", false)),
         lasting("m2", Cause.MEMBER_DOWN, Severity.CRITICAL));
-    assertThat(explain()).startsWith("WARNING m2: member down");
+    assertThat(explain())
+        .startsWith("UNKNOWN m2: member down, but the history cannot tell a crash from a planned")
+        .contains("Get the log of m2");
 
     incident(CLUSTER, stall(Cause.DISK_STALL, WaitReason.DEVICE).withSeverity(Severity.WARNING));
     assertThat(explain()).startsWith("WARNING m1: disk stalls");
+  }
+
+  @Test
+  void ratesAMemberThatIsStillDownAsCheckDoesUntilTheHistoryGoesOnWithoutIt() throws IOException {
+    RecordedIncident open =
+        new RecordedIncident(
+            ID,
+            CLUSTER,
+            false,
+            List.of(
+                lasting("m1", Cause.CPU_STARVED, Severity.WARNING),
+                lasting("m2", Cause.MEMBER_DOWN, Severity.CRITICAL)),
+            List.of());
+    append("incident-" + ID + ".json", new History(open.to(), List.of(), List.of(open)));
+    assertThat(explain()).startsWith("CRITICAL m2: member down");
+
+    watched("04:00:00");
+    assertThat(explain()).startsWith("WARNING m1: ");
+  }
+
+  @Test
+  void doesNotCallATransferInAFollowersLogAnIncident() throws IOException {
+    Files.writeString(
+        directory.resolve("m1.log"),
+        SLOW_FDATASYNC.lines().findFirst().orElseThrow()
+            + """
+
+            {"level":"info","ts":"2026-12-01T03:02:00Z","logger":"raft","caller":"etcdserver/zap_raft.go:77","msg":"raft.node: dbf5dc14efe8abc1 changed leader from b2b2b2b2b2b2b2b2 to b3b3b3b3b3b3b3b3 at term 3"}
+            """);
+    assertThat(explain()).contains("Cause unknown");
+
+    LeaderChange transfer = new LeaderChange(at("03:02:01"), "m2", "m3", true);
+    HistoryInterval interval =
+        new HistoryInterval(
+            at("03:00:00"), at("03:02:05"), CLUSTER, Map.of(), null, List.of(transfer));
+    append("latency-2026-12-01.jsonl", new History(interval.to(), List.of(interval), List.of()));
+    assertThat(explain()).startsWith("OK No incident");
   }
 
   private static RecordedFinding lasting(String member, Cause cause, Severity severity) {

@@ -12,7 +12,6 @@ import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.evidence.ProcessTotals;
 import io.etcdprobe.core.explain.scoring.RecordedCauses;
 import io.etcdprobe.core.finding.Cause;
-import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.RecordedFinding;
 import io.etcdprobe.core.watch.history.RecordedIncident;
@@ -63,7 +62,7 @@ public record PastJudge(History history, LookbackPeriod period) {
    */
   public PastReport judge(
       List<ProcessTotals> totals, int members, @Nullable MemberLog log, List<Risk> risks) {
-    List<RecordedProblem> recorded = recorded();
+    List<RecordedProblem> recorded = recorded(log);
     Instant logFrom = log == null ? null : logFrom(log);
     List<CountedProblem> all = CounterJudge.judge(totals, members, period);
     // A follower's log shows a planned transfer between two others like any election. The counters
@@ -120,9 +119,15 @@ public record PastJudge(History history, LookbackPeriod period) {
     return now().minus(period.length());
   }
 
-  private List<RecordedProblem> recorded() {
-    return history.last(period.length()).incidents().stream()
-        .filter(incident -> incident.severity() != Severity.INFO)
+  private List<RecordedProblem> recorded(@Nullable MemberLog log) {
+    Explanation read = log == null ? null : log.explanation();
+    RecordedCauses causes = new RecordedCauses(history, Map.of());
+    return history.problems().stream()
+        .filter(incident -> incident.to().isAfter(from()))
+        .filter(incident ->
+            read == null
+                || !incident.mayBePlanned()
+                || !causes.logSettles(incident, read.incidents(), read.planned()))
         .collect(
             Collectors.groupingBy(incident ->
                 List.of(
@@ -149,7 +154,10 @@ public record PastJudge(History history, LookbackPeriod period) {
         same.stream().mapToInt(RecordedIncident::elections).sum(),
         recentOrRecurring(
             mains.stream().filter(RecordedFinding::disrupted).map(RecordedFinding::to).toList()),
-        Collections.max(mains, RecordedFinding.BY_IMPORTANCE));
+        same.getFirst().mayBePlanned()
+            && recentOrRecurring(mains.stream().map(RecordedFinding::to).toList()),
+        Collections.max(mains, RecordedFinding.BY_IMPORTANCE),
+        mains.getLast());
   }
 
   private boolean recentOrRecurring(List<Instant> harm) {
@@ -224,13 +232,13 @@ public record PastJudge(History history, LookbackPeriod period) {
 
   private List<LoggedProblem> logged(MemberLog log, boolean onlyTransfers) {
     List<RecordedIncident> explained =
-        history.incidents().stream().filter(each -> each.main().explains()).toList();
+        history.problems().stream().filter(each -> each.main().explains()).toList();
     // Leaves out the incidents for which the history has a better cause, as explain does.
-    return new RecordedCauses(explained, Map.of())
+    return new RecordedCauses(new History(now(), history.intervals(), explained), Map.of())
         .join(log.incidents(), List.of()).stream()
             .filter(incident -> incident.recorded() == null)
             .filter(incident -> end(incident).isAfter(from()))
-            .filter(incident -> !(onlyTransfers && onlyLeaderChange(incident)))
+            .filter(incident -> !(onlyTransfers && incident.onlyLeaderChange()))
             .collect(
                 Collectors.groupingBy(incident ->
                     incident.culprit().map(each -> List.of(each.member(), each.cause()))))
@@ -258,17 +266,17 @@ public record PastJudge(History history, LookbackPeriod period) {
         Collections.min(same, Incident.WORST_FIRST));
   }
 
-  private static boolean onlyLeaderChange(Incident incident) {
-    return incident.elections() > 0 && incident.culprit().isEmpty() && incident.impact().isEmpty();
-  }
-
   private static boolean harmful(Incident incident, MemberLog log) {
     Incident.Culprit culprit = incident.culprit().orElse(null);
     if (incident.critical() || culprit == null || !MAY_BE_PLANNED.contains(culprit.cause())) {
       return true;
     }
-    // A member logs a planned stop. So if its own log shows it only as down, it was killed.
-    return culprit.cause() == Cause.MEMBER_DOWN && culprit.member().equals(log.member());
+    // In a planned stop, a member logs the signal, and closes its connections in an orderly way.
+    return culprit.cause() == Cause.MEMBER_DOWN
+        && (culprit.member().equals(log.member())
+            || incident.course().stream()
+                .noneMatch(
+                    event -> event.closedCleanly() && event.peer().equals(culprit.member())));
   }
 
   private static long times(Incident incident) {

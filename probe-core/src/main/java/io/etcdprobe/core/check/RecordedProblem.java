@@ -11,7 +11,9 @@ import java.time.Instant;
  * @param last when the latest incident ended
  * @param elections the number of elections in these incidents
  * @param warning whether the problem disrupted the service, and is recent or recurring
+ * @param undecided whether it would be a warning if the member crashed, which nothing shows
  * @param worst the main finding of the worst incident
+ * @param latest the main finding of the latest incident
  */
 public record RecordedProblem(
     long count,
@@ -19,4 +21,6 @@ public record RecordedProblem(
     Instant last,
     int elections,
     boolean warning,
-    RecordedFinding worst) {}
+    boolean undecided,
+    RecordedFinding worst,
+    RecordedFinding latest) {}

@@ -186,18 +186,28 @@ public record Incident(
    * Returns whether the incident is critical. It is critical in any of these cases: the leadership
    * was at risk, a controller lost its lease, or a restore lowered etcd's revision. It is also
    * critical if the member that caused it lost its data or exited with a fatal error, or if a
-   * sidecar recorded a critical disruption.
+   * sidecar recorded a critical disruption, or a critical state that has not ended.
    */
   public boolean critical() {
     return kind == Kind.LEADERSHIP
         || course.stream().anyMatch(event -> event.is(EventType.LEASE_LOST))
         || (recorded != null
-            && recorded.main().disrupted()
+            && (recorded.main().disrupted() || (!recorded.ended() && culprit().isPresent()))
             && recorded.main().finding().severity() == Severity.CRITICAL)
         || revisionWentBack()
         || dataLost()
         || culprit().map(Culprit::evidence).orElse(List.of()).stream()
             .anyMatch(event -> event.is(EventType.DIED));
+  }
+
+  /** Returns whether the leader changed without a known cause or effect, as in a transfer. */
+  public boolean onlyLeaderChange() {
+    return elections > 0 && culprit().isEmpty() && impact().isEmpty();
+  }
+
+  /** Returns whether a history shows that a member was down, and nothing shows if it crashed. */
+  public boolean crashOrRestart() {
+    return recorded != null && recorded.mayBePlanned() && culprit().isEmpty();
   }
 
   /** Returns whether the cluster was restored from a snapshot without a revision bump. */

@@ -5,7 +5,6 @@ import io.etcdprobe.core.explain.HistoryCoverage;
 import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.explain.evidence.SourceFacts;
 import io.etcdprobe.core.explain.scoring.RecordedCauses;
-import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.HistoryInterval;
 import io.etcdprobe.core.watch.history.RecordedFinding;
@@ -65,7 +64,7 @@ final class HistorySources {
 
   void add(History part) {
     part.intervals().forEach(each -> intervals.add(each.withoutCounts()));
-    incidents.addAll(part.incidents());
+    incidents.addAll(part.problems());
     time = part.time().isAfter(time) ? part.time() : time;
   }
 
@@ -110,20 +109,19 @@ final class HistorySources {
     History own = all.of(cluster);
     HistoryCoverage coverage = HistoryCoverage.of(own.intervals(), from, to);
     return new Selection(
-        new RecordedCauses(distinct(own.incidents()), traces),
+        new RecordedCauses(new History(time, own.intervals(), distinct(own.incidents())), traces),
         coverage,
         coverage.covers(from, to, range(time, time).toNanos()),
         !own.equals(all));
   }
 
   /**
-   * Keeps one record of each incident, and no short stall. Each sidecar records the same incident,
-   * but only the one on the member's node knows the reason.
+   * Keeps one record of each incident. Each sidecar records the same incident, but only the one on
+   * the member's node knows the reason.
    */
   private static List<RecordedIncident> distinct(List<RecordedIncident> all) {
     List<RecordedIncident> kept = new ArrayList<>();
     all.stream()
-        .filter(each -> each.severity() != Severity.INFO)
         .sorted(
             Comparator.comparing((RecordedIncident each) -> each.main().finding().reason() != null)
                 .thenComparing(RecordedIncident::main, RecordedFinding.BY_IMPORTANCE)

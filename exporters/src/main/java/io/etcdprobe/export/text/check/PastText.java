@@ -22,7 +22,7 @@ import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.watch.history.HistoryInterval;
+import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.RecordedFinding;
 import io.etcdprobe.core.watch.history.Risk;
 import io.etcdprobe.export.text.explain.CounterText;
@@ -33,6 +33,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -52,8 +53,8 @@ public record PastText(CheckReport present) {
 
   private static final int MAX_LISTED = 3;
 
-  /** The age of an ongoing incident's record, which a sidecar saves at least once per interval. */
-  private static final Duration CONTINUED = HistoryInterval.LENGTH.plusMinutes(1);
+  /** A problem that ended within this time is probably why the user runs the check. */
+  private static final Duration JUST_NOW = Duration.ofMinutes(5);
 
   /** The causes whose advice is only to find out why a member is missing. */
   private static final Set<Cause> MISSING =
@@ -141,14 +142,24 @@ public record PastText(CheckReport present) {
   /**
    * An earlier problem or a risk, from any source.
    *
+   * @param last when it last happened; {@link Instant#MIN} unless its time and cause are known
    * @param evidence what to show if the headline has the title
    * @param full what to show if it is the main problem, but the headline is about something else
    * @param listed whether it is worth a mention after another problem
    */
   private record Problem(
-      String title, String evidence, String full, boolean listed, String impact, List<Step> next) {}
+      Instant last,
+      String title,
+      String evidence,
+      String full,
+      boolean listed,
+      String impact,
+      List<Step> next) {}
 
-  /** Returns the problems that deserve a warning. The one with the best known cause is first. */
+  /**
+   * Returns the problems that deserve a warning. One that has just happened is first, or else the
+   * one with the best known cause.
+   */
   private List<Problem> problems(PastReport past, @Nullable MemberLog log, String local) {
     List<RecordedProblem> recorded =
         past.recorded().stream().filter(RecordedProblem::warning).filter(this::isOver).toList();
@@ -171,6 +182,10 @@ public record PastText(CheckReport present) {
         .filter(each -> !each.worst().explains())
         .forEach(each -> all.add(problem(each, local)));
     counted.stream().skip(countersFirst ? 1 : 0).forEach(each -> all.add(problem(each, impact)));
+    Instant justNow = present.time().minus(JUST_NOW);
+    all.sort(
+        Comparator.comparing((Problem each) -> each.last.isAfter(justNow) ? each.last : justNow)
+            .reversed());
     return all;
   }
 
@@ -178,7 +193,7 @@ public record PastText(CheckReport present) {
   private boolean isOver(RecordedProblem problem) {
     Finding recorded = problem.worst().finding();
     return problem.count() > 1
-        || problem.last().isBefore(present.time().minus(CONTINUED))
+        || problem.last().isBefore(present.time().minus(History.CONTINUED))
         || presentFindings()
             .filter(
                 now -> now.member().equals(recorded.member()) && now.cause() == recorded.cause())
@@ -199,12 +214,16 @@ public record PastText(CheckReport present) {
   }
 
   private Problem problem(RecordedProblem problem, String local) {
-    Finding finding = problem.worst().finding();
+    RecordedFinding shown = shown(problem);
+    Finding finding = shown.finding();
     String title = title(problem);
+    String worst = HistoryText.facts(problem.worst(), present.time());
     String facts =
-        (problem.count() > 1 ? "at worst, " : "")
-            + HistoryText.facts(problem.worst(), present.time());
+        shown.equals(problem.worst())
+            ? (problem.count() > 1 ? "at worst, " : "") + worst
+            : HistoryText.facts(shown, present.time()) + "; at worst, " + worst;
     return new Problem(
+        shown.explains() ? problem.last() : Instant.MIN,
         title,
         finding.member() + ": " + facts,
         title + " (" + facts + ")",
@@ -212,7 +231,13 @@ public record PastText(CheckReport present) {
         elections(problem.elections()).strip(),
         Step.concat(
             HistoryText.next(finding, finding.member().equals(local)),
-            List.of(timeline(problem.worst()), CONFIRM)));
+            List.of(timeline(shown), CONFIRM)));
+  }
+
+  private RecordedFinding shown(RecordedProblem problem) {
+    return problem.last().isAfter(present.time().minus(JUST_NOW))
+        ? problem.latest()
+        : problem.worst();
   }
 
   /** Selects the time, because explain would otherwise show the worst incident of the week. */
@@ -225,6 +250,7 @@ public record PastText(CheckReport present) {
   private Problem problem(LoggedProblem problem, @Nullable MemberLog log) {
     String title = title(problem);
     return new Problem(
+        problem.sure() ? problem.last() : Instant.MIN,
         title,
         evidence(problem),
         title + (problem.sure() ? " (" + evidence(problem) + ")" : ""),
@@ -237,6 +263,7 @@ public record PastText(CheckReport present) {
   private static Problem problem(CountedProblem problem, String impact) {
     String title = CounterText.of(problem);
     return new Problem(
+        Instant.MIN,
         title,
         CounterText.evidence(problem),
         title,
@@ -249,6 +276,7 @@ public record PastText(CheckReport present) {
     String title = HistoryText.title(risk);
     String facts = HistoryText.facts(risk, present.time());
     return new Problem(
+        Instant.MIN,
         title,
         risk.member() + ": " + facts,
         title + " (" + facts + ")",
@@ -324,12 +352,17 @@ public record PastText(CheckReport present) {
   private Item withoutWarning(PastReport past) {
     String notes =
         Stream.of(
-                past.recorded().stream().map(this::title),
+                past.recorded().stream()
+                    .sorted(Comparator.comparing(problem -> !problem.undecided()))
+                    .map(this::title),
                 past.logged().stream().map(this::title),
                 past.counted().stream().map(CounterText::of))
             .flatMap(titles -> titles)
             .limit(MAX_LISTED)
             .collect(Collectors.joining("; "));
+    if (past.recorded().stream().anyMatch(RecordedProblem::undecided)) {
+      return new Item(Topic.EARLIER, null, HistoryText.CRASH_OR_RESTART + ": " + notes);
+    }
     if (past.undated()) {
       return new Item(
           Topic.EARLIER, null, "counters have no dates, so this may be older or not: " + notes);
@@ -406,10 +439,7 @@ public record PastText(CheckReport present) {
 
   private String title(RecordedProblem problem) {
     return title(
-        Headline.title(problem.worst().finding()),
-        problem.count(),
-        problem.first(),
-        problem.last());
+        Headline.title(shown(problem).finding()), problem.count(), problem.first(), problem.last());
   }
 
   private String title(LoggedProblem problem) {

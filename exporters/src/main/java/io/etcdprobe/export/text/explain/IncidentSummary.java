@@ -14,12 +14,14 @@ import io.etcdprobe.core.explain.Suspect;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.watch.history.RecordedFinding;
 import io.etcdprobe.core.watch.history.RecordedIncident;
 import io.etcdprobe.export.text.CulpritText;
 import io.etcdprobe.export.text.Quantity;
 import io.etcdprobe.export.text.watch.HistoryText;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -63,11 +65,19 @@ public final class IncidentSummary {
       case UNKNOWN -> explanation.unknown();
       case QUIET -> quiet(explanation);
       case OPEN ->
-          Quantity.count(incidents, "incident", "incidents")
-              + ", cause unknown"
+          crashOrRestart(Collections.min(explanation.incidents(), Incident.WORST_FIRST))
+                  .orElse(Quantity.count(incidents, "incident", "incidents") + ", cause unknown")
               + next(explanation.incidents());
       case EXPLAINED -> explained(explanation);
     };
+  }
+
+  /** Returns the verdict on a member that was down, unless something shows whether it crashed. */
+  static Optional<String> crashOrRestart(Incident incident) {
+    return Optional.ofNullable(incident.recorded())
+        .filter(_ -> incident.crashOrRestart())
+        .map(recorded ->
+            Headline.title(recorded.main().finding()) + ", but " + HistoryText.CRASH_OR_RESTART);
   }
 
   /** A history counts only with the time that was watched. */

@@ -65,6 +65,7 @@ record IncidentText(
           .formatted(layout.name(WordList.of(outage.out())), culprit.orElse("cause unknown"));
     }
     return culprit
+        .or(() -> IncidentSummary.crashOrRestart(incident))
         .or(() -> IncidentSummary.effect(incident).map(each -> "Cause unknown (" + each + ")"))
         .orElse("Found an incident, but not its cause");
   }

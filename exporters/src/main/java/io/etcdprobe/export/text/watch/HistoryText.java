@@ -30,6 +30,10 @@ import org.jspecify.annotations.Nullable;
 /** Describes the incidents and risks in a sidecar's history. */
 public final class HistoryText {
 
+  /** Says why a member that was down gets no verdict. */
+  public static final String CRASH_OR_RESTART =
+      "the history cannot tell a crash from a planned restart";
+
   private static final DateTimeFormatter DATE =
       DateTimeFormatter.ofPattern("MMM d", Locale.US).withZone(ZoneOffset.UTC);
   private static final DateTimeFormatter MINUTE =

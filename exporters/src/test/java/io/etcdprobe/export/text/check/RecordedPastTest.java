@@ -160,7 +160,7 @@ class RecordedPastTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"MEMBER_DOWN", "QUOTA", "DEFRAGMENTATION"})
+  @EnumSource(names = {"QUOTA", "DEFRAGMENTATION"})
   void onlyNotesPlannedWorkAndAProblemThatSomeoneHasFixed(Cause cause) {
     week.incident(WeekBuilder.finding("m1", cause, 3, 0));
 
@@ -188,5 +188,44 @@ class RecordedPastTest {
     assertThat(report.headline()).startsWith("m2: etcd hit its CPU limit of 0.1 CPUs");
     assertThat(report.next().getFirst().text())
         .isEqualTo("The limit is set on etcd.service. Raise or remove it.");
+  }
+
+  @Test
+  void givesNoVerdictOnAMemberThatWasDownUntilEvenACrashWouldBeANote() {
+    week.incident(WeekBuilder.finding("m1", Cause.MEMBER_DOWN, 3, 0));
+
+    assertThat(rows(check(3.1)))
+        .containsExactly(
+            "null Earlier the history cannot tell a crash from a planned restart: m1: member down,"
+                + " 5m30s ago");
+    assertThat(rows(check(5)).getFirst()).startsWith("OK Earlier nothing to act on");
+  }
+
+  @Test
+  void leadsWithTheStallThatHasJustHappenedAndLaterWithTheWorst() {
+    week.stall("m1", 3, 25_000 * MS).stall("m2", 3.2, 2000 * MS);
+
+    assertThat(check(3.21).headline()).startsWith("m2: disk stalls, 34s ago");
+    assertThat(check(3.5).headline()).startsWith("m1: disk stalls");
+  }
+
+  @Test
+  void doesNotBlameAnOlderStallsPodForTheOneThatHasJustHappened() {
+    week.stall("m2", 3, 25_000 * MS)
+        .incident(WeekBuilder.finding("m2", Cause.DISK_STALL, 3.2, 2000 * MS));
+
+    assertThat(rows(check(3.21)).getFirst())
+        .contains("m2: stalled for 2s at 03:12:00 UTC; at worst, stalled for 25s at 03:00:00 UTC");
+    assertThat(check(3.21).next().toString()).doesNotContain("nightly").contains("T03:11");
+  }
+
+  @Test
+  void leadsWithTheLaterOfTwoStallsInOneIncident() {
+    week.incident(
+        WeekBuilder.finding("m1", Cause.DISK_STALL, 3, 8000 * MS),
+        WeekBuilder.finding("m2", Cause.CPU_STARVED, 3.01, 2000 * MS));
+
+    assertThat(check(3.02).headline()).startsWith("m2: ");
+    assertThat(rows(check(3.02)).getFirst()).contains("m1: disk stalls");
   }
 }

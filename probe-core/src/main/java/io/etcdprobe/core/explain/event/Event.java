@@ -315,4 +315,12 @@ public record Event(
   public boolean within(long from, long to) {
     return time.overlaps(from, to);
   }
+
+  /**
+   * Returns whether a peer closed a connection in an orderly way. If a process is killed or
+   * crashes, its peers log "unexpected EOF" instead.
+   */
+  public boolean closedCleanly() {
+    return is(EventType.CONNECTION_CLOSED) && quote().equals("EOF");
+  }
 }

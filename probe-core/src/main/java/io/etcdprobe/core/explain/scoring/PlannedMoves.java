@@ -92,8 +92,7 @@ final class PlannedMoves {
             event -> event.member().equals(lost.member()));
     boolean shutDown =
         near.stream()
-            .filter(
-                event -> RollingRestarts.closedCleanly(event) && event.peer().equals(lost.peer()))
+            .filter(event -> event.closedCleanly() && event.peer().equals(lost.peer()))
             .findFirst()
             .filter(closed -> closed.fromNanos() >= lost.fromNanos())
             .isPresent();

@@ -11,6 +11,7 @@ import io.etcdprobe.core.explain.evidence.MemberDirectory;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.LeaderChange;
 import io.etcdprobe.core.watch.history.RecordedFinding;
 import io.etcdprobe.core.watch.history.RecordedIncident;
@@ -29,12 +30,15 @@ import org.jspecify.annotations.Nullable;
  * why a member stalled, whereas a log shows every wait as a slow fdatasync or a pause. But only a
  * log says why etcd exited.
  *
- * @param recorded the incidents of one cluster, without short stalls
+ * @param history the history of one cluster
  * @param traces the names of the trace files, by incident ID
  */
-public record RecordedCauses(List<RecordedIncident> recorded, Map<String, String> traces) {
+public record RecordedCauses(History history, Map<String, String> traces) {
   /** How far the times of one incident differ between a log and a history. */
   private static final long SAME_NANOS = 30_000_000_000L;
+
+  /** How late a sidecar sees a leader change. */
+  private static final long POLLED_NANOS = 5_000_000_000L;
 
   /**
    * Returns the incidents of both sources, oldest first.
@@ -43,10 +47,7 @@ public record RecordedCauses(List<RecordedIncident> recorded, Map<String, String
    */
   public List<Incident> join(List<Incident> logged, List<Event> planned) {
     List<RecordedIncident> own =
-        recorded.stream()
-            .filter(each -> logged.stream().noneMatch(other -> logKnowsBetter(each, other)))
-            .filter(each -> !wasPlanned(each, planned))
-            .toList();
+        history.problems().stream().filter(each -> !logSettles(each, logged, planned)).toList();
     List<Incident> all = new ArrayList<>();
     for (RecordedIncident each : own) {
       all.add(incident(each, logged.stream().filter(other -> explains(each, other)).toList()));
@@ -55,12 +56,32 @@ public record RecordedCauses(List<RecordedIncident> recorded, Map<String, String
       // The sidecar may have seen only a part of a long incident.
       List<TimeRange> seen =
           own.stream().filter(other -> explains(other, each)).map(RecordedCauses::near).toList();
-      if (!includes(seen, each.time().fromNanos()) || !includes(seen, each.time().toNanos())) {
+      boolean covered =
+          includes(seen, each.time().fromNanos()) && includes(seen, each.time().toNanos());
+      if (!covered && !wasTransfer(each)) {
         all.add(each);
       }
     }
     all.sort(Comparator.comparingLong(each -> each.time().fromNanos()));
     return all;
+  }
+
+  /** Returns whether a log shows the cause of a recorded problem, or that it was planned. */
+  public boolean logSettles(RecordedIncident problem, List<Incident> logged, List<Event> planned) {
+    return logged.stream().anyMatch(other -> logKnowsBetter(problem, other))
+        || wasPlanned(problem, planned);
+  }
+
+  /** Returns whether the leader changes in a log are transfers that the sidecar has seen. */
+  private boolean wasTransfer(Incident logged) {
+    return logged.onlyLeaderChange()
+        && logged.elections()
+            <= history.intervals().stream()
+                .flatMap(interval -> interval.transfers().stream())
+                .map(change ->
+                    time(change.time().minusNanos(POLLED_NANOS), change.time().plusSeconds(1)))
+                .filter(seen -> seen.overlaps(logged.time().fromNanos(), logged.time().toNanos()))
+                .count();
   }
 
   private static boolean includes(List<TimeRange> ranges, long nanos) {
@@ -99,29 +120,40 @@ public record RecordedCauses(List<RecordedIncident> recorded, Map<String, String
   }
 
   /** Returns whether the sidecar saw only the symptoms of something whose cause is in a log. */
-  private static boolean logKnowsBetter(RecordedIncident incident, Incident logged) {
+  private boolean logKnowsBetter(RecordedIncident incident, Incident logged) {
     return !incident.main().explains()
         && related(incident, logged)
-        && logged.culprit().filter(each -> each.confidence() != Confidence.LOW).isPresent();
+        && logged
+            .culprit()
+            .filter(each -> each.confidence() != Confidence.LOW && !stillDown(incident, each))
+            .isPresent();
   }
 
-  private static boolean wasPlanned(RecordedIncident incident, List<Event> planned) {
+  /** Returns whether a log says only that a member went down, and the history that it still is. */
+  private boolean stillDown(RecordedIncident incident, Incident.Culprit logged) {
+    return logged.cause() == Cause.MEMBER_DOWN
+        && incident.mayBePlanned()
+        && history.lasts(incident)
+        && blames(incident, logged.member());
+  }
+
+  private boolean wasPlanned(RecordedIncident incident, List<Event> planned) {
     TimeRange time = near(incident);
     Finding main = incident.main().finding();
-    return (main.cause() == Cause.MEMBER_DOWN || main.cause() == Cause.NOT_STARTED)
-        && incident.elections() == 0
+    return incident.mayBePlanned()
+        && !history.lasts(incident)
         && planned.stream()
             .filter(event -> event.member().equals(main.member()))
             .anyMatch(event -> event.within(time.fromNanos(), time.toNanos()));
   }
 
   /** Returns whether the recorded cause replaces the one that was concluded from a log. */
-  private static boolean explains(RecordedIncident incident, Incident logged) {
+  private boolean explains(RecordedIncident incident, Incident logged) {
     Incident.Culprit culprit = logged.culprit().orElse(null);
     if (!related(incident, logged)) {
       return false;
     }
-    if (culprit == null || culprit.confidence() == Confidence.LOW) {
+    if (culprit == null || culprit.confidence() == Confidence.LOW || stillDown(incident, culprit)) {
       return true;
     }
     boolean stated = culprit.confidence() == Confidence.HIGH;
@@ -165,6 +197,8 @@ public record RecordedCauses(List<RecordedIncident> recorded, Map<String, String
     // If the cluster lost its leader or its quorum, the members that were down are the cause.
     boolean ofCluster =
         incident.main().finding().member().equals(Finding.CLUSTER) && !incident.main().explains();
+    // Only a log tells a crash from a planned restart.
+    boolean undecided = incident.mayBePlanned() && !history.lasts(incident) && logged.isEmpty();
     Predicate<RecordedFinding> missing =
         each -> ofCluster && each.finding().cause() == Cause.MEMBER_DOWN;
     for (RecordedFinding each :
@@ -179,7 +213,10 @@ public record RecordedCauses(List<RecordedIncident> recorded, Map<String, String
       if (suspects.isEmpty()
           || missing.test(each)
           || (each.explains() && finding.severity() != Severity.INFO)) {
-        suspects.add(suspect(each, warning, logged));
+        suspects.add(
+            undecided
+                ? new Suspect(finding.member(), finding.cause(), null, List.of(warning))
+                : suspect(each, warning, logged));
       }
     }
     course.sort(Comparator.comparingLong(Event::fromNanos));
@@ -191,9 +228,11 @@ public record RecordedCauses(List<RecordedIncident> recorded, Map<String, String
                 .filter(each -> includes(List.of(near), each.time().toNanos()))
                 .mapToInt(Incident::elections)
                 .sum());
-    // A leader that shuts down hands over, which a sidecar cannot always tell from an election.
+    // A sidecar cannot always tell a transfer from an election, so the leader change alone is no
+    // harm.
+    boolean disrupted = incident.main().disrupted() && !incident.main().background();
     boolean leadership =
-        (elections > 0 && !(incident.mayBePlanned() && logged.isEmpty()))
+        (elections > 0 && (disrupted || !logged.isEmpty()))
             || incident.findings().stream()
                 .anyMatch(each -> each.finding().cause() == Cause.NO_LEADER);
     Optional<Incident> worst = logged.stream().min(Incident.WORST_FIRST);
@@ -203,7 +242,10 @@ public record RecordedCauses(List<RecordedIncident> recorded, Map<String, String
         elections,
         suspects,
         suspects.getFirst().confidence() == null
-            ? List.of(MissingInput.of(MissingInput.Kind.ALL_LOGS))
+            ? List.of(
+                undecided
+                    ? MissingInput.of(MissingInput.Kind.LOG, suspects.getFirst().member())
+                    : MissingInput.of(MissingInput.Kind.ALL_LOGS))
             : List.of(),
         leadership ? worst.map(Incident::outage).orElse(null) : null,
         course,

@@ -108,7 +108,7 @@ final class Removals {
     for (Event event : timeline.within(removed - RollingRestarts.DOWN_NANOS, removed)) {
       boolean about = event.peer().equals(member);
       boolean own = event.member().equals(member);
-      if ((own && event.is(EventType.STOPPED)) || (about && RollingRestarts.closedCleanly(event))) {
+      if ((own && event.is(EventType.STOPPED)) || (about && event.closedCleanly())) {
         stopped = Math.min(stopped, event.fromNanos());
       } else if ((about || own) && event.is(EventType.PEER_ACTIVE)) {
         stopped = removed;

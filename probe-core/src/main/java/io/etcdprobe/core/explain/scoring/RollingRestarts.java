@@ -134,7 +134,7 @@ final class RollingRestarts {
   /** Returns the events of connections that a starting peer closed and opened again at once. */
   private List<Event> reconnects() {
     return timeline.all().stream()
-        .filter(event -> closedCleanly(event) && isReconnect(event, timeline))
+        .filter(event -> event.closedCleanly() && isReconnect(event, timeline))
         .flatMap(closed -> near(closed, timeline))
         .filter(event ->
             event.is(EventType.CONNECTION_CLOSED, EventType.PEER_INACTIVE, EventType.STREAM_LOST))
@@ -216,14 +216,6 @@ final class RollingRestarts {
   }
 
   /**
-   * Returns whether a peer closed a connection in an orderly way. If a process is killed or
-   * crashes, its peers log "unexpected EOF" instead.
-   */
-  static boolean closedCleanly(Event event) {
-    return event.is(EventType.CONNECTION_CLOSED) && event.quote().equals("EOF");
-  }
-
-  /**
    * Returns the restarts, sorted by the time at which the member stopped. In a restart, a member
    * shuts down cleanly and starts again soon afterward.
    */
@@ -234,7 +226,7 @@ final class RollingRestarts {
         IncidentEvents.logged(timeline.all()).stream()
             .filter(event ->
                 event.is(EventType.STOPPED, EventType.STARTED, EventType.PEER_ACTIVE)
-                    || (closedCleanly(event) && showsShutdown(event, timeline, members)))
+                    || (event.closedCleanly() && showsShutdown(event, timeline, members)))
             .sorted(Comparator.comparingLong(Event::toNanos))
             .toList();
     for (Event event : ordered) {

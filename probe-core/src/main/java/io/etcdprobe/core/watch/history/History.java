@@ -2,6 +2,7 @@ package io.etcdprobe.core.watch.history;
 
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.watch.heatmap.Heatmap;
 import io.etcdprobe.core.watch.heatmap.HeatmapRecorder;
 import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
@@ -32,6 +33,9 @@ public record History(
 
   /** A time that is this far in the future comes from a clock that has since been set back. */
   private static final Duration FUTURE = Duration.ofMinutes(1);
+
+  /** The age of an ongoing incident's record, which a sidecar saves at least once per interval. */
+  public static final Duration CONTINUED = HistoryInterval.LENGTH.plusMinutes(1);
 
   /** Copies and sorts the lists. */
   public History {
@@ -75,6 +79,24 @@ public record History(
         time,
         intervals.stream().filter(each -> same.test(each.clusterId())).toList(),
         incidents.stream().filter(each -> same.test(each.clusterId())).toList());
+  }
+
+  /** Returns the {@linkplain RecordedIncident#problems separate problems}, without short stalls. */
+  public List<RecordedIncident> problems() {
+    return incidents.stream()
+        .flatMap(incident -> incident.problems().stream())
+        .filter(problem -> problem.severity() != Severity.INFO)
+        .sorted(Comparator.comparing(problem -> problem.main().from()))
+        .toList();
+  }
+
+  /**
+   * Returns whether an incident lasts until the end of this history. An incident also has no end if
+   * its sidecar stopped first, but then later records follow without it.
+   */
+  public boolean lasts(RecordedIncident incident) {
+    return !incident.ended()
+        && intervals.stream().noneMatch(each -> each.to().isAfter(incident.to().plus(CONTINUED)));
   }
 
   /** Returns how long the sidecar watched within the given time before {@link #time}. */

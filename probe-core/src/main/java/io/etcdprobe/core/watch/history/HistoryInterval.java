@@ -1,10 +1,13 @@
 package io.etcdprobe.core.watch.history;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.etcdprobe.core.common.json.MaybeUnknown;
 import io.etcdprobe.core.watch.heatmap.HeatmapRecorder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -18,27 +21,40 @@ import org.jspecify.annotations.Nullable;
  * @param clusterId the cluster ID in lowercase hexadecimal
  * @param members the WAL fdatasync calls of each member that made any, by name
  * @param probe the disk probe's fdatasync calls; null if it made none
+ * @param transfers the leader changes that were found to be requested with move-leader
  */
 public record HistoryInterval(
     Instant from,
     Instant to,
     @MaybeUnknown String clusterId,
     Map<String, Fsyncs> members,
-    @Nullable Fsyncs probe) {
+    @Nullable Fsyncs probe,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) List<LeaderChange> transfers) {
 
   /** Intervals end at multiples of this time, so each lies within one column of the heat map. */
   public static final Duration LENGTH = HeatmapRecorder.FINE;
 
   /**
-   * Copies the map.
+   * Copies the collections.
    *
    * @throws IllegalArgumentException if the interval is negative or too long
    */
   public HistoryInterval {
     members = Map.copyOf(members);
+    transfers = List.copyOf(transfers);
     if (to.isBefore(from) || Duration.between(from, to).compareTo(LENGTH) > 0) {
       throw new IllegalArgumentException("an interval lasts from " + from + " to " + to);
     }
+  }
+
+  /** Creates an interval without a leadership transfer. */
+  public HistoryInterval(
+      Instant from,
+      Instant to,
+      String clusterId,
+      Map<String, Fsyncs> members,
+      @Nullable Fsyncs probe) {
+    this(from, to, clusterId, members, probe, List.of());
   }
 
   /** Returns the time from the start to the end. */
@@ -56,6 +72,6 @@ public record HistoryInterval(
     Map<String, Fsyncs> totals = new HashMap<>(members);
     totals.replaceAll((_, fsyncs) -> fsyncs.withoutCounts());
     return new HistoryInterval(
-        from, to, clusterId, totals, probe == null ? null : probe.withoutCounts());
+        from, to, clusterId, totals, probe == null ? null : probe.withoutCounts(), transfers);
   }
 }

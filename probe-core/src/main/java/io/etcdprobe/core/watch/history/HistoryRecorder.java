@@ -57,14 +57,12 @@ public final class HistoryRecorder {
   /** A longer time between two reports is a gap. It is also the smallest step of the clock. */
   private static final Duration GAP = Duration.ofSeconds(30);
 
-  /** A leader change is known to be a planned transfer within this time. */
-  private static final Duration PROOF = Duration.ofSeconds(30);
-
   private final Listener listener;
   private final List<HistoryInterval> intervals = new ArrayList<>();
   private final Map<String, RecordedIncident> incidents = new HashMap<>();
   private final Deque<OpenIncident> open = new ArrayDeque<>();
-  private final Deque<LeaderChange> leaderChanges = new ArrayDeque<>();
+  private final List<LeaderChange> leaderChanges = new ArrayList<>();
+  private final List<LeaderChange> transfers = new ArrayList<>();
   private final Map<String, FsyncTally> members = new HashMap<>();
 
   /** The arrival time of the newest metrics that have been counted, by endpoint. */
@@ -106,6 +104,7 @@ public final class HistoryRecorder {
     }
     addInterval(window, report);
     addLeader(report);
+    addTransfers(window);
     addFindings(report);
     latest = report;
     latestNanos = window.nowNanos();
@@ -158,6 +157,7 @@ public final class HistoryRecorder {
     members.clear();
     probe = new FsyncTally();
     if (ended != null) {
+      transfers.clear();
       intervals.add(ended);
       trim(to);
       listener.interval(ended);
@@ -171,7 +171,7 @@ public final class HistoryRecorder {
     Map<String, Fsyncs> totals = new HashMap<>();
     members.forEach((name, tally) ->
         Optional.ofNullable(tally.totals()).ifPresent(fsyncs -> totals.put(name, fsyncs)));
-    return new HistoryInterval(from, to, clusterId, totals, probe.totals());
+    return new HistoryInterval(from, to, clusterId, totals, probe.totals(), transfers);
   }
 
   private void addLeader(WatchReport report) {
@@ -187,14 +187,34 @@ public final class HistoryRecorder {
       }
     }
     leader = now.isEmpty() ? leader : now;
-    LeaderChange last = leaderChanges.peekLast();
-    if (last != null
-        && latest != null
-        && report.cluster().leaderMoves() > latest.cluster().leaderMoves()
-        && report.time().isBefore(last.time().plus(PROOF))) {
-      leaderChanges.removeLast();
-      leaderChanges.addLast(new LeaderChange(last.time(), last.from(), last.to(), true));
+  }
+
+  /**
+   * Marks the leader changes that have turned out to be requested. The proof can be minutes late,
+   * because it needs the previous leader's metrics.
+   */
+  private void addTransfers(ClusterWindow window) {
+    leaderChanges.replaceAll(change -> {
+      if (change.planned() || !requested(change, window)) {
+        return change;
+      }
+      transfers.add(new LeaderChange(change.time(), change.from(), change.to(), true));
+      return transfers.getLast();
+    });
+    if (!transfers.isEmpty() && from != null && window.now().isAfter(from)) {
+      // Saves them at once, because a follower's log shows a transfer like any election.
+      endInterval(window.now());
+      from = window.now();
     }
+  }
+
+  private static boolean requested(LeaderChange change, ClusterWindow window) {
+    long seen = window.nanosAt(change.time());
+    return window.leaderChangesNanos().stream()
+        .filter(nanos -> Math.abs(seen - nanos) < GAP.toNanos())
+        .min(Comparator.comparingLong(nanos -> Math.abs(seen - nanos)))
+        .filter(window.leaderMovesNanos()::contains)
+        .isPresent();
   }
 
   private void addFindings(WatchReport report) {

@@ -200,13 +200,21 @@ public record RecordedFinding(Finding finding, Instant from, Instant to) {
 
   /** Returns whether the finding names the cause of a disruption, and not only its symptom. */
   public boolean explains() {
-    // Steal or CPU pressure can go on for hours, whatever else happens meanwhile.
-    boolean background =
-        finding.cause() == Cause.CPU_STARVED && !stalled() && finding.reason() == null;
     return disrupted()
-        && !background
+        && !background()
         && (finding.reason() != null
             || finding.cause() == Cause.SHARED_STALL
             || !(SYMPTOMS.contains(finding.cause()) || finding.member().equals(Finding.CLUSTER)));
+  }
+
+  /** Returns whether this is steal or CPU pressure, which can go on beside anything else. */
+  public boolean background() {
+    return finding.cause() == Cause.CPU_STARVED && !stalled() && finding.reason() == null;
+  }
+
+  /** Returns whether a member was missing, as after a crash or in a planned restart. */
+  boolean absent() {
+    Cause cause = finding.cause();
+    return cause == Cause.MEMBER_DOWN || cause == Cause.NOT_STARTED || cause == Cause.NOT_SERVING;
   }
 }

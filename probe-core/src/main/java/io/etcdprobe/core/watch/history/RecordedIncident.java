@@ -1,9 +1,10 @@
 package io.etcdprobe.core.watch.history;
 
 import io.etcdprobe.core.common.json.MaybeUnknown;
-import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Severity;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -28,6 +29,9 @@ public record RecordedIncident(
     List<LeaderChange> leaderChanges) {
 
   private static final Pattern ID = Pattern.compile("[0-9]{8}T[0-9]{6}Z");
+
+  /** Findings that are further apart than this are separate problems. */
+  private static final Duration APART = Duration.ofSeconds(5);
 
   /**
    * Copies the lists, and sorts the findings.
@@ -71,12 +75,54 @@ public record RecordedIncident(
 
   /** Returns whether members were only down for a while, as in a planned restart. */
   public boolean mayBePlanned() {
-    Cause cause = main().finding().cause();
-    return cause == Cause.MEMBER_DOWN || cause == Cause.NOT_STARTED || cause == Cause.NOT_SERVING;
+    return main().absent();
   }
 
   /** Returns the number of leader changes that nobody asked for. */
   public int elections() {
     return (int) leaderChanges.stream().filter(change -> !change.planned()).count();
+  }
+
+  /**
+   * Splits the incident into its separate problems, which keep its ID. A stall is separate from an
+   * earlier one, and a restart is separate from the steal at that time.
+   */
+  public List<RecordedIncident> problems() {
+    List<List<RecordedFinding>> parts = new ArrayList<>();
+    for (RecordedFinding each : findings) {
+      boolean own = each.explains() || each.absent();
+      List<RecordedFinding> part =
+          parts.stream()
+              .filter(other -> belongsTo(each, other.getFirst()))
+              .findFirst()
+              .orElse(own || parts.isEmpty() ? new ArrayList<>() : parts.getFirst());
+      if (part.isEmpty()) {
+        parts.add(part);
+      }
+      part.add(each);
+    }
+    return parts.stream()
+        .map(part ->
+            new RecordedIncident(
+                id,
+                clusterId,
+                ended || (part.getFirst().absent() && part.getFirst().to().isBefore(to())),
+                part,
+                leaderChanges.stream().filter(each -> nearest(parts, each).equals(part)).toList()))
+        .toList();
+  }
+
+  private static boolean belongsTo(RecordedFinding finding, RecordedFinding main) {
+    return (main.absent() || (main.disrupted() && !main.background()))
+        && !finding.from().isAfter(main.to().plus(APART))
+        && !main.from().isAfter(finding.to().plus(APART));
+  }
+
+  private static List<RecordedFinding> nearest(
+      List<List<RecordedFinding>> parts, LeaderChange change) {
+    return Collections.min(
+        parts,
+        Comparator.comparing(
+            part -> Duration.between(part.getFirst().from(), change.time()).abs()));
   }
 }

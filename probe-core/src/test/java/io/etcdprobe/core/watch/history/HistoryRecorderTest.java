@@ -26,6 +26,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -306,5 +307,41 @@ class HistoryRecorderTest implements HistoryRecorder.Listener {
                 .columns())
         .extracting(Heatmap.Column::longestNanos)
         .containsExactly(hang, hang, hang);
+  }
+
+  @Test
+  void savesATransferAtOnceEvenIfItsProofIsLate() {
+    AtomicLong now = new AtomicLong();
+    List<Long> changes = new ArrayList<>();
+    List<Long> moves = new ArrayList<>();
+    WatchedCluster moved =
+        new WatchedCluster(
+            WeekBuilder.START,
+            (readings, report) -> {
+              now.set(readings.window().nowNanos());
+              String leader = changes.isEmpty() ? "m1" : "m3";
+              recorder.add(
+                  RecordBuilder.from(readings.window())
+                      .with("leaderChangesNanos", changes)
+                      .with("leaderMovesNanos", moves)
+                      .build(),
+                  RecordBuilder.from(report)
+                      .with(
+                          "cluster",
+                          RecordBuilder.from(report.cluster()).with("leader", leader).build())
+                      .build());
+            });
+    moved.healthy(10);
+    changes.add(now.get());
+    moved.healthy(100);
+    assertThat(intervals).isEmpty();
+    moves.addAll(changes);
+    moved.healthy(10);
+
+    assertThat(intervals)
+        .flatExtracting(HistoryInterval::transfers)
+        .containsExactly(new LeaderChange(WeekBuilder.START.plusSeconds(11), "m1", "m3", true));
+    assertThat(recorder.snapshot(moved.now()).watched(History.WEEK))
+        .isEqualTo(Duration.ofSeconds(119));
   }
 }

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Builds the histories of a healthy cluster of m1, m2 and m3, with stalls added to order. */
 public final class WeekBuilder {
@@ -80,14 +81,16 @@ public final class WeekBuilder {
                 .withCulprit(Culprit.of(List.of(BACKUP))));
   }
 
-  /** Adds an incident with one finding. */
-  public WeekBuilder incident(Finding finding) {
+  /** Adds an incident whose findings last 30s, or as long as their stalls. */
+  public WeekBuilder incident(Finding... findings) {
     incidents.add(
         new RecordedIncident(
-            finding.since().toString().replaceAll("[-:]", ""),
+            findings[0].since().toString().replaceAll("[-:]", ""),
             "c1",
             true,
-            List.of(RecordedFinding.of(finding, finding.since().plusSeconds(30))),
+            Stream.of(findings)
+                .map(each -> RecordedFinding.of(each, each.since().plusSeconds(30)))
+                .toList(),
             List.of()));
     return this;
   }
