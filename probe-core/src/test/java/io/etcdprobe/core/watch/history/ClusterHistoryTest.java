@@ -2,6 +2,9 @@ package io.etcdprobe.core.watch.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Evidence;
+import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.finding.MemberReport;
@@ -48,6 +51,19 @@ class ClusterHistoryTest {
     assertThat(stalls()).hasSize(1);
     history.add(Samples.cluster(member.healthy(20)), Status.OK);
     assertThat(stalls()).isEmpty();
+  }
+
+  @Test
+  void showsAnFsyncThatStillHangs() {
+    history.add(Samples.cluster(Samples.leader().healthy(20)), Status.CRITICAL);
+    Finding hang =
+        RecordBuilder.from(WeekBuilder.finding("m1", Cause.DISK_STALL, 0, Samples.SECOND))
+            .with("evidence", List.of(new Evidence("hanging_seconds", 8, "")))
+            .build();
+
+    history.addHangs(WatchReport.unknown(WeekBuilder.START).withFindings(List.of(hang)));
+
+    assertThat(stalls()).extracting(Point::nanos).containsExactly(8e9);
   }
 
   private List<Point> stalls() {
