@@ -2,11 +2,11 @@ package io.etcdprobe.core.watch.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.core.finding.Finding;
-import io.etcdprobe.core.finding.Evidence;
-import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.timing.MemberTiming;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Evidence;
+import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.ReadError;
