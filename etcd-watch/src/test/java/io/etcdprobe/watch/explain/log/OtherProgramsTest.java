@@ -74,7 +74,7 @@ class OtherProgramsTest {
             "no etcd log lines; a client could not reach 10.0.0.1:2379: no route to host"
                 + " (kube-system_kube-apiserver-cp1_%s/kube-apiserver/0.log:1)"
                     .formatted("0f".repeat(16)));
-    assertThat(Steps.flat(explanation.unseen())).contains("nc -vz");
+    assertThat(Steps.flat(explanation.unseen())).contains("Try the port");
   }
 
   /**

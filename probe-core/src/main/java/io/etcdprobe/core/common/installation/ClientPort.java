@@ -16,6 +16,8 @@ public final class ClientPort {
   private static final String DEFAULT_PORT = "2379";
   private static final String UNDO = " (to undo, repeat the rule with -D for -I)";
 
+  private static final String NFT_UNDO = "nft delete table inet etcd";
+
   private ClientPort() {}
 
   /** Returns a step that blocks the port, but only if {@code can-stop} says yes. */
@@ -33,7 +35,7 @@ public final class ClientPort {
   public static List<Step> unblock(String endpoint) {
     return List.of(
         Step.run("If you added it to move clients away, remove it", rule("-D", endpoint)),
-        Step.run("If you used nft", "sudo nft delete table inet etcd"));
+        Step.of("If you used nft").words("sudo " + NFT_UNDO));
   }
 
   private static String rule(String action, String endpoint) {
@@ -54,7 +56,7 @@ public final class ClientPort {
       return step;
     }
     String port = words.get(rule + 1);
-    return step.withText(step.text().replace(UNDO, " (to undo, run nft delete table inet etcd)"))
+    return step.withText(step.text().replace(UNDO, " (to undo, run " + NFT_UNDO + ")"))
         .withCommand(words.subList(0, words.indexOf("&&")))
         .words("&& sudo nft add table inet etcd")
         .words("&& sudo nft add chain inet etcd clients '{ type filter hook input priority -1; }'")

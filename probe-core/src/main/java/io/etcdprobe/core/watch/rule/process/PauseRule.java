@@ -76,13 +76,16 @@ public final class PauseRule implements MemberRule {
               .evidence("pause_at_least_seconds", longest.atLeastNanos() / 1e9, "/debug/vars")
               .evidence("pause_at_most_seconds", longest.atMostNanos() / 1e9, "/debug/vars");
     }
+    // This evidence counts as the length of a stall, which an ordinary fsync is not.
+    double fsync = facts.of(member).longestFsyncSeconds();
+    if (fsync >= scale.lateSeconds()) {
+      suspicion = suspicion.evidence("longest_fsync_seconds", fsync, EtcdMetric.WAL_FSYNC);
+    }
     // Blame client load for a pause only if the load also makes the member slow between the pauses.
     OwnLoad load = facts.of(member).ownLoad();
     return suspicion
         .evidence("pauses", pauses.size(), "/debug/vars")
         .evidence("late_heartbeats", late, EtcdMetric.HEARTBEAT_SEND_FAILURES)
-        .evidence(
-            "longest_fsync_seconds", facts.of(member).longestFsyncSeconds(), EtcdMetric.WAL_FSYNC)
         .evidence(
             "leadership_at_risk_seconds",
             scale.riskSeconds(),
