@@ -36,6 +36,9 @@
             @if(row.quotaKnown())
               <span class="under">${Quantity.percent(row.quotaUsed())} of quota</span>
             @endif
+            @if(!row.databaseInUse().isEmpty())
+              <span class="under">${row.databaseInUse()}</span>
+            @endif
           </td>
         </tr>
       @endfor

@@ -184,9 +184,10 @@ class LayersTest {
               Feature.ATTRIBUTION,
               List.of(
                   "core.watch.sidecar",
+                  "core.watch.space",
                   "core.watch.window.DatabaseSize",
                   "core.watch.fact.QuotaForecast"),
-              "attribution uses the host readings and the quota forecast"),
+              "attribution uses the host readings, the database's space and the quota forecast"),
           new Allowed(
               Feature.EXPLAIN,
               List.of("core.attribution"),

@@ -1,5 +1,8 @@
 package io.etcdprobe.watch.engine;
 
+import io.etcdprobe.core.attribution.keys.KeyEvidence;
+import io.etcdprobe.core.watch.space.StoredData;
+import io.etcdprobe.watch.client.grpc.StoredKeys;
 import io.etcdprobe.core.canstop.ClusterAvailability;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.text.Etcdctl;
@@ -75,6 +78,9 @@ public final class ClusterProbe implements AutoCloseable {
   /** How long it is watched if a doubt remains after the usual time. */
   private static final Duration LONGEST = Duration.ofSeconds(20);
 
+  /** The longest time to count the stored keys for a finding. */
+  private static final Duration COUNT_KEYS = Duration.ofSeconds(3);
+
   /** Configures a probe. Start each builder once. */
   public static final class Builder {
     private final SleepClock clock;
@@ -85,6 +91,7 @@ public final class ClusterProbe implements AutoCloseable {
     private @Nullable SharedLimits shared;
     private @Nullable LocalHost host;
     private boolean onNode;
+    private boolean readsKeys;
     private boolean memberStopped;
     private Map<String, String> etcdctl = Map.of();
 
@@ -128,6 +135,7 @@ public final class ClusterProbe implements AutoCloseable {
      */
     public Builder nameKeys(boolean wait) {
       MemberSources real = Objects.requireNonNull(sources, "simulated members have no keys");
+      readsKeys = true;
       features.add(watch -> watch.nameKeys(real::watchKeys, wait));
       return this;
     }
@@ -176,6 +184,10 @@ public final class ClusterProbe implements AutoCloseable {
   private final boolean lackedCredentials;
   private final LocalSpace space = new LocalSpace();
   private volatile WatchReport latest;
+
+  /** The latest report before its steps and this machine's readings were completed. */
+  private WatchReport judged;
+
   private boolean portTaken;
   private long due;
 
@@ -190,6 +202,7 @@ public final class ClusterProbe implements AutoCloseable {
     latest =
         WatchReport.unknown(setup.clock.instant())
             .withDoubts(List.of(new Doubt(Doubt.Kind.TOO_EARLY, Finding.CLUSTER)));
+    judged = latest;
     watch = new Watch(setup.clock, setup.options, setup.members, host, setup.shared);
     due = setup.clock.nanoTime();
     if (setup.sources != null && setup.shared == null) {
@@ -315,7 +328,39 @@ public final class ClusterProbe implements AutoCloseable {
       machine.follow(watch.timing().timing());
       machine.start();
     }
-    WatchReport report = watch.judge();
+    judged = watch.judge();
+    return publish(judged);
+  }
+
+  /**
+   * Adds what fills the database to the latest report, if that has a finding about the database's
+   * space and keys may be {@linkplain Builder#nameKeys named}. The steps are then chosen from it.
+   * This reads keys from one member for up to three seconds, so do not call it regularly.
+   *
+   * @param stop ends the reading early when it returns true
+   */
+  public WatchReport explainSpace(BooleanSupplier stop) throws InterruptedException {
+    if (!setup.readsKeys
+        || setup.sources == null
+        || stop.getAsBoolean()
+        || judged.findings().stream().noneMatch(KeyEvidence::aboutSpace)) {
+      return latest;
+    }
+    URI member = watch.follower();
+    try (StoredKeys keys = setup.sources.storedKeys(member)) {
+      ReadResult<StoredData> first = keys.count("", COUNT_KEYS, stop);
+      ReadResult<StoredData> counted =
+          StoredKeys.compacted(first) ? keys.count("", COUNT_KEYS, stop) : first;
+      return publish(
+          judged.withFindings(
+              judged.findings().stream()
+                  .map(found -> KeyEvidence.addStored(found, counted, member.toString()))
+                  .toList()));
+    }
+  }
+
+  private WatchReport publish(WatchReport evaluated) {
+    WatchReport report = evaluated;
     report =
         report.withFindings(
             report.findings().stream()

@@ -1,5 +1,6 @@
 package io.etcdprobe.export.json;
 
+import io.etcdprobe.core.attribution.keys.StoredReport;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -63,6 +64,9 @@ public record DocumentType<R extends Record>(String name, Class<R> type) {
   /** The results of {@code etcd-probe top}. */
   public static final DocumentType<TopReport> TOP = new DocumentType<>("top", TopReport.class);
 
+  /** The results of {@code etcd-probe top --stored}. */
+  public static final DocumentType<StoredReport> STORED = new DocumentType<>("stored", StoredReport.class);
+
   /** The results of {@code etcd-probe explain}. */
   public static final DocumentType<Explanation> EXPLAIN =
       new DocumentType<>("explain", Explanation.class);
@@ -113,6 +117,7 @@ public record DocumentType<R extends Record>(String name, Class<R> type) {
           PREFLIGHT,
           EXPLAIN,
           TOP,
+          STORED,
           WATCH,
           FLEET,
           SIDECAR,

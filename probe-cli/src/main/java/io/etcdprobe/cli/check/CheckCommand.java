@@ -293,6 +293,10 @@ public final class CheckCommand extends ProbeCommand {
             UnaryOperator.identity())) {
       running = probe;
       probe.awaitVerdict(longest, () -> stop.getCount() == 0);
+      // A monitoring system repeats the check, and would read the keys each time.
+      if (!monitors()) {
+        probe.explainSpace(() -> stop.getCount() == 0);
+      }
       CheckReport present = new ClusterChecklist(report(probe)).report(tool(), place);
       return past == null ? present : past.lookBack(present, probe);
     }

@@ -1,5 +1,7 @@
 package io.etcdprobe.cli.top;
 
+import io.etcdprobe.export.text.top.StoredText;
+import io.etcdprobe.core.attribution.keys.StoredReport;
 import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.common.Display;
 import io.etcdprobe.cli.common.DurationText;
@@ -39,35 +41,45 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Implements {@code etcd-probe top}, which shows the keys that are written most. */
+/** Implements {@code etcd-probe top}, which shows the keys that are written or stored most. */
 @Command(
     name = "top",
     description = {
-      "Show who writes to etcd and how the database grows.",
+      "Show who writes to etcd, or what fills its database.",
       "",
       "Watches the keys of one member, preferably a follower, and needs permission to read them."
           + " Values are not kept. Stops early if the member sends more than 4 MB per second."
     },
     exitCodeList = {
-      "0:OK: the writes were counted, even if there were none",
-      "3:UNKNOWN: no member could be watched, or a usage error"
+      "0:OK: the writes or keys were counted, even if there were none",
+      "3:UNKNOWN: no member could be read, or a usage error"
     })
 @CommandHelp(
     task = CommandHelp.Task.DIAGNOSE,
     examples = {
       "sudo etcd-probe top # the etcd on this node",
+      "sudo etcd-probe top --stored # what fills the database",
       "etcd-probe top --endpoints 10.0.0.1:2379 --duration 1m",
       "sudo etcd-probe top --prefix /registry/events/ # only Kubernetes events"
     },
-    options = {"--endpoints", "--duration", "--prefix", "--format"})
+    options = {"--endpoints", "--stored", "--duration", "--prefix", "--format"})
 public final class TopCommand extends ProbeCommand {
 
   private static final Duration ONE_COUNT = Duration.ofSeconds(10);
+  private static final Duration STORED_COUNT = Duration.ofSeconds(5);
   private static final Duration LIVE_COUNT = Duration.ofSeconds(3);
 
   @Mixin private final SettingOptions cluster = SettingOptions.of(ClusterOptions.ENDPOINTS);
 
   @Mixin private final AccessOptions access = new AccessOptions();
+
+  @Option(
+      names = "--stored",
+      description = {
+        "show live data, history, free space and the largest prefixes",
+        "Reads at most 20 MB per second for --duration (default: 5s), and estimates the rest."
+      })
+  private boolean stored;
 
   @Option(
       names = "--duration",
@@ -103,12 +115,19 @@ public final class TopCommand extends ProbeCommand {
     if (length != null && length.isZero()) {
       throw new UsageException("--duration must be more than 0, for example 10s.");
     }
+    if (stored && showSecretNames) {
+      throw new UsageException("--stored lists only prefixes. Remove --show-secret-names.");
+    }
     Settings settings = access.settings(cluster.given().get(ClusterOptions.ENDPOINTS));
     try (MemberSources sources = access.sources(settings)) {
       List<URI> endpoints = AccessOptions.uris(settings);
       AccessOptions.checkConnection(settings, sources);
       AccessOptions.announce(settings);
       StopSignals.handle(this::stop, () -> {});
+      if (stored) {
+        printStored(sources, endpoints);
+        return ExitStatus.OK;
+      }
       if (length == null && format.isText() && Screen.live()) {
         repeat(sources, endpoints);
         return ExitStatus.OK;
@@ -125,6 +144,19 @@ public final class TopCommand extends ProbeCommand {
       throw new UsageException(String.valueOf(refused.getMessage()));
     }
     return ExitStatus.OK;
+  }
+
+  private void printStored(MemberSources sources, List<URI> endpoints) throws Exception {
+    ReadResult<StoredReport> result =
+        reader(sources, endpoints)
+            .readStored(Tool.version(Version.number()), prefix, length == null ? STORED_COUNT : length);
+    StoredReport report = result.answer();
+    if (report == null) {
+      throw new ProbeException(reason(result));
+    }
+    format.print(
+        out -> out.print(new StoredText(report).text(display.style())),
+        out -> DocumentType.STORED.write(report, out));
   }
 
   /**
@@ -158,22 +190,26 @@ public final class TopCommand extends ProbeCommand {
     }
   }
 
-  private static String reason(ReadResult<TopReport> failed) {
+  private static String reason(ReadResult<?> failed) {
     ReadError error = failed.error();
     return error == null ? "no response" : error.text();
   }
 
   private ReadResult<TopReport> read(MemberSources sources, List<URI> endpoints, Duration time)
       throws InterruptedException {
+    return reader(sources, endpoints).read(
+        Tool.version(Version.number()),
+        KeyWatch.Request.forTop(prefix, showSecretNames),
+        time.toNanos());
+  }
+
+  private TopReader reader(MemberSources sources, List<URI> endpoints) {
     TopReader next = new TopReader(sources, endpoints);
     reader = next;
     if (stopped.getCount() == 0) {
       next.stop();
     }
-    return next.read(
-        Tool.version(Version.number()),
-        KeyWatch.Request.forTop(prefix, showSecretNames),
-        time.toNanos());
+    return next;
   }
 
   private void stop() {

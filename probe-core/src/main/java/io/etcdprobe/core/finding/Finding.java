@@ -1,5 +1,6 @@
 package io.etcdprobe.core.finding;
 
+import java.util.stream.Stream;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
@@ -94,6 +95,14 @@ public record Finding(
   public Finding withCulprit(Culprit found) {
     return new Finding(
         member, cause, severity, since, text, impact, evidence, advice, latestStall, reason, found);
+  }
+
+  /** Returns a copy with more text and evidence at the end. */
+  public Finding withMore(String moreText, List<Evidence> moreEvidence) {
+    return new Finding(
+        member, cause, severity, since, text + moreText, impact,
+        Stream.concat(evidence.stream(), moreEvidence.stream()).toList(),
+        advice, latestStall, reason, culprit);
   }
 
   /** Returns a copy with different advice. */

@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.client.grpc;
 
+import org.jspecify.annotations.Nullable;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.RangeRequest;
@@ -50,6 +51,17 @@ public final class KubernetesKeys {
       results.add(result);
     }
     return results.stream().filter(ReadResult::ok).findFirst().orElse(results.getFirst());
+  }
+
+  /** Returns the prefix that has Kubernetes data, or null if there is none or a request fails. */
+  static @Nullable String prefix(MemberGrpc member) {
+    for (String prefix : PREFIXES) {
+      ApiServerKeys found = read(member, prefix).answer();
+      if (found == null || found.kubernetes()) {
+        return found == null ? null : prefix;
+      }
+    }
+    return null;
   }
 
   private static ReadResult<ApiServerKeys> read(MemberGrpc member, String prefix) {

@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.client.grpc;
 
+import io.etcd.jetcd.api.RangeResponse;
 import com.google.protobuf.ByteString;
 import io.etcd.jetcd.api.AlarmMember;
 import io.etcd.jetcd.api.AlarmRequest;
@@ -250,6 +251,16 @@ public final class MemberGrpc implements AutoCloseable {
         answer -> answer.getHeader().getRevision());
   }
 
+  /** Sends a range request whose response may be larger than usual. */
+  ReadResult<RangeResponse> range(RangeRequest request, int maxResponseBytes) {
+    return call(
+        KVGrpc.getRangeMethod(),
+        request,
+        answer -> answer,
+        timeout.toNanos(),
+        CallOptions.DEFAULT.withMaxInboundMessageSize(maxResponseBytes));
+  }
+
   static ByteString bytes(String text) {
     return ByteString.copyFrom(text, StandardCharsets.UTF_8);
   }
@@ -266,11 +277,16 @@ public final class MemberGrpc implements AutoCloseable {
 
   private <Q, A, T> ReadResult<T> call(
       MethodDescriptor<Q, A> method, Q message, Function<A, T> reading, long timeoutNanos) {
+    return call(method, message, reading, timeoutNanos, CallOptions.DEFAULT);
+  }
+
+  private <Q, A, T> ReadResult<T> call(
+      MethodDescriptor<Q, A> method, Q message, Function<A, T> reading, long timeoutNanos, CallOptions options) {
     long start = System.nanoTime();
     Deadline deadline = Deadline.after(timeoutNanos, TimeUnit.NANOSECONDS);
     KeptChannel.Line line = kept.line();
     try {
-      UnaryCall<A> call = answer(line.channel(), method, message, deadline);
+      UnaryCall<A> call = answer(line.channel(), method, message, deadline, options);
       line.answered();
       return ReadResult.answered(
           call.startNanos(), call.endNanos(), reading.apply(call.response()));
@@ -291,8 +307,8 @@ public final class MemberGrpc implements AutoCloseable {
   }
 
   private <Q, A> UnaryCall<A> answer(
-      Channel channel, MethodDescriptor<Q, A> method, Q message, Deadline deadline) {
-    CallOptions options = CallOptions.DEFAULT.withDeadline(deadline);
+      Channel channel, MethodDescriptor<Q, A> method, Q message, Deadline deadline, CallOptions given) {
+    CallOptions options = given.withDeadline(deadline);
     String token = login.token();
     try {
       return UnaryCall.call(loop, AuthToken.withToken(channel, token), method, options, message);

@@ -1,5 +1,12 @@
 package io.etcdprobe.watch.live.load;
 
+import java.time.Duration;
+import io.etcdprobe.core.member.Alarm;
+import io.etcdprobe.core.watch.space.SpaceAdvice;
+import io.etcdprobe.core.watch.space.DatabaseSpace;
+import io.etcdprobe.core.watch.space.StoredData;
+import io.etcdprobe.core.attribution.keys.StoredReport;
+import io.etcdprobe.watch.client.grpc.StoredKeys;
 import io.etcdprobe.core.attribution.keys.DatabaseGrowth;
 import io.etcdprobe.core.attribution.keys.KeyActivity;
 import io.etcdprobe.core.attribution.keys.MemberLoad;
@@ -25,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Counts a cluster's writes by running an etcd watch on one member. At the same time, it measures
- * how much the database grows on each of the given members.
+ * how much the database grows on each of the given members. It can also count the stored keys.
  */
 public final class TopReader {
 
@@ -70,7 +77,7 @@ public final class TopReader {
   public ReadResult<TopReport> read(Tool tool, KeyWatch.Request request, long nanos)
       throws InterruptedException {
     try {
-      URI endpoint = endpointToWatch();
+      URI endpoint = preferredMember().endpoint;
       KeyWatch keys = sources.keyWatch(endpoint);
       watch = keys;
       if (stopped.getCount() == 0) {
@@ -109,22 +116,64 @@ public final class TopReader {
   }
 
   /**
-   * Returns the endpoint on which to watch the keys. Prefers a follower, because the leader is
-   * busier. If no follower responds, uses any voting member that responds. If no voting member
-   * responds, uses the first endpoint.
+   * Counts the stored keys and returns the report, or a one-line error for the user. Call this
+   * method only once, and instead of {@link #read}.
+   *
+   * @param longest the longest time to count. A compaction starts the count again, at most twice
    */
-  private URI endpointToWatch() {
-    URI answering = null;
+  public ReadResult<StoredReport> readStored(Tool tool, String prefix, Duration longest)
+      throws InterruptedException {
+    Member member = preferredMember();
+    try (StoredKeys keys = sources.storedKeys(member.endpoint)) {
+      for (int attempt = 1; ; attempt++) {
+        StatusReading status = member.source.status().answer();
+        MetricsReading metrics = member.source.metrics().answer();
+        ReadResult<StoredData> counted = keys.count(prefix, longest, () -> stopped.getCount() == 0);
+        if (!StoredKeys.compacted(counted) || attempt == 3) {
+          return counted.map(stored -> report(tool, member.endpoint.toString(), prefix, stored, metrics, status));
+        }
+      }
+    } finally {
+      members.forEach(each -> each.source.close());
+    }
+  }
+
+  private static StoredReport report(
+      Tool tool, String endpoint, String prefix, StoredData stored, @Nullable MetricsReading metrics, @Nullable StatusReading status) {
+    DatabaseSpace space = metrics == null ? null : DatabaseSpace.of(metrics);
+    if (space == null && status != null) {
+      space = DatabaseSpace.of(status);
+    }
+    boolean alarm =
+        status != null && status.errors().stream().anyMatch(error -> error.contains(Alarm.NOSPACE));
+    SpaceAdvice advice = new SpaceAdvice(space, alarm, false, null);
+    return new StoredReport(
+        tool,
+        Instant.now(),
+        endpoint,
+        prefix,
+        space != null && prefix.isEmpty() ? space.with(stored) : space,
+        stored,
+        prefix.isEmpty() && advice.needed() ? advice.steps(stored, endpoint) : List.of());
+  }
+
+  /**
+   * Returns the member whose keys are read. Prefers a follower, because the leader is
+   * busier. If no follower responds, uses any voting member that responds. If no voting member
+   * responds, uses the first one.
+   */
+  private Member preferredMember() {
+    Member answering = null;
     for (Member member : members) {
       StatusReading status = member.source.status().answer();
       if (status != null && !status.learner()) {
         if (!status.leaderId().equals(status.memberId())) {
-          return member.endpoint;
+          return member;
         }
-        answering = answering == null ? member.endpoint : answering;
+        answering = answering == null ? member : answering;
       }
     }
-    return answering == null ? members.getFirst().endpoint : answering;
+    return answering == null ? members.getFirst() : answering;
   }
 
   /** Polls one member's metrics on a dedicated thread. */

@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.live.loop;
 
+import io.etcdprobe.watch.client.grpc.StoredKeys;
 import io.etcdprobe.core.attribution.keys.KeyActivity;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.member.ReadResult;
@@ -160,6 +161,11 @@ public final class MemberSources implements AutoCloseable {
    */
   public KeyWatch keyWatch(URI endpoint) {
     return new KeyWatch(endpoint, credentials, timeout, transport.threads());
+  }
+
+  /** Creates a reader that counts one member's stored keys. The caller closes it. */
+  public StoredKeys storedKeys(URI endpoint) {
+    return new StoredKeys(new MemberGrpc(endpoint, credentials, timeout, transport.threads()));
   }
 
   /** Watches all keys of one member, to find writes that may explain a finding. */

@@ -458,6 +458,11 @@ public final class Watch implements AutoCloseable {
     return Duration.ofNanos(clock.nanoTime() - startedAt);
   }
 
+  /** Returns the endpoint at which keys should be read, which is preferably that of a follower. */
+  public URI follower() {
+    return lastReadings == null ? options.endpoints().getFirst() : follower(lastReadings.window());
+  }
+
   /**
    * Returns the endpoint of a follower that responds. If no follower responds, returns the first
    * endpoint.

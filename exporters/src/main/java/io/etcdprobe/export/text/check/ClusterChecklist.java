@@ -428,6 +428,7 @@ public record ClusterChecklist(WatchReport watch) {
       return new Item(Topic.DATABASE, null, "no member reported its size");
     }
     ClusterAvailability availability = watch.availability();
+    Long inUse = watch.dbInUseBytes(largest);
     boolean noAlarms =
         availability != null && availability.alarmsSeen() && availability.alarms().isEmpty();
     return new Item(
@@ -437,6 +438,7 @@ public record ClusterChecklist(WatchReport watch) {
             + (largest.quotaBytes() == 0
                 ? " (quota not visible)"
                 : " of " + ValueText.bytes((double) largest.quotaBytes()))
+            + (inUse == null ? "" : ", " + ValueText.bytes((double) inUse) + " in use")
             + (doubts(Doubt.Kind.GROWING) ? ", growing fast" : "")
             + (noAlarms ? ", no alarms" : ""));
   }

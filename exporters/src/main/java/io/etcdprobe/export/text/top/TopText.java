@@ -261,7 +261,7 @@ public record TopText(TopReport report) implements View {
     }
   }
 
-  private static String host(String endpoint) {
+  static String host(String endpoint) {
     return endpoint.replaceFirst("^https?://", "");
   }
 
@@ -274,7 +274,7 @@ public record TopText(TopReport report) implements View {
         .replaceFirst("\\.0$", "");
   }
 
-  private static String percent(double share) {
+  static String percent(double share) {
     return share > 0 && share < 0.005 ? "<1%" : Math.round(100 * share) + "%";
   }
 

@@ -1,5 +1,11 @@
 package io.etcdprobe.core.attribution.keys;
 
+import io.etcdprobe.core.common.latency.ValueText;
+import io.etcdprobe.core.member.ReadError;
+import io.etcdprobe.core.member.ReadResult;
+import io.etcdprobe.core.watch.space.DatabaseSpace;
+import io.etcdprobe.core.watch.space.StoredData;
+import io.etcdprobe.core.watch.space.SpaceAdvice;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Culprit;
@@ -13,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Adds the most written keys to findings about database space or load. Writes to keys can cause
+ * Adds the most written or stored keys to findings about database space or load. Writes to keys can cause
  * both kinds of problem.
  */
 public final class KeyEvidence {
@@ -88,7 +94,58 @@ public final class KeyEvidence {
     if (!explains(finding) || largest.isEmpty()) {
       return finding;
     }
-    return finding.withCulprit(Culprit.of(largest.get()));
+    Finding named = finding.withCulprit(Culprit.of(largest.get()));
+    return aboutSpace(named) ? named.withAdvice(advice(named).steps()) : named;
+  }
+
+  /** Returns whether a finding is about the quota or NOSPACE. */
+  public static boolean aboutSpace(Finding finding) {
+    return explains(finding) && finding.cause() != Cause.OVERLOAD;
+  }
+
+  /**
+   * Adds what fills the database to a finding about its space, and chooses the steps from that.
+   * Other findings are returned unchanged.
+   *
+   * @param counted the count of all keys, which may have failed
+   * @param endpoint the client URL of the member that was read
+   */
+  public static Finding addStored(Finding finding, ReadResult<StoredData> counted, String endpoint) {
+    if (!aboutSpace(finding)) {
+      return finding;
+    }
+    StoredData stored = counted.answer();
+    DatabaseSpace sizes = DatabaseSpace.of(finding.evidence());
+    if (stored == null || sizes == null) {
+      Finding blind = finding.withAdvice(advice(finding).stepsWithoutAccess());
+      ReadError error = counted.error();
+      return error != null && error.refusal() ? addPermissionAdvice(blind) : blind;
+    }
+    double live = sizes.liveBytes(stored);
+    double history = sizes.inUseBytes() - live;
+    String largest =
+        stored
+            .largest()
+            .filter(group -> live > history)
+            .map(group -> " (" + ValueText.percent(stored.share(group)) + " in " + group.name() + ")")
+            .orElse("");
+    return finding
+        .withMore(
+            ". It holds about %s of live data%s, %s of history and %s of free space"
+                .formatted(
+                    ValueText.bytes(live),
+                    largest,
+                    ValueText.bytes(history),
+                    ValueText.bytes((double) sizes.freeBytes())),
+            List.of(
+                new Evidence("db_live_bytes", live, "KV.Range"),
+                new Evidence("db_history_bytes", history, "KV.Range")))
+        .withAdvice(advice(finding).steps(stored, endpoint));
+  }
+
+  private static SpaceAdvice advice(Finding finding) {
+    Culprit culprit = finding.culprit();
+    return SpaceAdvice.of(finding.evidence(), culprit == null ? null : culprit.name().orElse(null));
   }
 
   /**
@@ -101,7 +158,7 @@ public final class KeyEvidence {
             Step.concat(
                 finding.advice(),
                 List.of(
-                    Step.of("To see the most written keys, let etcd-probe's user read all keys."))))
+                    Step.of("To see which keys cause this, let etcd-probe's user read all keys."))))
         : finding;
   }
 }

@@ -23,7 +23,7 @@ public final class KeyName {
   static final int MAX_KEY_BYTES = 512;
 
   /** The maximum number of path segments in a group's prefix. */
-  private static final int MAX_GROUP_DEPTH = 3;
+  static final int MAX_GROUP_DEPTH = 3;
 
   /**
    * The prefixes under which API servers store their keys. The first is the --etcd-prefix of
@@ -115,6 +115,33 @@ public final class KeyName {
       text = escaped.toString();
     }
     return length < key.length ? text + "..." : text;
+  }
+
+  /**
+   * Returns the prefixes by which a stored key is grouped, shortest first. For a Kubernetes object,
+   * they are those of its resource and its namespace.
+   */
+  static List<String> prefixes(String key) {
+    int start = 1;
+    int levels = MAX_GROUP_DEPTH;
+    for (String root : API_SERVERS) {
+      if (key.startsWith(root)) {
+        int slash = key.indexOf('/', root.length());
+        boolean twoSegments =
+            key.lastIndexOf('.', slash) >= root.length()
+                || key.startsWith("services/specs/", root.length())
+                || key.startsWith("services/endpoints/", root.length());
+        start = twoSegments ? slash + 1 : root.length();
+        levels = 2;
+      }
+    }
+    List<String> prefixes = new ArrayList<>();
+    int slash = key.indexOf('/', start);
+    while (slash > 0 && slash < MAX_KEY_BYTES - 1 && prefixes.size() < levels) {
+      prefixes.add(key.substring(0, slash + 1));
+      slash = key.indexOf('/', slash + 1);
+    }
+    return prefixes;
   }
 
   /**

@@ -17,7 +17,7 @@ import java.util.Optional;
  * <ul>
  *   <li>The database will be full before compaction frees space. Space is freed five minutes after
  *       the last compaction, or ten minutes after the growth started. Also, the growth so far must
- *       be at least 5% of the free space.
+ *       be at least 5% of the free space, unless the database has only just come under observation.
  *   <li>The database has grown for eleven minutes, and no compaction has freed anything.
  *   <li>Compaction frees space, but each compaction leaves a larger database than the one before.
  * </ul>
@@ -63,6 +63,12 @@ public record QuotaForecast(double secondsLeft, double bytesPerSecond, long over
    */
   private static final double MIN_GROWTH_FRACTION = 0.03;
 
+  /**
+   * A flood that fills the database in ten minutes needs 30s to take 5% of the free space. A check
+   * ends sooner, so a shorter history gets a forecast from the rate alone.
+   */
+  private static final long BRIEF_NANOS = 33 * Lookback.SECOND;
+
   /** The lengths of the recent periods in which to look for a steady growth rate, longest first. */
   private static final long[] WINDOWS = {
     10 * MINUTE, 5 * MINUTE, 2 * MINUTE, MINUTE, MINUTE / 2, MINUTE / 4, 8 * Lookback.SECOND
@@ -90,7 +96,8 @@ public record QuotaForecast(double secondsLeft, double bytesPerSecond, long over
     for (DatabaseSize size : sizes) {
       least = Math.min(least, size.inUseBytes());
     }
-    if (now.inUseBytes() - least <= MIN_GROWTH_FRACTION * free) {
+    boolean brief = now.nanos() - sizes.getFirst().nanos() < BRIEF_NANOS;
+    if (!brief && now.inUseBytes() - least <= MIN_GROWTH_FRACTION * free) {
       return Optional.empty(); // The database has barely grown, which is the usual case.
     }
     List<DatabaseSize> troughs = new ArrayList<>();
@@ -110,7 +117,7 @@ public record QuotaForecast(double secondsLeft, double bytesPerSecond, long over
       double helpsAfter = begun || overdue || young ? 2 * COMPACTED_SECONDS : COMPACTED_SECONDS;
       boolean soon =
           quotaBytes - low.inUseBytes() < rate * helpsAfter
-              && rate * window / 1e9 >= Thresholds.GROWTH_SHARE * free;
+              && (brief || rate * window / 1e9 >= Thresholds.GROWTH_SHARE * free);
       if (rate > 0 && (soon || (growing >= NOT_COMPACTED_NANOS && window == WINDOWS[0]))) {
         return Optional.of(new QuotaForecast(free / rate, rate, window));
       }
@@ -125,8 +132,7 @@ public record QuotaForecast(double secondsLeft, double bytesPerSecond, long over
     return observed > 0
         && observed < 2 * shortest
         && now.inUseBytes() > first.inUseBytes()
-        && rate(first, now) * shortest / 1e9
-            >= Thresholds.GROWTH_SHARE * (quotaBytes - now.inUseBytes());
+        && rate(first, now) * 2 * COMPACTED_SECONDS >= quotaBytes - now.inUseBytes();
   }
 
   /**

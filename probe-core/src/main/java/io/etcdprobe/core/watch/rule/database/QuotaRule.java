@@ -1,5 +1,7 @@
 package io.etcdprobe.core.watch.rule.database;
 
+import java.util.Comparator;
+import io.etcdprobe.core.watch.space.SpaceAdvice;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
@@ -32,9 +34,6 @@ import org.jspecify.annotations.Nullable;
  * use. This rule also gives an earlier warning about the quota.
  */
 public final class QuotaRule implements Rule {
-  private static final Step TOO_LITTLE =
-      Step.of("If that frees too little, raise --quota-backend-bytes.");
-
   /**
    * How long a status response stays valid. This is about twice the longest interval between status
    * requests.
@@ -74,23 +73,34 @@ public final class QuotaRule implements Rule {
   public List<Suspicion> suspect(Facts facts) {
     ClusterWindow cluster = facts.window();
     List<Suspicion> suspicions = new ArrayList<>();
+    List<Space> spaces = new ArrayList<>();
     for (MemberWindow member : cluster.members()) {
       MetricsReading metrics = Lookback.fresh(member.metrics(), cluster.nowNanos());
       StatusReading status = metrics == null ? recentStatus(member, cluster) : null;
       if (metrics != null) {
         Space space = Space.of(metrics);
+        spaces.add(space);
         space(
             member,
-            cluster,
             space,
             QuotaForecast.of(member.sizes(), space.quota()).orElse(null),
             suspicions);
       } else if (status != null) {
-        space(member, cluster, Space.of(status), null, suspicions);
+        spaces.add(Space.of(status));
+        space(member, Space.of(status), null, suspicions);
       }
     }
+    // NOSPACE returns as long as any member is full, whichever member raised it.
+    List<Evidence> fullest =
+        spaces.stream()
+            .filter(space -> space.size() > 0)
+            .max(
+                Comparator.comparingDouble((Space space) -> space.size() / space.quota())
+                    .thenComparingDouble(Space::size))
+            .map(space -> space.evidence(null))
+            .orElse(List.of());
     RaisedAlarms.of(cluster)
-        .forEach((alarm, source) -> suspicions.add(alarm(alarm, source, cluster)));
+        .forEach((alarm, source) -> suspicions.add(alarm(alarm, source, fullest, cluster)));
     return suspicions;
   }
 
@@ -108,6 +118,18 @@ public final class QuotaRule implements Rule {
       String sizeSource,
       String inUseSource,
       String quotaSource) {
+
+    /** Returns the evidence from which {@link SpaceAdvice} chooses the steps. */
+    List<Evidence> evidence(@Nullable QuotaForecast growth) {
+      List<Evidence> all = new ArrayList<>();
+      all.add(new Evidence("db_bytes", size, sizeSource));
+      all.add(new Evidence("db_in_use_bytes", inUse, inUseSource));
+      all.add(new Evidence("quota_bytes", quota, quotaSource));
+      if (growth != null) {
+        all.add(new Evidence(QuotaForecast.GROWTH_KEY, growth.bytesPerSecond(), inUseSource));
+      }
+      return all;
+    }
 
     static Space of(MetricsReading metrics) {
       return new Space(
@@ -156,7 +178,6 @@ public final class QuotaRule implements Rule {
    */
   private static void space(
       MemberWindow member,
-      ClusterWindow cluster,
       Space space,
       @Nullable QuotaForecast growth,
       List<Suspicion> suspicions) {
@@ -166,29 +187,25 @@ public final class QuotaRule implements Rule {
     boolean oneWriteLeft = size + LARGEST_WRITE >= space.quota();
     boolean nearlyFull = fraction >= Thresholds.QUOTA_RATIO || oneWriteLeft;
     if (nearlyFull) {
+      List<Evidence> evidence = space.evidence(growth);
       suspicions.add(
           Suspicion.of(
                   member,
                   Cause.QUOTA,
                   fraction >= FULL || imminent(growth) ? Severity.CRITICAL : Severity.WARNING)
               .text(
-                  "the database is at %s of its %s quota%s"
+                  "the database is at %s of its %s quota%s%s"
                       .formatted(
                           ValueText.percent(fraction),
                           ValueText.bytes(space.quota()),
+                          inUse > 0 ? " (" + ValueText.bytes(inUse) + " in use)" : "",
                           oneWriteLeft && fraction < 1
                               ? ", and one write of "
                                   + ValueText.bytes(space.quota() - size)
                                   + " would fill it"
                               : growth == null ? "" : ", and " + forecast(growth)))
-              .evidence("db_bytes", size, space.sizeSource())
-              .evidence("db_in_use_bytes", inUse, space.inUseSource())
-              .evidence("quota_bytes", space.quota(), space.quotaSource())
-              .evidence(growth == null ? List.of() : List.of(rate(growth, space)))
-              .advice(
-                  Step.concat(
-                      Advice.freeSpace(cluster),
-                      inUse < size / 2 ? List.of() : List.of(TOO_LITTLE)))
+              .evidence(evidence)
+              .advice(SpaceAdvice.of(evidence, null).steps())
               .after(Thresholds.LASTING_NANOS));
     }
     if (!nearlyFull && growth != null && growth.secondsLeft() < QuotaForecast.HORIZON_SECONDS) {
@@ -203,12 +220,9 @@ public final class QuotaRule implements Rule {
                       + ValueText.bytes(size)
                       + " database file is unused")
               .advice(
-                  Advice.etcdctl(
-                      "Defragment "
-                          + member.name()
-                          + " at a quiet time, because it serves no requests meanwhile",
-                      member,
-                      "defrag" + Advice.SLOW_COMMAND))
+                  Step.run(
+                      "Defragment at a quiet time, because each member pauses in turn",
+                      "sudo etcd-probe defrag"))
               .evidence("db_bytes", size, space.sizeSource())
               .evidence("db_in_use_bytes", inUse, space.inUseSource())
               .after(Thresholds.LONG_WINDOW_NANOS));
@@ -237,19 +251,10 @@ public final class QuotaRule implements Rule {
                 + ValueText.bytes(growth.bytesPerSecond())
                 + "/s, and "
                 + forecast(growth))
-        .evidence("db_in_use_bytes", space.inUse(), space.inUseSource())
-        .evidence("quota_bytes", space.quota(), space.quotaSource())
-        .evidence(List.of(rate(growth, space)))
+        .evidence(space.evidence(growth))
         .evidence("seconds_until_quota", growth.secondsLeft(), space.inUseSource())
-        .advice(
-            Step.run(
-                "Check that compaction runs, and find what writes. Run on " + member.name(),
-                "sudo etcd-probe top"))
+        .advice(SpaceAdvice.of(space.evidence(growth), null).steps())
         .after(GROWS_AFTER_NANOS);
-  }
-
-  private static Evidence rate(QuotaForecast growth, Space space) {
-    return new Evidence(QuotaForecast.GROWTH_KEY, growth.bytesPerSecond(), space.inUseSource());
   }
 
   private static String forecast(QuotaForecast growth) {
@@ -264,8 +269,11 @@ public final class QuotaRule implements Rule {
    * <p>A CORRUPT alarm names a member, but this method does not blame that member. The alarm proves
    * only that the member and the leader have different data. The leader may be the corrupt one.
    */
-  private static Suspicion alarm(Alarm alarm, String source, ClusterWindow cluster) {
+  private static Suspicion alarm(Alarm alarm, String source, List<Evidence> sizes, ClusterWindow cluster) {
     boolean space = alarm.type().equals(Alarm.NOSPACE);
+    List<Evidence> evidence = new ArrayList<>();
+    evidence.add(new Evidence(Alarm.evidenceKey(alarm.type()), 1, source));
+    evidence.addAll(space ? sizes : List.of());
     return Suspicion.of(
             space ? member(alarm, cluster) : Finding.CLUSTER, Cause.ALARM, Severity.CRITICAL)
         .text(
@@ -275,13 +283,10 @@ public final class QuotaRule implements Rule {
                     space
                         ? " because the database reached its quota" + size(alarm, cluster)
                         : " because the members' data differs"))
-        .evidence(Alarm.evidenceKey(alarm.type()), 1, source)
+        .evidence(evidence)
         .advice(
             space
-                ? Step.concat(
-                    Advice.freeSpace(cluster),
-                    List.of(
-                        Advice.etcdctl("Disarm the alarm", cluster, "alarm disarm"), TOO_LITTLE))
+                ? SpaceAdvice.of(evidence, null).steps()
                 : List.of(
                     Advice.etcdctl("Compare the members", cluster, "endpoint hashkv --cluster"),
                     Advice.etcdctl(
@@ -299,8 +304,9 @@ public final class QuotaRule implements Rule {
         .filter(space -> Double.isFinite(space.size() + space.quota()))
         .findFirst()
         .map(space ->
-            " (now %s of %s)"
-                .formatted(ValueText.bytes(space.size()), ValueText.bytes(space.quota())))
+            " (now %s of %s%s)"
+                .formatted(ValueText.bytes(space.size()), ValueText.bytes(space.quota()),
+                    space.inUse() > 0 ? ", " + ValueText.bytes(space.inUse()) + " in use" : ""))
         .orElse("");
   }
 

@@ -1,0 +1,159 @@
+package io.etcdprobe.export.text.top;
+
+import io.etcdprobe.core.attribution.keys.StoredReport;
+import io.etcdprobe.core.watch.space.DatabaseSpace;
+import io.etcdprobe.core.watch.space.StoredData;
+import io.etcdprobe.core.watch.space.StoredGroup;
+import io.etcdprobe.export.text.Page;
+import io.etcdprobe.export.text.Quantity;
+import io.etcdprobe.export.text.Style;
+import io.etcdprobe.export.text.TextWidth;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** Formats the result of {@code top --stored}: the use of the file, and the largest prefixes. */
+public record StoredText(StoredReport report) {
+
+  /** The height of a 24-line screen, minus two lines for the prompt. */
+  private static final int SCREEN_LINES = 22;
+
+  private static final int MIN_GROUPS = 2;
+
+  /** Returns the text, with as many prefixes as fit on one screen unless the style is verbose. */
+  public String text(Style style) {
+    int groups = report.stored().groups().size();
+    while (!style.verbose()
+        && groups > MIN_GROUPS
+        && (groups > SCREEN_LINES || text(style, groups).lines().count() > SCREEN_LINES)) {
+      groups--;
+    }
+    return text(style, groups);
+  }
+
+  private String text(Style style, int groups) {
+    StringBuilder out = new StringBuilder();
+    Page page = new Page(out, style);
+    StoredData stored = report.stored();
+    String answer = Page.printable(answer());
+    Page.wrap(answer, style.width()).forEach(page::heading);
+    DatabaseSpace database = report.database();
+    if (database != null) {
+      database(page, database);
+    }
+    if (stored.keys() > 0) {
+      page.blank();
+      table(page, stored.groups().subList(0, groups));
+    }
+    if (stored.estimated()) {
+      page.text(
+          "~ is an estimate from %d of %d keys. A longer --duration reads more."
+              .formatted(stored.readKeys(), stored.keys()));
+    }
+    if (!report.next().isEmpty()) {
+      page.blank();
+      page.footer("Next", report.next());
+    }
+    return out.toString();
+  }
+
+  private String answer() {
+    StoredData stored = report.stored();
+    DatabaseSpace database = report.database();
+    String scope = report.prefix().isEmpty() ? "" : " under " + report.prefix();
+    if (database != null && database.liveBytes() != null && database.historyBytes() != null) {
+      if (database.freeBytes() > Math.max(database.liveBytes(), database.historyBytes())) {
+        return "Free space is the largest part of the database file";
+      }
+      if (database.historyBytes() > database.liveBytes()) {
+        return "History is the largest part of the database file";
+      }
+    }
+    return stored
+        .largest()
+        .map(group ->
+            "Most stored: %s (%s%s of the live data%s)"
+                .formatted(
+                    group.name(),
+                    mark(stored.estimated()),
+                    TopText.percent(stored.share(group)),
+                    scope))
+        .orElse(stored.keys() == 0 ? "No keys are stored" + scope : "The keys have no prefixes");
+  }
+
+  private void database(Page page, DatabaseSpace database) {
+    Long quota = database.quotaBytes();
+    page.text(
+        "The file at %s has %s%s."
+            .formatted(
+                TopText.host(report.endpoint()),
+                Quantity.bytes(database.bytes()),
+                quota == null
+                    ? ""
+                    : ", %s of its %s quota"
+                        .formatted(
+                            TopText.percent((double) database.bytes() / quota),
+                            Quantity.bytes(quota))));
+    Long live = database.liveBytes();
+    Long history = database.historyBytes();
+    if (live == null || history == null) {
+      part(page, "In use", Quantity.bytes(database.inUseBytes()), "all keys and their history");
+    } else {
+      part(page, "Live data", "~" + Quantity.bytes(live), "the keys below, with page overhead");
+      part(page, "History", "~" + Quantity.bytes(history), "freed by a compaction");
+    }
+    part(page, "Free", Quantity.bytes(database.freeBytes()), "removed by a defragmentation");
+  }
+
+  private static void part(Page page, String name, String size, String meaning) {
+    String label = String.format(Locale.ROOT, "  %-9s %9s", name, size);
+    page.beside(label, label.length(), 2, meaning);
+  }
+
+  private void table(Page page, List<StoredGroup> shown) {
+    StoredData stored = report.stored();
+    page.heading(numbers("SHARE", "SIZE", "KEYS") + "  PREFIX");
+    rows(page, shown, null, "");
+    List<StoredGroup> top = stored.below(null).stream().filter(shown::contains).toList();
+    long keys = stored.keys() - top.stream().mapToLong(StoredGroup::keys).sum();
+    long bytes = stored.bytes() - top.stream().mapToLong(StoredGroup::bytes).sum();
+    if (keys > 0) {
+      boolean more = top.size() < stored.below(null).size();
+      String name = more ? "other keys (see -v)" : "other keys";
+      row(page, new StoredGroup(name, null, keys, true, bytes, stored.estimated()), "");
+    }
+  }
+
+  private void rows(Page page, List<StoredGroup> shown, @Nullable StoredGroup parent, String indent) {
+    for (StoredGroup group : report.stored().below(parent)) {
+      if (shown.contains(group)) {
+        row(page, group, indent);
+        rows(page, shown, group, indent + "  ");
+      }
+    }
+  }
+
+  private void row(Page page, StoredGroup group, String indent) {
+    String numbers =
+        numbers(
+                TopText.percent(report.stored().share(group)),
+                mark(group.estimated()) + Quantity.bytes(group.bytes()),
+                (group.allCounted() ? "" : ">=") + group.keys())
+            + indent;
+    String name = Page.printable(group.name());
+    int columns = page.style().width() - numbers.length() - 2;
+    page.beside(
+        numbers,
+        numbers.length(),
+        2,
+        page.style().verbose() ? name : TextWidth.shortened(name, columns));
+  }
+
+  private static String numbers(String share, String size, String keys) {
+    return String.format(Locale.ROOT, "%5s %9s %9s", share, size, keys);
+  }
+
+  private static String mark(boolean estimated) {
+    return estimated ? "~" : "";
+  }
+}

@@ -1,0 +1,179 @@
+package io.etcdprobe.cli.top;
+
+import static io.etcdprobe.testing.Waits.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.etcdprobe.cli.ProbeProcess;
+import io.etcdprobe.cli.ProbeProcess.Result;
+import io.etcdprobe.testing.EtcdBuild;
+import io.etcdprobe.testing.EtcdMember;
+import io.etcdprobe.testing.MemoryDirectory;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Tests what {@code top --stored} and {@code check} say about a real member that fills up. */
+class StoredIT {
+  private static final byte[] VALUE = "private ".repeat(5000).getBytes(StandardCharsets.US_ASCII);
+
+  @TempDir(factory = MemoryDirectory.class)
+  Path directory;
+
+  private EtcdMember start(EtcdBuild build, int quotaMegabytes) throws Exception {
+    build.require();
+    EtcdMember member =
+        EtcdMember.launch(build, directory, "--quota-backend-bytes=" + quotaMegabytes + "000000");
+    EtcdMember.awaitHealthy(member.url());
+    return member;
+  }
+
+  /** Writes until the member raises NOSPACE. */
+  private static void fill(EtcdMember member, IntFunction<String> key) throws Exception {
+    try {
+      for (int i = 0; ; i++) {
+        member.put(key.apply(i), VALUE);
+      }
+    } catch (IOException full) {
+      assertThat(member.ctl("alarm", "list")).contains("NOSPACE");
+    }
+  }
+
+  /** Runs a command, and joins its wrapped lines. */
+  private static String run(EtcdMember member, String command, String option) {
+    Result result = ProbeProcess.inside(command, option, "--endpoints=" + member.url());
+    assertThat(result.out().lines()).as(result.text()).hasSizeLessThan(24);
+    assertThat(result.text()).doesNotContain("private");
+    return result.text().replaceAll("\\\\?\\s+", " ").replaceAll(" +", " ");
+  }
+
+  private static JsonNode stored(EtcdMember member) throws IOException {
+    Result result =
+        ProbeProcess.inside(
+            "top", "--stored", "--duration=5m", "--format=json", "--endpoints=" + member.url());
+    assertThat(result.status()).as(result.text()).isZero();
+    return new ObjectMapper().readTree(result.out());
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
+  void tellsLiveDataFromHistoryAndFreeSpace(EtcdBuild build) throws Exception {
+    try (EtcdMember member = start(build, 10)) {
+      member.put("/registry/namespaces/kube-system", new byte[10]);
+      member.put("/registry/secrets/shop/private-key", new byte[10]);
+      fill(member, i -> "/registry/events/shop/web." + i);
+      JsonNode full = stored(member);
+
+      assertThat(full.at("/database/live_bytes").asLong()).isGreaterThan(8_000_000);
+      assertThat(full.at("/stored/read_keys")).isEqualTo(full.at("/stored/keys"));
+      assertThat(run(member, "top", "--stored"))
+          .startsWith("Most stored: events/shop/* (")
+          .containsSubsequence(" del ", "--prefix /registry/events/shop/ ", "defrag --compact");
+
+      member.ctl("del", "--prefix", "/registry/events/shop/");
+
+      assertThat(run(member, "top", "--stored"))
+          .startsWith("History is the largest part")
+          .contains(" 1 secrets/shop/*", "defrag --compact")
+          .doesNotContain(" del ");
+
+      member.ctl("compact", "--physical", stored(member).at("/stored/revision").asText());
+      // The size in use is updated by the next commit.
+      member.ctl("del", "/registry/secrets/shop/private-key");
+
+      await("the free space shows")
+          .untilAsserted(() ->
+              assertThat(run(member, "top", "--stored"))
+                  .startsWith("Free space is the largest part")
+                  .contains("etcd-probe defrag")
+                  .doesNotContain("--compact"));
+    }
+  }
+
+  @Test
+  void checkAdvisesALargerQuotaForOtherLiveData() throws Exception {
+    try (EtcdMember member = start(EtcdBuild.onPath(), 10)) {
+      fill(member, i -> "/jobs/done/" + i);
+
+      assertThat(run(member, "check", "--since=0s"))
+          .contains("of live data (100% in /jobs/done/*)", "--quota-backend-bytes")
+          .doesNotContain(" del ", "etcd-probe defrag", "top --stored");
+    }
+  }
+
+  @Test
+  void checkReportsAFloodMinutesBeforeItFillsTheDatabase() throws Exception {
+    try (EtcdMember member = start(EtcdBuild.onPath(), 300)) {
+      CompletableFuture<String> check =
+          CompletableFuture.supplyAsync(() -> run(member, "check", "--since=0s"));
+      long start = System.nanoTime();
+      for (int written = 0; !check.isDone(); written++) {
+        // This sleep only limits the write rate to 1 MB per second.
+        Thread.sleep(Math.max(0, written * 40L - (System.nanoTime() - start) / 1_000_000));
+        member.put("/locks/" + written % 4, VALUE);
+      }
+
+      assertThat(check.get())
+          .contains("WARNING Database", "will be full in", "Stop the client that writes /locks/")
+          .contains("defrag --compact", "--auto-compaction-retention");
+    }
+  }
+
+  @Test
+  void startsAgainAfterACompaction() throws Exception {
+    try (EtcdMember member = start(EtcdBuild.onPath(), 300)) {
+      for (int i = 0; i < 60; i++) {
+        member.put("/blobs/" + i, new byte[1_000_000]);
+      }
+      CompletableFuture<Result> top =
+          CompletableFuture.supplyAsync(() ->
+              ProbeProcess.inside("top", "--stored", "--duration=5m", "--endpoints=" + member.url()));
+      await("the count has started")
+          .until(() -> top.isDone() || sentBytes(member) > 1e6);
+      member.put("/blobs/60", new byte[1]);
+      member.ctl("compact", "62");
+
+      assertThat(top.get().status()).as(top.get().text()).isZero();
+      assertThat(top.get().out()).containsPattern(" 60 MB +6[01]  /blobs/\\*");
+    }
+  }
+
+  private static double sentBytes(EtcdMember member) throws IOException {
+    try (InputStream page = member.endpoint().resolve("/metrics").toURL().openStream()) {
+      return Double.parseDouble(
+          new String(page.readAllBytes(), StandardCharsets.UTF_8)
+              .replaceFirst("(?s).*\netcd_network_client_grpc_sent_bytes_total (\\S+).*", "$1"));
+    }
+  }
+
+  @Test
+  void namesTheMissingPermission() throws Exception {
+    try (EtcdMember member = start(EtcdBuild.onPath(), 10)) {
+      member.put("/app/a", new byte[10]);
+      member.ctl("user", "add", "root:secret");
+      member.ctl("user", "add", "app:secret");
+      member.ctl("role", "add", "app");
+      member.ctl("role", "grant-permission", "app", "--prefix", "read", "/app/");
+      member.ctl("user", "grant-role", "app", "app");
+      member.ctl("auth", "enable");
+      String password = "--password-file=" + Files.writeString(directory.resolve("pw"), "secret");
+      String endpoints = "--endpoints=" + member.url();
+      Result all = ProbeProcess.inside("top", "--stored", "--user=app", password, endpoints);
+      Result own =
+          ProbeProcess.inside("top", "--stored", "--prefix=/app/", "--user=app", password, endpoints);
+
+      assertThat(all.status()).isEqualTo(3);
+      assertThat(all.errLines()).singleElement().asString().contains("may not read all keys");
+      assertThat(own.out()).as(own.text()).contains(" 1  /app/*").doesNotContain("History");
+    }
+  }
+}

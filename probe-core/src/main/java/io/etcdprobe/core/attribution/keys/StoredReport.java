@@ -1,0 +1,36 @@
+package io.etcdprobe.core.attribution.keys;
+
+import io.etcdprobe.core.common.json.Tool;
+import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.watch.space.DatabaseSpace;
+import io.etcdprobe.core.watch.space.StoredData;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of {@code etcd-probe top --stored}, which shows what fills a member's database.
+ *
+ * @param tool the tool that produced the report
+ * @param time end of the measurement, in UTC
+ * @param endpoint client URL of the member that was read
+ * @param prefix the prefix of the counted keys; empty if all keys were counted
+ * @param database the use of the database file; null if the member's metrics and status could not be
+ *     read
+ * @param stored the counted keys
+ * @param next the steps that make room; empty unless the database is nearly full
+ */
+public record StoredReport(
+    Tool tool,
+    Instant time,
+    String endpoint,
+    String prefix,
+    @Nullable DatabaseSpace database,
+    StoredData stored,
+    List<Step> next) {
+
+  /** Copies the list. */
+  public StoredReport {
+    next = List.copyOf(next);
+  }
+}

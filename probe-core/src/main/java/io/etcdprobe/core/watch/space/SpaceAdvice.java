@@ -1,0 +1,218 @@
+package io.etcdprobe.core.watch.space;
+
+import io.etcdprobe.core.common.text.Etcdctl;
+import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.member.Alarm;
+import io.etcdprobe.core.finding.Evidence;
+import io.etcdprobe.core.watch.fact.QuotaForecast;
+import io.etcdprobe.core.watch.Thresholds;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the least drastic steps that make room in a database. A defragmentation removes only free
+ * space, and a compaction only history. Live data needs a larger quota, unless it is Kubernetes
+ * events, which expire anyway. No other keys are ever deleted.
+ *
+ * @param space the sizes, or null if they are unknown
+ * @param alarm whether NOSPACE is raised
+ * @param growing whether the database is forecast to reach its quota
+ * @param writer the name of the keys that make it grow, or null if they are unknown
+ */
+public record SpaceAdvice(
+    @Nullable DatabaseSpace space, boolean alarm, boolean growing, @Nullable String writer) {
+
+  /** A remedy is enough if it leaves this share of the quota, which is well below the warning. */
+  private static final double ENOUGH = Thresholds.QUOTA_RATIO - 0.1;
+
+  /** The share of the quota that a remedy must free to be worth a pause of each member. */
+  private static final double WORTHWHILE = 0.1;
+
+  /** The largest quota that etcd recommends. */
+  private static final long MAX_QUOTA = 8L << 30;
+
+  private static final String DEFRAG = "sudo etcd-probe defrag";
+  private static final String COMPACT = DEFRAG + " --compact";
+
+  /** Returns the advice for a finding about the quota or NOSPACE, from its evidence. */
+  public static SpaceAdvice of(List<Evidence> evidence, @Nullable String writer) {
+    return new SpaceAdvice(
+        DatabaseSpace.of(evidence),
+        DatabaseSpace.value(evidence, Alarm.evidenceKey(Alarm.NOSPACE)) > 0,
+        DatabaseSpace.value(evidence, QuotaForecast.GROWTH_KEY) > 0,
+        writer);
+  }
+
+  /** Returns whether there is a reason to make room. */
+  public boolean needed() {
+    return alarm || growing || (space != null && space.quotaBytes() != null && nearlyFull(space));
+  }
+
+  /** Returns the steps while the keys have not been counted. */
+  public List<Step> steps() {
+    return afterWriter(
+        withoutKeys()
+            .orElse(
+                List.of(
+                    Step.run(
+                        "See what fills the database, and how to make room",
+                        "sudo etcd-probe top --stored"))));
+  }
+
+  /** Returns the steps if the keys cannot be counted. */
+  public List<Step> stepsWithoutAccess() {
+    return afterWriter(
+        withoutKeys()
+            .orElse(
+                List.of(
+                    Step.run("Discard the history and shrink the file", COMPACT),
+                    raiseQuota("If that frees too little, raise"))));
+  }
+
+  /**
+   * Returns the steps for a count of all keys.
+   *
+   * @param endpoint the client URL of a member that responds
+   */
+  public List<Step> steps(StoredData stored, String endpoint) {
+    return space == null
+        ? stepsWithoutAccess()
+        : afterWriter(withoutKeys().orElse(withKeys(space, stored, endpoint)));
+  }
+
+  private List<Step> afterWriter(List<Step> steps) {
+    if (!growing) {
+      return steps;
+    }
+    Step stop =
+        writer == null
+            ? Step.run("Find the client that writes, and stop it", "sudo etcd-probe top")
+            : Step.of("Stop the client that writes " + writer + ".");
+    return Step.concat(List.of(stop), steps);
+  }
+
+  /** Returns the steps if they do not depend on the keys. */
+  private Optional<List<Step>> withoutKeys() {
+    if (space == null || growing) {
+      return Optional.empty();
+    }
+    if (alarm && !nearlyFull(space)) {
+      return Optional.of(List.of(Step.run("There is room again, so disarm the alarm", DEFRAG)));
+    }
+    return space.inUseBytes() <= quota(space) / 2 ? Optional.of(defragment()) : Optional.empty();
+  }
+
+  private List<Step> withKeys(DatabaseSpace sizes, StoredData stored, String endpoint) {
+    double quota = quota(sizes);
+    long live = sizes.liveBytes(stored);
+    long history = sizes.inUseBytes() - live;
+    // A growing database will fill the quota with whatever it holds now.
+    double room = ENOUGH * (growing ? sizes.inUseBytes() : quota);
+    if (live <= room) {
+      return !growing && history < WORTHWHILE * quota && sizes.inUseBytes() <= room
+          ? defragment()
+          : compact(stored);
+    }
+    Optional<StoredGroup> events = events(stored, 1 - room / live);
+    if (events.isPresent()) {
+      return deleteEvents(stored, events.get(), endpoint);
+    }
+    List<Step> steps = new ArrayList<>();
+    boolean relief = alarm && sizes.bytes() - live >= WORTHWHILE * quota;
+    if (relief) {
+      steps.add(
+          Step.run(
+              "Make etcd accept writes for now",
+              sizes.freeBytes() >= WORTHWHILE * quota ? DEFRAG : COMPACT));
+    }
+    steps.add(raiseQuota(growing ? "To gain time, raise" : "Live data fills it, so raise"));
+    if (alarm && !relief) {
+      steps.add(Etcdctl.step("Then disarm the alarm", endpoint, "alarm disarm"));
+    }
+    if (!growing) {
+      String keys = stored.largest().map(StoredGroup::name).orElse("the keys");
+      steps.add(
+          Step.of("To keep it from filling again, have the owner of " + keys + " store less."));
+    }
+    return steps;
+  }
+
+  private List<Step> defragment() {
+    return List.of(
+        Step.run("Remove the free space from the file" + andDisarm(), DEFRAG),
+        Step.of("The file never shrinks by itself, so run that from a timer too."));
+  }
+
+  private List<Step> compact(StoredData stored) {
+    List<Step> steps = new ArrayList<>();
+    steps.add(
+        Step.run(
+            (growing ? "To gain time, discard" : "Discard") + " the history" + andDisarm(),
+            COMPACT));
+    if (stored.kubernetesPrefix() == null) {
+      steps.add(
+          Step.of(
+              "To keep it from filling again, set --auto-compaction-retention to 1h or less."));
+    } else if (!growing) {
+      steps.add(
+          Step.run(
+              "Kubernetes compacts every 5 minutes, so find the client that writes too much",
+              "sudo etcd-probe top"));
+    }
+    return steps;
+  }
+
+  /**
+   * Returns the Kubernetes events to delete, preferably those of one namespace. Returns empty if
+   * they are less than the given share of the live data.
+   */
+  private static Optional<StoredGroup> events(StoredData stored, double share) {
+    return stored.below(null).stream()
+        .filter(all -> stored.kubernetesPrefix() != null && all.name().equals("events/*"))
+        .filter(all -> stored.share(all) >= share)
+        .findFirst()
+        .map(all ->
+            stored.below(all).stream()
+                .filter(part -> part.name().matches("events/[a-z0-9-]+/\\*"))
+                .filter(part -> part.bytes() > all.bytes() / 2 && stored.share(part) >= share)
+                .findFirst()
+                .orElse(all));
+  }
+
+  private List<Step> deleteEvents(StoredData stored, StoredGroup events, String endpoint) {
+    return List.of(
+        Etcdctl.step(
+                (growing ? "To gain time, delete" : "Delete")
+                    + " the events, which are only for information",
+                endpoint,
+                "del --command-timeout 5m --prefix")
+            .value(stored.kubernetesPrefix() + "/" + events.name().replace("*", "")),
+        Step.run("Free their space" + andDisarm(), COMPACT),
+        Step.of(
+            "To keep it from filling again, "
+                + (growing ? "" : "stop the client that creates them, or ")
+                + "lower kube-apiserver's --event-ttl."));
+  }
+
+  private Step raiseQuota(String opening) {
+    return space != null && quota(space) >= MAX_QUOTA
+        ? Step.of("etcd recommends no larger quota, so move data to another cluster.")
+        : Step.of(opening + " --quota-backend-bytes.");
+  }
+
+  private String andDisarm() {
+    return alarm ? " and disarm the alarm" : "";
+  }
+
+  private static boolean nearlyFull(DatabaseSpace space) {
+    return space.bytes() >= Thresholds.QUOTA_RATIO * quota(space);
+  }
+
+  /** Returns the quota. If it is unknown, only an alarm leads here, so the file has reached it. */
+  private static long quota(DatabaseSpace space) {
+    Long quota = space.quotaBytes();
+    return quota == null ? space.bytes() : quota;
+  }
+}
