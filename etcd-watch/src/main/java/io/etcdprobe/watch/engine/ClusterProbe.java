@@ -4,8 +4,8 @@ import io.etcdprobe.core.attribution.keys.KeyEvidence;
 import io.etcdprobe.core.watch.space.StoredData;
 import io.etcdprobe.watch.client.grpc.StoredKeys;
 import io.etcdprobe.core.canstop.ClusterAvailability;
+import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.limit.Status;
-import io.etcdprobe.core.common.text.Etcdctl;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Doubt;
 import io.etcdprobe.core.finding.Finding;
@@ -78,8 +78,11 @@ public final class ClusterProbe implements AutoCloseable {
   /** How long it is watched if a doubt remains after the usual time. */
   private static final Duration LONGEST = Duration.ofSeconds(20);
 
-  /** The longest time to count the stored keys for a finding. */
+  /** How long the stored keys are counted for a finding. */
   private static final Duration COUNT_KEYS = Duration.ofSeconds(3);
+
+  /** How long they are counted if most are not grouped yet after the usual time. */
+  private static final Duration COUNT_MANY_KEYS = Duration.ofSeconds(15);
 
   /** Configures a probe. Start each builder once. */
   public static final class Builder {
@@ -93,7 +96,7 @@ public final class ClusterProbe implements AutoCloseable {
     private boolean onNode;
     private boolean readsKeys;
     private boolean memberStopped;
-    private Map<String, String> etcdctl = Map.of();
+    private Installation installation = Installation.UNKNOWN;
 
     /** Creates a builder with other sources of time and readings, such as simulated ones. */
     public Builder(SleepClock clock, WatchOptions options, Function<URI, MemberSource> members) {
@@ -140,9 +143,9 @@ public final class ClusterProbe implements AutoCloseable {
       return this;
     }
 
-    /** Adds etcdctl's variables, such as {@code ETCDCTL_CACERT}, to the commands in findings. */
-    public Builder etcdctl(Map<String, String> variables) {
-      etcdctl = Map.copyOf(variables);
+    /** Sets how etcd is installed on this machine, which the steps in findings are fitted to. */
+    public Builder installation(Installation found) {
+      installation = found;
       return this;
     }
 
@@ -335,7 +338,7 @@ public final class ClusterProbe implements AutoCloseable {
   /**
    * Adds what fills the database to the latest report, if that has a finding about the database's
    * space and keys may be {@linkplain Builder#nameKeys named}. The steps are then chosen from it.
-   * This reads keys from one member for up to three seconds, so do not call it regularly.
+   * This reads keys from one member for a few seconds, so do not call it regularly.
    *
    * @param stop ends the reading early when it returns true
    */
@@ -346,34 +349,47 @@ public final class ClusterProbe implements AutoCloseable {
         || judged.findings().stream().noneMatch(KeyEvidence::aboutSpace)) {
       return latest;
     }
-    URI member = watch.follower();
-    try (StoredKeys keys = setup.sources.storedKeys(member)) {
-      ReadResult<StoredData> first = keys.count("", COUNT_KEYS, stop);
+    try (StoredKeys keys = setup.sources.storedKeys(watch.follower())) {
+      ReadResult<StoredData> first = keys.count("", COUNT_KEYS, COUNT_MANY_KEYS, stop);
       ReadResult<StoredData> counted =
-          StoredKeys.compacted(first) ? keys.count("", COUNT_KEYS, stop) : first;
+          StoredKeys.compacted(first) ? keys.count("", COUNT_KEYS, COUNT_MANY_KEYS, stop) : first;
       return publish(
           judged.withFindings(
               judged.findings().stream()
-                  .map(found -> KeyEvidence.addStored(found, counted, member.toString()))
+                  .map(found -> KeyEvidence.addStored(found, counted))
                   .toList()));
     }
   }
 
   private WatchReport publish(WatchReport evaluated) {
     WatchReport report = evaluated;
-    report =
-        report.withFindings(
-            report.findings().stream()
-                .map(found ->
-                    found.withAdvice(Etcdctl.withCertificates(found.advice(), setup.etcdctl)))
-                .toList());
     if (host != null) {
       report = host.machine().complete(report, watch.localMember());
     }
+    Installation installation = installation(report);
+    report =
+        report.withFindings(
+            report.findings().stream()
+                .map(found -> found.withAdvice(installation.fit(found.advice())))
+                .toList());
     LOG.debug(
         "{}, with findings {} and doubts {}", report.status(), report.findings(), report.doubts());
     latest = report;
     return report;
+  }
+
+  /** Returns how etcd is installed, with what the latest report adds to that. */
+  public Installation installation() {
+    return installation(latest);
+  }
+
+  private Installation installation(WatchReport report) {
+    return setup.installation.measuring(
+        host == null || setup.memberStopped ? null : watch.localMember(),
+        Stream.ofNullable(report.availability())
+            .flatMap(cluster -> cluster.members().stream())
+            .flatMap(member -> Stream.concat(Stream.of(member.name()), member.urls().stream()))
+            .toList());
   }
 
   /**

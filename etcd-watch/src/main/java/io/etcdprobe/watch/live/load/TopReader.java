@@ -119,16 +119,17 @@ public final class TopReader {
    * Counts the stored keys and returns the report, or a one-line error for the user. Call this
    * method only once, and instead of {@link #read}.
    *
-   * @param longest the longest time to count. A compaction starts the count again, at most twice
+   * <p>The times are those of {@link StoredKeys#count}. A compaction starts the count again, at most
+   * twice.
    */
-  public ReadResult<StoredReport> readStored(Tool tool, String prefix, Duration longest)
+  public ReadResult<StoredReport> readStored(Tool tool, String prefix, Duration usual, Duration longest)
       throws InterruptedException {
     Member member = preferredMember();
     try (StoredKeys keys = sources.storedKeys(member.endpoint)) {
       for (int attempt = 1; ; attempt++) {
         StatusReading status = member.source.status().answer();
         MetricsReading metrics = member.source.metrics().answer();
-        ReadResult<StoredData> counted = keys.count(prefix, longest, () -> stopped.getCount() == 0);
+        ReadResult<StoredData> counted = keys.count(prefix, usual, longest, () -> stopped.getCount() == 0);
         if (!StoredKeys.compacted(counted) || attempt == 3) {
           return counted.map(stored -> report(tool, member.endpoint.toString(), prefix, stored, metrics, status));
         }
@@ -152,9 +153,9 @@ public final class TopReader {
         Instant.now(),
         endpoint,
         prefix,
-        space != null && prefix.isEmpty() ? space.with(stored) : space,
+        space != null && prefix.isEmpty() && stored.grouped() ? space.with(stored) : space,
         stored,
-        prefix.isEmpty() && advice.needed() ? advice.steps(stored, endpoint) : List.of());
+        prefix.isEmpty() && advice.needed() ? advice.steps(stored) : List.of());
   }
 
   /**

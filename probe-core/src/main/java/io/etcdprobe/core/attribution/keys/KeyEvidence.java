@@ -77,7 +77,7 @@ public final class KeyEvidence {
    * @param growth the database growth, in bytes per second
    */
   public static boolean accountsFor(KeyActivity keys, double growth) {
-    return keys.largest(true)
+    return keys.largestWithPrefixes()
         .map(group -> group.bytesPerSecond() + PUT_OVERHEAD * group.putsPerSecond())
         .filter(written -> written >= MIN_SHARE * growth)
         .isPresent();
@@ -90,7 +90,7 @@ public final class KeyEvidence {
    */
   public static Finding add(Finding finding, KeyActivity keys) {
     boolean byBytes = finding.cause() != Cause.OVERLOAD;
-    Optional<KeyGroup> largest = keys.largest(byBytes);
+    Optional<KeyGroup> largest = byBytes ? keys.largestWithPrefixes() : keys.largest(false);
     if (!explains(finding) || largest.isEmpty()) {
       return finding;
     }
@@ -108,9 +108,8 @@ public final class KeyEvidence {
    * Other findings are returned unchanged.
    *
    * @param counted the count of all keys, which may have failed
-   * @param endpoint the client URL of the member that was read
    */
-  public static Finding addStored(Finding finding, ReadResult<StoredData> counted, String endpoint) {
+  public static Finding addStored(Finding finding, ReadResult<StoredData> counted) {
     if (!aboutSpace(finding)) {
       return finding;
     }
@@ -120,6 +119,9 @@ public final class KeyEvidence {
       Finding blind = finding.withAdvice(advice(finding).stepsWithoutAccess());
       ReadError error = counted.error();
       return error != null && error.refusal() ? addPermissionAdvice(blind) : blind;
+    }
+    if (!stored.grouped()) {
+      return finding.withAdvice(advice(finding).steps(stored));
     }
     double live = sizes.liveBytes(stored);
     double history = sizes.inUseBytes() - live;
@@ -140,7 +142,7 @@ public final class KeyEvidence {
             List.of(
                 new Evidence("db_live_bytes", live, "KV.Range"),
                 new Evidence("db_history_bytes", history, "KV.Range")))
-        .withAdvice(advice(finding).steps(stored, endpoint));
+        .withAdvice(advice(finding).steps(stored));
   }
 
   private static SpaceAdvice advice(Finding finding) {

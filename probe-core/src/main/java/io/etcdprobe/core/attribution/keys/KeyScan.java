@@ -1,5 +1,7 @@
 package io.etcdprobe.core.attribution.keys;
 
+import java.util.Deque;
+import java.util.ArrayDeque;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.etcdprobe.core.watch.space.StoredData;
@@ -14,8 +16,8 @@ import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plans the range requests that count the stored keys by prefix, and adds up the responses. It has a
- * result after each response, which is exact when no request is left.
+ * Plans the range requests that count the stored keys by prefix, and adds up the responses. Once it has
+ * the number of all keys, it has a result, which is exact when no request is left.
  *
  * <p>A response has the first keys of a range and the number of all keys in it. For that number,
  * etcd walks the whole range in its index, so paging through a large range would walk it again and
@@ -48,7 +50,7 @@ public final class KeyScan {
   private static final int FEW_REQUESTS = 8;
 
   /** Walking this many keys, or sending this many bytes, takes about as long as a small request. */
-  private static final double KEYS_PER_REQUEST = 5000;
+  private static final double KEYS_PER_REQUEST = 3000;
 
   private static final double BYTES_PER_REQUEST = 50_000;
 
@@ -118,6 +120,9 @@ public final class KeyScan {
   /** A split at the first {@code depth} bytes of a range's last key, followed by {@code at}. */
   private record Split(int depth, int at) {}
 
+  /** An uncounted range: the keys from {@code from} on that have a stem and then a byte below {@code end}. */
+  private record Seed(String from, String stem, int end) {}
+
   private static final class Total {
     long keys;
     long bytes;
@@ -136,23 +141,58 @@ public final class KeyScan {
     }
   }
 
-  private final String prefix;
   private final PriorityQueue<Plan> plans =
       new PriorityQueue<>(Comparator.comparingDouble(Plan::priority).reversed());
   private final Total read = new Total();
   private final Map<String, Total> readByPrefix = new HashMap<>();
   private final int[] prefixesPerLevel = new int[KeyName.MAX_GROUP_DEPTH];
-  private boolean started;
+  private final Deque<Seed> seeds = new ArrayDeque<>();
+  private final @Nullable String kubernetesPrefix;
 
-  /** Creates a scan of the keys with a prefix, which may be empty. */
-  public KeyScan(byte[] prefix) {
-    this.prefix = new String(prefix, ISO_8859_1);
+  /**
+   * Creates a scan of the keys with a prefix, which may be empty.
+   *
+   * @param kubernetesPrefix see {@link StoredData#kubernetesPrefix}
+   */
+  public KeyScan(byte[] prefix, @Nullable String kubernetesPrefix) {
+    this.kubernetesPrefix = kubernetesPrefix;
+    String root = new String(prefix, ISO_8859_1);
+    // Events are most likely to be many. Counting around them saves several walks through them.
+    String events = kubernetesPrefix + "/events/";
+    String likely = kubernetesPrefix != null && events.startsWith(root) ? events : root;
+    for (int depth = root.length(); depth < likely.length(); depth++) {
+      String stem = likely.substring(0, depth);
+      char next = likely.charAt(depth);
+      seeds.add(new Seed(stem, stem, next));
+      seeds.add(new Seed(bound(stem, next + 1), stem, NO_BYTE));
+    }
+    seeds.add(new Seed(likely, likely, NO_BYTE));
+  }
+
+  /** Returns whether the number of all keys is known, which {@link #result} requires. */
+  public boolean countedAll() {
+    return seeds.isEmpty();
+  }
+
+  /**
+   * Returns whether the keys are {@linkplain StoredData#grouped grouped}. They are not while a
+   * quarter of them is in one range that may span the first two levels of prefixes.
+   */
+  public boolean grouped() {
+    long keys = read.keys + plans.stream().mapToLong(plan -> plan.range.keys).sum();
+    return countedAll()
+        && plans.stream()
+            .map(Plan::range)
+            .filter(range -> range.keys > keys / 4)
+            .allMatch(range ->
+                range.prefixes().size() >= Math.min(2, KeyName.prefixes(range.last).size()));
   }
 
   /** Returns the next request, or null if all keys have been read. */
   public @Nullable Request next() {
-    if (!started) {
-      return new Request(prefix.isEmpty() ? "\0" : prefix, bound(prefix, NO_BYTE), 1);
+    Seed seed = seeds.peek();
+    if (seed != null) {
+      return new Request(seed.from.isEmpty() ? "\0" : seed.from, bound(seed.stem, seed.end), 1);
     }
     Plan plan = plans.peek();
     if (plan == null) {
@@ -174,9 +214,9 @@ public final class KeyScan {
    */
   public void add(long keys, List<Entry> entries) {
     entries.forEach(this::count);
-    if (!started) {
-      started = true;
-      planRest(entries, keys, prefix.length(), NO_BYTE, 1, 2);
+    Seed seed = seeds.poll();
+    if (seed != null) {
+      planRest(entries, keys, seed.stem.length(), seed.end, 1, 2);
       return;
     }
     Plan plan = plans.remove();
@@ -201,7 +241,7 @@ public final class KeyScan {
   /** Makes the next request read only one key. Returns false if it already did. */
   public boolean readLess() {
     Plan plan = plans.peek();
-    if (plan == null || plan.range.limit == 1) {
+    if (plan == null || !countedAll() || plan.range.limit == 1) {
       return false;
     }
     Range range = plans.remove().range;
@@ -245,24 +285,26 @@ public final class KeyScan {
     if (range.keys <= FEW_REQUESTS * range.limit || range.depth == last.length()) {
       return null;
     }
+    // Most names end at "z", so the bytes after it would only give empty parts.
+    int after = last.charAt(range.depth) + 1;
+    int end = after <= 'z' ? Math.min(range.end, 'z' + 1) : range.end;
+    boolean many = range.keys > 4 * KEYS_PER_REQUEST;
+    boolean newSegment = range.depth > 0 && last.charAt(range.depth - 1) == '/';
+    if (many && (range.stride == 0 || newSegment)) {
+      // Taking one byte at a time walks each key once, and halving would walk it several times.
+      return new Split(range.depth, end < range.end ? end : end - 1);
+    }
     if (range.stride == 0) {
-      // Most names end at "z", so the bytes after it would only give empty parts.
-      int after = last.charAt(range.depth) + 1;
-      int end = after <= 'z' ? Math.min(range.end, 'z' + 1) : range.end;
       return new Split(range.depth, (after + end) / 2);
     }
     // A stride that is too long costs a walk of almost the whole range.
-    int stride = range.keys > 4 * KEYS_PER_REQUEST ? 1 : range.stride;
+    int stride = many ? 1 : range.stride;
     int depth = Math.min(range.depth + stride, last.length()) - 1;
     return new Split(depth, last.charAt(depth) + 1);
   }
 
-  /**
-   * Returns what is known so far.
-   *
-   * @param kubernetesPrefix see {@link StoredData#kubernetesPrefix}
-   */
-  public StoredData result(long revision, @Nullable String kubernetesPrefix) {
+  /** Returns what is known so far. */
+  public StoredData result(long revision) {
     Total all = new Total();
     all.add(read);
     Map<String, Total> totals = new HashMap<>();
@@ -285,7 +327,7 @@ public final class KeyScan {
         .filter(group -> !group.name().equals(group.parent()))
         .forEach(groups::add);
     return new StoredData(
-        revision, all.keys, read.keys, all.bytes, all.pageBytes, kubernetesPrefix, groups);
+        revision, all.keys, read.keys, grouped(), all.bytes, all.pageBytes, kubernetesPrefix, groups);
   }
 
   private StoredGroup group(String group, Total total) {

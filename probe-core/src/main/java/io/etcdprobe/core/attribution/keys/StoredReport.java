@@ -33,4 +33,9 @@ public record StoredReport(
   public StoredReport {
     next = List.copyOf(next);
   }
+
+  /** Returns a copy with other steps. */
+  public StoredReport withNext(List<Step> steps) {
+    return new StoredReport(tool, time, endpoint, prefix, database, stored, steps);
+  }
 }

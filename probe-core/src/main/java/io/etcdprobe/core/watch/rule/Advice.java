@@ -1,6 +1,6 @@
 package io.etcdprobe.core.watch.rule;
 
-import io.etcdprobe.core.common.text.Etcdctl;
+import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.member.EtcdMetric;
@@ -16,19 +16,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Builds steps. The commands in them contain the cluster's real endpoints, IDs and revision. */
+/** Builds steps. The commands in them contain the cluster's real endpoints and names. */
 public final class Advice {
-  /**
-   * The timeout flag for {@code etcdctl compact} and {@code etcdctl defrag}. The default timeout of
-   * 5s is too short for a large database.
-   */
-  public static final String SLOW_COMMAND = " --command-timeout 5m";
-
   private Advice() {}
 
   /** Returns a step that runs etcdctl against this member. */
   public static Step etcdctl(String text, MemberWindow member, String arguments) {
-    return Etcdctl.step(text, member.endpoint(), arguments);
+    return Step.etcdctl(text, member.endpoint(), arguments);
   }
 
   /** Returns a step that runs etcdctl against a member that responds. */
@@ -47,40 +41,16 @@ public final class Advice {
                 .orElseThrow());
   }
 
-  /** Returns the steps that free space in the database: compaction, then defragmentation. */
-  public static List<Step> freeSpace(ClusterWindow cluster) {
-    MemberWindow member = responding(cluster);
-    return List.of(
-        compact(member),
-        etcdctl("Defragment the members", member, "defrag --cluster" + SLOW_COMMAND));
-  }
-
-  /** Compacts up to the latest known revision. If none is known, the command reads it. */
-  private static Step compact(MemberWindow member) {
-    MetricsReading metrics = Lookback.last(member.metrics());
-    Long read = Lookback.last(member.canary().linearizable());
-    long revision =
-        Math.max(
-            read == null ? 0 : read,
-            metrics == null ? 0 : (long) metrics.value(EtcdMetric.REVISION));
-    String text = "Compact the history";
-    return revision > 0
-        ? etcdctl(text, member, "compact --physical " + revision + SLOW_COMMAND)
-        : etcdctl(text, member, "endpoint status -w fields")
-            .words("| awk '/\"Revision\"/ {print $3}' | xargs etcdctl --endpoints")
-            .value(member.endpoint())
-            .words("compact --physical" + SLOW_COMMAND);
-  }
-
   /**
    * Returns a step that moves the leadership, if the member leads and another voter is healthier.
    */
   public static List<Step> moveLeader(MemberWindow member, Facts facts) {
-    return successor(member, facts).stream()
-        .map(next ->
-            etcdctl("First move the leadership to " + next.name(), member, "move-leader")
-                .value(next.id()))
-        .toList();
+    return successor(member, facts).isEmpty()
+        ? List.of()
+        : List.of(
+            canStop("First move the leadership away from " + member.name(), member.name())
+                .words("--move-leader")
+                .as(Step.Action.MOVE_LEADER));
   }
 
   private static Optional<MemberWindow> successor(MemberWindow leader, Facts facts) {
@@ -110,10 +80,18 @@ public final class Advice {
     List<Step> usual = Cause.DISK_SLOW.advice(member.name());
     Step replace =
         Step.of(
-            "If nothing does, replace the disk or raise its IOPS limit, because it is too slow for"
-                + " etcd.");
+            "Unless another process slows it, replace the disk or raise its IOPS limit, because it"
+                + " is too slow for etcd.");
     return Step.concat(
         moveLeader(member, facts), hopeless ? List.of(usual.getFirst(), replace) : usual);
+  }
+
+  /** Returns the first steps for a disk that hangs now. A measurement would hang too. */
+  public static List<Step> hangingDisk(MemberWindow member) {
+    return List.of(
+        Step.check("See what the write is waiting for", member.name()),
+        Step.run("Check the disk and its storage. To see errors", HostCommand.KERNEL_ERRORS)
+            .on(member.name()));
   }
 
   /** Returns a step that asks whether a member can be stopped. */

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.attribution.keys;
 
+import org.jspecify.annotations.Nullable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
@@ -21,12 +22,13 @@ class KeyScanTest {
   /** The size of each key with its value. */
   private final NavigableMap<String, Integer> store = new TreeMap<>();
 
+  private @Nullable String kubernetes;
   private long walked;
   private long largestResponse;
 
   private StoredData scan(String prefix, int requests) {
-    KeyScan scan = new KeyScan(prefix.getBytes(StandardCharsets.ISO_8859_1));
-    for (int sent = 0; sent < requests; sent++) {
+    KeyScan scan = new KeyScan(prefix.getBytes(StandardCharsets.ISO_8859_1), kubernetes);
+    for (int sent = 0; sent < requests || !scan.countedAll(); sent++) {
       KeyScan.Request next = scan.next();
       if (next == null) {
         break;
@@ -43,7 +45,7 @@ class KeyScanTest {
           Math.max(largestResponse, entries.stream().mapToLong(KeyScan.Entry::bytes).sum());
       scan.add(range.size(), entries);
     }
-    return scan.result(1, null);
+    return scan.result(1);
   }
 
   private void put(String prefix, int keys, int bytes) {
@@ -61,6 +63,7 @@ class KeyScanTest {
   @MethodSource("seeds")
   void countsAnyKeysExactlyOrSaysThatItDidNot(int seed) {
     Random random = new Random(seed);
+    kubernetes = seed % 3 == 0 ? "/a" : null;
     String alphabet = "//ab\0z\u0080\u00fe\u00ff\u00ff";
     for (int i = 0; i < 4000; i++) {
       StringBuilder key = new StringBuilder();
@@ -117,13 +120,24 @@ class KeyScanTest {
     }
     put("/registry/configmaps/team-57/dump-", 200, 1_000_000);
     put("/registry/events/team-3/", 200_000, 500);
+    kubernetes = "/registry";
     StoredData stored = scan("", 500);
 
     assertThat(stored.largest().orElseThrow().name()).isEqualTo("configmaps/team-57/*");
     assertThat(stored.bytes()).isCloseTo(325_500_000L, withinPercentage(10));
     assertThat(stored.estimated()).isTrue();
     // Paging would have walked the index 500 times.
-    assertThat(walked).isLessThan(30L * store.size());
+    assertThat(walked).isLessThan(10L * store.size());
+  }
+
+  @Test
+  void namesNoPrefixUntilMostKeysAreGrouped() {
+    put("/a/", 10, 500);
+    put("/b/", 50_000, 500);
+
+    assertThat(scan("", 1).grouped()).isFalse();
+    assertThat(scan("", 1).largest()).isEmpty();
+    assertThat(scan("", 100).largest().orElseThrow().name()).isEqualTo("/b/*");
   }
 
   @Test
