@@ -81,7 +81,7 @@ public final class ClusterProbe implements AutoCloseable {
   /** How long the stored keys are counted for a finding. */
   private static final Duration COUNT_KEYS = Duration.ofSeconds(3);
 
-  /** How long they are counted if most are not grouped yet after the usual time. */
+  /** How long they are counted if the usual time gives too small a sample. */
   private static final Duration COUNT_MANY_KEYS = Duration.ofSeconds(15);
 
   /** Configures a probe. Start each builder once. */

@@ -25,6 +25,11 @@ import java.util.function.BooleanSupplier;
 public final class StoredKeys implements AutoCloseable {
 
   private static final int MAX_REQUESTS = 5000;
+
+  /** A sample is too small until it has taken this many requests, or this many bytes. */
+  private static final int USUAL_REQUESTS = 500;
+
+  private static final long USUAL_BYTES = 60_000_000;
   private static final int MAX_RESPONSE_BYTES = 16 << 20;
   private static final long MIN_PAUSE_NANOS = 1_000_000;
 
@@ -51,7 +56,7 @@ public final class StoredKeys implements AutoCloseable {
    * Counts the keys with a prefix, or returns a one-line error for the user.
    *
    * @param usual the time after which the count ends, once it has the number of keys. The sizes are then estimated
-   * @param longest that time while the keys are not {@linkplain StoredData#grouped grouped}
+   * @param longest that time while the sample is small, or the keys are not {@linkplain StoredData#grouped grouped}
    * @param stop ends the count early when it returns true
    */
   public ReadResult<StoredData> count(String prefix, Duration usual, Duration longest, BooleanSupplier stop)
@@ -62,6 +67,7 @@ public final class StoredKeys implements AutoCloseable {
     long revision = 0;
     long roundTrip = Long.MAX_VALUE;
     int requests = 0;
+    long received = 0;
     for (KeyScan.Request next = scan.next(); next != null; next = scan.next()) {
       ReadResult<RangeResponse> result = member.range(request(next, revision), MAX_RESPONSE_BYTES);
       RangeResponse response = result.answer();
@@ -83,10 +89,12 @@ public final class StoredKeys implements AutoCloseable {
               Math.max(MIN_PAUSE_NANOS, NANOS_PER_BYTE * bytes),
               PAUSE_FACTOR * busy);
       long elapsed = System.nanoTime() + pause - start;
+      received += bytes;
+      boolean sampled = requests >= USUAL_REQUESTS || received >= USUAL_BYTES;
       boolean enough =
           ++requests >= MAX_REQUESTS
               || elapsed >= longest.toNanos()
-              || (elapsed >= usual.toNanos() && scan.grouped())
+              || (elapsed >= usual.toNanos() && sampled && scan.grouped())
               || stop.getAsBoolean();
       if (enough && scan.countedAll()) {
         break;

@@ -33,6 +33,7 @@ public record SpaceAdvice(
   private static final long MAX_QUOTA = 8L << 30;
 
   private static final String STORED = "sudo etcd-probe top --stored";
+  private static final String LONGER = STORED + " --duration 2m";
   private static final String DEFRAG = "sudo etcd-probe defrag";
   private static final String COMPACT = DEFRAG + " --compact";
 
@@ -75,7 +76,7 @@ public record SpaceAdvice(
   public List<Step> steps(StoredData stored) {
     if (!stored.grouped()) {
       return afterWriter(
-          withoutKeys().orElse(List.of(Step.run("Count the keys for longer", STORED + " --duration 2m"))));
+          withoutKeys().orElse(List.of(Step.run("Count the keys for longer", LONGER))));
     }
     return space == null
         ? stepsWithoutAccess()
@@ -151,6 +152,9 @@ public record SpaceAdvice(
         Step.run(
             (growing ? "To gain time, discard" : "Discard") + " the history" + andDisarm(),
             COMPACT));
+    if (!growing && stored.estimated()) {
+      steps.add(Step.run("If that frees too little, get a better estimate", LONGER));
+    }
     if (!growing && stored.kubernetesPrefix() == null) {
       steps.add(
           Step.changeFlags(
