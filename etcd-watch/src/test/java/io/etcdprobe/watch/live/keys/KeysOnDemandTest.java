@@ -224,6 +224,6 @@ class KeysOnDemandTest {
     clock.run(SECOND);
 
     assertThat(Steps.flat(keys.addTo(List.of(QUOTA), now()).getFirst().advice()))
-        .isEqualTo("advice To see the most written keys, let etcd-probe's user read all keys.");
+        .isEqualTo("advice To see which keys cause this, let etcd-probe's user read all keys.");
   }
 }
