@@ -311,8 +311,9 @@ public final class CheckCommand extends ProbeCommand {
             UnaryOperator.identity())) {
       running = probe;
       probe.awaitVerdict(longest, () -> stop.getCount() == 0);
-      // A monitoring system repeats the check, and would read the keys each time.
-      if (!monitors()) {
+      // A monitoring system repeats the check, and would read the keys each time. A bundle must
+      // not name their prefixes.
+      if (!monitors() && !output.isBundle()) {
         probe.explainSpace(() -> stop.getCount() == 0);
       }
       CheckReport present = new ClusterChecklist(report(probe)).report(tool(), place);

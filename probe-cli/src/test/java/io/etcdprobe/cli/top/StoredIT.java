@@ -56,6 +56,22 @@ class StoredIT {
     return result.text().replaceAll("\\\\?\\s+", " ").replaceAll(" +", " ");
   }
 
+  /** Runs check, and returns one finding as JSON. A busy machine may cause other findings too. */
+  private static String finding(EtcdMember member, String cause) {
+    Result result =
+        ProbeProcess.inside("check", "--since=0s", "--format=json", "--endpoints=" + member.url());
+    try {
+      for (JsonNode finding : new ObjectMapper().readTree(result.out()).at("/watch/findings")) {
+        if (finding.at("/cause").asText().equals(cause)) {
+          return finding.toString();
+        }
+      }
+    } catch (IOException notJson) {
+      throw new AssertionError(result.text(), notJson);
+    }
+    throw new AssertionError(result.text());
+  }
+
   private static JsonNode stored(EtcdMember member) throws IOException {
     Result result =
         ProbeProcess.inside(
@@ -104,9 +120,9 @@ class StoredIT {
     try (EtcdMember member = start(EtcdBuild.onPath(), 10)) {
       fill(member, i -> "/jobs/done/" + i);
 
-      assertThat(run(member, "check", "--since=0s"))
+      assertThat(finding(member, "alarm"))
           .contains("of live data (100% in /jobs/done/*)", "--quota-backend-bytes")
-          .doesNotContain(" del ", "--compact", "top --stored");
+          .doesNotContain("\"del\"", "--compact", "--stored");
     }
   }
 
@@ -114,7 +130,7 @@ class StoredIT {
   void checkReportsAFloodMinutesBeforeItFillsTheDatabase() throws Exception {
     try (EtcdMember member = start(EtcdBuild.onPath(), 300)) {
       CompletableFuture<String> check =
-          CompletableFuture.supplyAsync(() -> run(member, "check", "--since=0s"));
+          CompletableFuture.supplyAsync(() -> finding(member, "quota"));
       long start = System.nanoTime();
       for (int written = 0; !check.isDone(); written++) {
         // This sleep only limits the write rate to 1 MB per second.
@@ -123,8 +139,8 @@ class StoredIT {
       }
 
       assertThat(check.get())
-          .contains("WARNING Database", "will be full in", "Stop the client that writes /locks/*")
-          .contains("defrag --compact");
+          .contains("warning", "will be full in", "Stop the client that writes /locks/*")
+          .contains("\"defrag\",\"--compact\"");
     }
   }
 
