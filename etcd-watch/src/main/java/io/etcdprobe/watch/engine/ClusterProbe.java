@@ -1,8 +1,6 @@
 package io.etcdprobe.watch.engine;
 
 import io.etcdprobe.core.attribution.keys.KeyEvidence;
-import io.etcdprobe.core.watch.space.StoredData;
-import io.etcdprobe.watch.client.grpc.StoredKeys;
 import io.etcdprobe.core.canstop.ClusterAvailability;
 import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.limit.Status;
@@ -14,12 +12,14 @@ import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.judge.Evaluation;
+import io.etcdprobe.core.watch.space.StoredData;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.client.access.Access;
 import io.etcdprobe.watch.client.access.AccessException;
 import io.etcdprobe.watch.client.access.ClientUrl;
 import io.etcdprobe.watch.client.access.Credentials;
+import io.etcdprobe.watch.client.grpc.StoredKeys;
 import io.etcdprobe.watch.discovery.EtcdFinder;
 import io.etcdprobe.watch.discovery.LocalEndpoint;
 import io.etcdprobe.watch.discovery.LocalEtcd;

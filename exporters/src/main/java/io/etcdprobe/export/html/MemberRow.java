@@ -59,7 +59,9 @@ public record MemberRow(MemberReport member, WatchReport report) {
   /** Formats the part of the database file that is in use, or returns "" if it is unknown. */
   public String databaseInUse() {
     Long inUse = report.dbInUseBytes(member);
-    return inUse == null || inUse == 0 || !member.reachable() ? "" : Quantity.bytes(inUse) + " in use";
+    return inUse == null || inUse == 0 || !member.reachable()
+        ? ""
+        : Quantity.bytes(inUse) + " in use";
   }
 
   /** Returns whether both the size and the quota of the database are known. */

@@ -1,6 +1,5 @@
 package io.etcdprobe.export.json;
 
-import io.etcdprobe.core.attribution.keys.StoredReport;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -8,6 +7,7 @@ import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.ObjectWriter;
+import io.etcdprobe.core.attribution.keys.StoredReport;
 import io.etcdprobe.core.attribution.keys.TopReport;
 import io.etcdprobe.core.canstop.StopAnswer;
 import io.etcdprobe.core.check.CheckReport;
@@ -65,7 +65,8 @@ public record DocumentType<R extends Record>(String name, Class<R> type) {
   public static final DocumentType<TopReport> TOP = new DocumentType<>("top", TopReport.class);
 
   /** The results of {@code etcd-probe top --stored}. */
-  public static final DocumentType<StoredReport> STORED = new DocumentType<>("stored", StoredReport.class);
+  public static final DocumentType<StoredReport> STORED =
+      new DocumentType<>("stored", StoredReport.class);
 
   /** The results of {@code etcd-probe explain}. */
   public static final DocumentType<Explanation> EXPLAIN =

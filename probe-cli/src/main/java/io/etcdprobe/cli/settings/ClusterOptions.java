@@ -104,7 +104,8 @@ public record ClusterOptions(
           "no-keys",
           ValueType.SWITCH,
           "false",
-          "do not read which keys are written or stored. Findings about space and load then name no keys");
+          "do not read which keys are written or stored. Findings about space and load then name no"
+              + " keys");
   static final Setting<Duration> INTERVAL =
       Setting.ofLocal(
           "interval",

@@ -1,8 +1,5 @@
 package io.etcdprobe.cli.top;
 
-import io.etcdprobe.cli.common.UserShell;
-import io.etcdprobe.export.text.top.StoredText;
-import io.etcdprobe.core.attribution.keys.StoredReport;
 import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.common.Display;
 import io.etcdprobe.cli.common.DurationText;
@@ -13,17 +10,20 @@ import io.etcdprobe.cli.common.ProbeCommand;
 import io.etcdprobe.cli.common.Screen;
 import io.etcdprobe.cli.common.StopSignals;
 import io.etcdprobe.cli.common.UsageException;
+import io.etcdprobe.cli.common.UserShell;
 import io.etcdprobe.cli.common.Version;
 import io.etcdprobe.cli.screen.LiveScreen;
 import io.etcdprobe.cli.settings.AccessOptions;
 import io.etcdprobe.cli.settings.ClusterOptions;
 import io.etcdprobe.cli.settings.SettingOptions;
 import io.etcdprobe.cli.settings.Settings;
+import io.etcdprobe.core.attribution.keys.StoredReport;
 import io.etcdprobe.core.attribution.keys.TopReport;
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.export.json.DocumentType;
+import io.etcdprobe.export.text.top.StoredText;
 import io.etcdprobe.export.text.top.TopText;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.client.grpc.KeyWatch;
@@ -79,7 +79,8 @@ public final class TopCommand extends ProbeCommand {
       names = "--stored",
       description = {
         "show live data, history, free space and the largest prefixes",
-        "Reads at most 20 MB per second for --duration (default: 5s to 30s), and estimates the rest."
+        "Reads at most 20 MB per second for --duration (default: 5s to 30s), and estimates the"
+            + " rest."
       })
   private boolean stored;
 
@@ -148,15 +149,21 @@ public final class TopCommand extends ProbeCommand {
     return ExitStatus.OK;
   }
 
-  private void printStored(MemberSources sources, List<URI> endpoints, Settings settings) throws Exception {
+  private void printStored(MemberSources sources, List<URI> endpoints, Settings settings)
+      throws Exception {
     ReadResult<StoredReport> result =
         reader(sources, endpoints)
-            .readStored(Tool.version(Version.number()), prefix, length == null ? STORED_COUNT : length, length == null ? LONGEST_STORED_COUNT : length);
+            .readStored(
+                Tool.version(Version.number()),
+                prefix,
+                length == null ? STORED_COUNT : length,
+                length == null ? LONGEST_STORED_COUNT : length);
     StoredReport counted = result.answer();
     if (counted == null) {
       throw new ProbeException(reason(result));
     }
-    StoredReport report = counted.withNext(settings.installation(UserShell.get()).fit(counted.next()));
+    StoredReport report =
+        counted.withNext(settings.installation(UserShell.get()).fit(counted.next()));
     format.print(
         out -> out.print(new StoredText(report).text(display.style())),
         out -> DocumentType.STORED.write(report, out));
@@ -200,10 +207,11 @@ public final class TopCommand extends ProbeCommand {
 
   private ReadResult<TopReport> read(MemberSources sources, List<URI> endpoints, Duration time)
       throws InterruptedException {
-    return reader(sources, endpoints).read(
-        Tool.version(Version.number()),
-        KeyWatch.Request.forTop(prefix, showSecretNames),
-        time.toNanos());
+    return reader(sources, endpoints)
+        .read(
+            Tool.version(Version.number()),
+            KeyWatch.Request.forTop(prefix, showSecretNames),
+            time.toNanos());
   }
 
   private TopReader reader(MemberSources sources, List<URI> endpoints) {

@@ -152,9 +152,9 @@ class StoredIT {
       }
       CompletableFuture<Result> top =
           CompletableFuture.supplyAsync(() ->
-              ProbeProcess.inside("top", "--stored", "--duration=5m", "--endpoints=" + member.url()));
-      await("the count has started")
-          .until(() -> top.isDone() || sentBytes(member) > 1e6);
+              ProbeProcess.inside(
+                  "top", "--stored", "--duration=5m", "--endpoints=" + member.url()));
+      await("the count has started").until(() -> top.isDone() || sentBytes(member) > 1e6);
       member.put("/blobs/60", new byte[1]);
       member.ctl("compact", "62");
 
@@ -185,7 +185,8 @@ class StoredIT {
       String endpoints = "--endpoints=" + member.url();
       Result all = ProbeProcess.inside("top", "--stored", "--user=app", password, endpoints);
       Result own =
-          ProbeProcess.inside("top", "--stored", "--prefix=/app/", "--user=app", password, endpoints);
+          ProbeProcess.inside(
+              "top", "--stored", "--prefix=/app/", "--user=app", password, endpoints);
 
       assertThat(all.status()).isEqualTo(3);
       assertThat(all.errLines()).singleElement().asString().contains("may not read all keys");

@@ -1,6 +1,5 @@
 package io.etcdprobe.core.finding;
 
-import java.util.stream.Stream;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
@@ -11,6 +10,7 @@ import io.etcdprobe.core.common.text.Step;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -100,9 +100,17 @@ public record Finding(
   /** Returns a copy with more text and evidence at the end. */
   public Finding withMore(String moreText, List<Evidence> moreEvidence) {
     return new Finding(
-        member, cause, severity, since, text + moreText, impact,
+        member,
+        cause,
+        severity,
+        since,
+        text + moreText,
+        impact,
         Stream.concat(evidence.stream(), moreEvidence.stream()).toList(),
-        advice, latestStall, reason, culprit);
+        advice,
+        latestStall,
+        reason,
+        culprit);
   }
 
   /** Returns a copy with different advice. */

@@ -1,6 +1,5 @@
 package io.etcdprobe.watch.client.grpc;
 
-import org.jspecify.annotations.Nullable;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.RangeRequest;
@@ -10,6 +9,7 @@ import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.ReadResult;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the keys that Kubernetes API servers write to register themselves (see {@link

@@ -1,6 +1,5 @@
 package io.etcdprobe.watch.client.grpc;
 
-import io.etcd.jetcd.api.RangeResponse;
 import com.google.protobuf.ByteString;
 import io.etcd.jetcd.api.AlarmMember;
 import io.etcd.jetcd.api.AlarmRequest;
@@ -20,6 +19,7 @@ import io.etcd.jetcd.api.MemberListResponse;
 import io.etcd.jetcd.api.MoveLeaderRequest;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;
+import io.etcd.jetcd.api.RangeResponse;
 import io.etcd.jetcd.api.RequestOp;
 import io.etcd.jetcd.api.StatusRequest;
 import io.etcd.jetcd.api.StatusResponse;
@@ -281,7 +281,11 @@ public final class MemberGrpc implements AutoCloseable {
   }
 
   private <Q, A, T> ReadResult<T> call(
-      MethodDescriptor<Q, A> method, Q message, Function<A, T> reading, long timeoutNanos, CallOptions options) {
+      MethodDescriptor<Q, A> method,
+      Q message,
+      Function<A, T> reading,
+      long timeoutNanos,
+      CallOptions options) {
     long start = System.nanoTime();
     Deadline deadline = Deadline.after(timeoutNanos, TimeUnit.NANOSECONDS);
     KeptChannel.Line line = kept.line();
@@ -307,7 +311,11 @@ public final class MemberGrpc implements AutoCloseable {
   }
 
   private <Q, A> UnaryCall<A> answer(
-      Channel channel, MethodDescriptor<Q, A> method, Q message, Deadline deadline, CallOptions given) {
+      Channel channel,
+      MethodDescriptor<Q, A> method,
+      Q message,
+      Deadline deadline,
+      CallOptions given) {
     CallOptions options = given.withDeadline(deadline);
     String token = login.token();
     try {

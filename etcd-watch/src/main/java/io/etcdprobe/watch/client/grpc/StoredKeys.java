@@ -46,7 +46,9 @@ public final class StoredKeys implements AutoCloseable {
     this.member = member;
   }
 
-  /** Returns whether a count failed because its revision was compacted, so that it can be repeated. */
+  /**
+   * Returns whether a count failed because its revision was compacted, so that it can be repeated.
+   */
   public static boolean compacted(ReadResult<?> result) {
     ReadError error = result.error();
     return error != null && error.reason().contains("required revision has been compacted");
@@ -55,11 +57,14 @@ public final class StoredKeys implements AutoCloseable {
   /**
    * Counts the keys with a prefix, or returns a one-line error for the user.
    *
-   * @param usual the time after which the count ends, once it has the number of keys. The sizes are then estimated
-   * @param longest that time while the sample is small, or the keys are not {@linkplain StoredData#grouped grouped}
+   * @param usual the time after which the count ends, once it has the number of keys. The sizes are
+   *     then estimated
+   * @param longest that time while the sample is small, or the keys are not {@linkplain
+   *     StoredData#grouped grouped}
    * @param stop ends the count early when it returns true
    */
-  public ReadResult<StoredData> count(String prefix, Duration usual, Duration longest, BooleanSupplier stop)
+  public ReadResult<StoredData> count(
+      String prefix, Duration usual, Duration longest, BooleanSupplier stop)
       throws InterruptedException {
     String kubernetes = KubernetesKeys.prefix(member);
     KeyScan scan = new KeyScan(prefix.getBytes(UTF_8), kubernetes);
@@ -84,10 +89,7 @@ public final class StoredKeys implements AutoCloseable {
       roundTrip = Math.min(roundTrip, result.nanos());
       long busy = result.nanos() - (requests == 0 ? 0 : roundTrip);
       long bytes = response == null ? 2L * MAX_RESPONSE_BYTES : response.getSerializedSize();
-      long pause =
-          Math.max(
-              Math.max(MIN_PAUSE_NANOS, NANOS_PER_BYTE * bytes),
-              PAUSE_FACTOR * busy);
+      long pause = Math.max(Math.max(MIN_PAUSE_NANOS, NANOS_PER_BYTE * bytes), PAUSE_FACTOR * busy);
       long elapsed = System.nanoTime() + pause - start;
       received += bytes;
       boolean sampled = requests >= USUAL_REQUESTS || received >= USUAL_BYTES;

@@ -1,27 +1,27 @@
 package io.etcdprobe.watch.live.load;
 
-import java.time.Duration;
-import io.etcdprobe.core.member.Alarm;
-import io.etcdprobe.core.watch.space.SpaceAdvice;
-import io.etcdprobe.core.watch.space.DatabaseSpace;
-import io.etcdprobe.core.watch.space.StoredData;
-import io.etcdprobe.core.attribution.keys.StoredReport;
-import io.etcdprobe.watch.client.grpc.StoredKeys;
 import io.etcdprobe.core.attribution.keys.DatabaseGrowth;
 import io.etcdprobe.core.attribution.keys.KeyActivity;
 import io.etcdprobe.core.attribution.keys.MemberLoad;
 import io.etcdprobe.core.attribution.keys.RaftTraffic;
+import io.etcdprobe.core.attribution.keys.StoredReport;
 import io.etcdprobe.core.attribution.keys.TopReport;
 import io.etcdprobe.core.common.json.Tool;
+import io.etcdprobe.core.member.Alarm;
 import io.etcdprobe.core.member.ClientLoad;
 import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.member.StatusReading;
+import io.etcdprobe.core.watch.space.DatabaseSpace;
+import io.etcdprobe.core.watch.space.SpaceAdvice;
+import io.etcdprobe.core.watch.space.StoredData;
 import io.etcdprobe.core.watch.window.DatabaseSize;
 import io.etcdprobe.watch.client.grpc.KeyWatch;
+import io.etcdprobe.watch.client.grpc.StoredKeys;
 import io.etcdprobe.watch.live.loop.MemberSource;
 import io.etcdprobe.watch.live.loop.MemberSources;
 import java.net.URI;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -119,19 +119,21 @@ public final class TopReader {
    * Counts the stored keys and returns the report, or a one-line error for the user. Call this
    * method only once, and instead of {@link #read}.
    *
-   * <p>The times are those of {@link StoredKeys#count}. A compaction starts the count again, at most
-   * twice.
+   * <p>The times are those of {@link StoredKeys#count}. A compaction starts the count again, at
+   * most twice.
    */
-  public ReadResult<StoredReport> readStored(Tool tool, String prefix, Duration usual, Duration longest)
-      throws InterruptedException {
+  public ReadResult<StoredReport> readStored(
+      Tool tool, String prefix, Duration usual, Duration longest) throws InterruptedException {
     Member member = preferredMember();
     try (StoredKeys keys = sources.storedKeys(member.endpoint)) {
       for (int attempt = 1; ; attempt++) {
         StatusReading status = member.source.status().answer();
         MetricsReading metrics = member.source.metrics().answer();
-        ReadResult<StoredData> counted = keys.count(prefix, usual, longest, () -> stopped.getCount() == 0);
+        ReadResult<StoredData> counted =
+            keys.count(prefix, usual, longest, () -> stopped.getCount() == 0);
         if (!StoredKeys.compacted(counted) || attempt == 3) {
-          return counted.map(stored -> report(tool, member.endpoint.toString(), prefix, stored, metrics, status));
+          return counted.map(
+              stored -> report(tool, member.endpoint.toString(), prefix, stored, metrics, status));
         }
       }
     } finally {
@@ -140,7 +142,12 @@ public final class TopReader {
   }
 
   private static StoredReport report(
-      Tool tool, String endpoint, String prefix, StoredData stored, @Nullable MetricsReading metrics, @Nullable StatusReading status) {
+      Tool tool,
+      String endpoint,
+      String prefix,
+      StoredData stored,
+      @Nullable MetricsReading metrics,
+      @Nullable StatusReading status) {
     DatabaseSpace space = metrics == null ? null : DatabaseSpace.of(metrics);
     if (space == null && status != null) {
       space = DatabaseSpace.of(status);
@@ -159,9 +166,9 @@ public final class TopReader {
   }
 
   /**
-   * Returns the member whose keys are read. Prefers a follower, because the leader is
-   * busier. If no follower responds, uses any voting member that responds. If no voting member
-   * responds, uses the first one.
+   * Returns the member whose keys are read. Prefers a follower, because the leader is busier. If no
+   * follower responds, uses any voting member that responds. If no voting member responds, uses the
+   * first one.
    */
   private Member preferredMember() {
     Member answering = null;

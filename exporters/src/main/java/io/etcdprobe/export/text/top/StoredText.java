@@ -127,7 +127,8 @@ public record StoredText(StoredReport report) {
     }
   }
 
-  private void rows(Page page, List<StoredGroup> shown, @Nullable StoredGroup parent, String indent) {
+  private void rows(
+      Page page, List<StoredGroup> shown, @Nullable StoredGroup parent, String indent) {
     for (StoredGroup group : report.stored().below(parent)) {
       if (shown.contains(group)) {
         row(page, group, indent);

@@ -99,7 +99,8 @@ public record KeyActivity(
 
   private KeyGroup sum(String prefix) {
     return groups.stream()
-        .filter(group -> group.name().equals(prefix) || KeyName.groups(group.name()).contains(prefix))
+        .filter(
+            group -> group.name().equals(prefix) || KeyName.groups(group.name()).contains(prefix))
         .reduce(
             new KeyGroup(prefix, 0, 0, 0, 0, 0),
             (sum, group) ->

@@ -1,11 +1,6 @@
 package io.etcdprobe.core.attribution.keys;
 
 import io.etcdprobe.core.common.latency.ValueText;
-import io.etcdprobe.core.member.ReadError;
-import io.etcdprobe.core.member.ReadResult;
-import io.etcdprobe.core.watch.space.DatabaseSpace;
-import io.etcdprobe.core.watch.space.StoredData;
-import io.etcdprobe.core.watch.space.SpaceAdvice;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Culprit;
@@ -13,14 +8,19 @@ import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.KeyGroup;
 import io.etcdprobe.core.member.Alarm;
+import io.etcdprobe.core.member.ReadError;
+import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.fact.QuotaForecast;
+import io.etcdprobe.core.watch.space.DatabaseSpace;
+import io.etcdprobe.core.watch.space.SpaceAdvice;
+import io.etcdprobe.core.watch.space.StoredData;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 /**
- * Adds the most written or stored keys to findings about database space or load. Writes to keys can cause
- * both kinds of problem.
+ * Adds the most written or stored keys to findings about database space or load. Writes to keys can
+ * cause both kinds of problem.
  */
 public final class KeyEvidence {
 
@@ -129,7 +129,8 @@ public final class KeyEvidence {
         stored
             .largest()
             .filter(group -> live > history)
-            .map(group -> " (" + ValueText.percent(stored.share(group)) + " in " + group.name() + ")")
+            .map(group ->
+                " (" + ValueText.percent(stored.share(group)) + " in " + group.name() + ")")
             .orElse("");
     return finding
         .withMore(

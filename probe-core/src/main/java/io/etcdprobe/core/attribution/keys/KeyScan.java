@@ -1,14 +1,14 @@
 package io.etcdprobe.core.attribution.keys;
 
-import java.util.Deque;
-import java.util.ArrayDeque;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.etcdprobe.core.watch.space.StoredData;
 import io.etcdprobe.core.watch.space.StoredGroup;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,8 +16,8 @@ import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plans the range requests that count the stored keys by prefix, and adds up the responses. Once it has
- * the number of all keys, it has a result, which is exact when no request is left.
+ * Plans the range requests that count the stored keys by prefix, and adds up the responses. Once it
+ * has the number of all keys, it has a result, which is exact when no request is left.
  *
  * <p>A response has the first keys of a range and the number of all keys in it. For that number,
  * etcd walks the whole range in its index, so paging through a large range would walk it again and
@@ -120,7 +120,10 @@ public final class KeyScan {
   /** A split at the first {@code depth} bytes of a range's last key, followed by {@code at}. */
   private record Split(int depth, int at) {}
 
-  /** An uncounted range: the keys from {@code from} on that have a stem and then a byte below {@code end}. */
+  /**
+   * An uncounted range: the keys from {@code from} on that have a stem and then a byte below {@code
+   * end}.
+   */
   private record Seed(String from, String stem, int end) {}
 
   private static final class Total {
@@ -308,7 +311,8 @@ public final class KeyScan {
     Total all = new Total();
     all.add(read);
     Map<String, Total> totals = new HashMap<>();
-    readByPrefix.forEach((each, total) -> totals.computeIfAbsent(each, first -> new Total()).add(total));
+    readByPrefix.forEach(
+        (each, total) -> totals.computeIfAbsent(each, first -> new Total()).add(total));
     for (Plan plan : plans) {
       Total estimate = plan.range.estimate();
       all.add(estimate);
@@ -327,7 +331,14 @@ public final class KeyScan {
         .filter(group -> !group.name().equals(group.parent()))
         .forEach(groups::add);
     return new StoredData(
-        revision, all.keys, read.keys, grouped(), all.bytes, all.pageBytes, kubernetesPrefix, groups);
+        revision,
+        all.keys,
+        read.keys,
+        grouped(),
+        all.bytes,
+        all.pageBytes,
+        kubernetesPrefix,
+        groups);
   }
 
   private StoredGroup group(String group, Total total) {
@@ -351,7 +362,9 @@ public final class KeyScan {
     return KeyName.of((prefix + "*").getBytes(ISO_8859_1));
   }
 
-  /** Returns the key that consists of a stem and a byte, or the first key after all with the stem. */
+  /**
+   * Returns the key that consists of a stem and a byte, or the first key after all with the stem.
+   */
   private static String bound(String stem, int next) {
     if (next < NO_BYTE) {
       return stem + (char) next;

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param time end of the measurement, in UTC
  * @param endpoint client URL of the member that was read
  * @param prefix the prefix of the counted keys; empty if all keys were counted
- * @param database the use of the database file; null if the member's metrics and status could not be
- *     read
+ * @param database the use of the database file; null if the member's metrics and status could not
+ *     be read
  * @param stored the counted keys
  * @param next the steps that make room; empty unless the database is nearly full
  */

@@ -3,8 +3,6 @@ package io.etcdprobe.core.watch.rule;
 import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
-import io.etcdprobe.core.member.EtcdMetric;
-import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.fact.MemberFacts;
 import io.etcdprobe.core.watch.fact.WalHang;

@@ -1,10 +1,10 @@
 package io.etcdprobe.core.watch.space;
 
 import io.etcdprobe.core.common.text.Step;
-import io.etcdprobe.core.member.Alarm;
 import io.etcdprobe.core.finding.Evidence;
-import io.etcdprobe.core.watch.fact.QuotaForecast;
+import io.etcdprobe.core.member.Alarm;
 import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.core.watch.fact.QuotaForecast;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -56,10 +56,7 @@ public record SpaceAdvice(
     return afterWriter(
         withoutKeys()
             .orElse(
-                List.of(
-                    Step.run(
-                        "See what fills the database, and how to make room",
-                        STORED))));
+                List.of(Step.run("See what fills the database, and how to make room", STORED))));
   }
 
   /** Returns the steps if the keys cannot be counted. */
@@ -209,7 +206,8 @@ public record SpaceAdvice(
     return Step.changeFlags(
         opening + " the quota, on one member at a time",
         Step.EACH_MEMBER,
-        List.of("--quota-backend-bytes=" + (quota == 0 ? MAX_QUOTA : Math.min(2 * quota, MAX_QUOTA))));
+        List.of(
+            "--quota-backend-bytes=" + (quota == 0 ? MAX_QUOTA : Math.min(2 * quota, MAX_QUOTA))));
   }
 
   private String andDisarm() {

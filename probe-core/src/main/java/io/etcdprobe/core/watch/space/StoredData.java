@@ -10,12 +10,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param revision the revision
  * @param keys the exact number of keys
- * @param readKeys the number of keys whose size was read. If it is less than {@code keys}, the sizes
- *     are estimates
+ * @param readKeys the number of keys whose size was read. If it is less than {@code keys}, the
+ *     sizes are estimates
  * @param grouped whether the count got far enough to tell which prefixes are large. If not, the
  *     sizes can be far off
  * @param bytes the size of the keys and their values, in bytes
- * @param pageBytes the space that they need in the database file, in bytes. It is always an estimate
+ * @param pageBytes the space that they need in the database file, in bytes. It is always an
+ *     estimate
  * @param kubernetesPrefix the prefix of Kubernetes' keys, such as {@code /registry}; null if the
  *     cluster has no Kubernetes data
  * @param groups up to 100 prefixes, largest first

@@ -1,6 +1,5 @@
 package io.etcdprobe.core.attribution.keys;
 
-import org.jspecify.annotations.Nullable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
@@ -12,6 +11,7 @@ import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -67,7 +67,9 @@ class KeyScanTest {
     String alphabet = "//ab\0z\u0080\u00fe\u00ff\u00ff";
     for (int i = 0; i < 4000; i++) {
       StringBuilder key = new StringBuilder();
-      random.ints(1 + random.nextInt(9), 0, alphabet.length()).forEach(at -> key.append(alphabet.charAt(at)));
+      random
+          .ints(1 + random.nextInt(9), 0, alphabet.length())
+          .forEach(at -> key.append(alphabet.charAt(at)));
       store.put(key.toString(), 10 + random.nextInt(seed % 2 == 0 ? 100 : 400_000));
     }
     StoredData all = scan("", 20_000);
@@ -81,7 +83,8 @@ class KeyScanTest {
       if (group.name().matches("[/abz]+\\*")) {
         String prefix = group.name().replace("*", "");
         var truth = store.subMap(prefix, prefix + "\u0100").values();
-        assertThat(group.keys()).isBetween(group.allCounted() ? truth.size() : 0L, (long) truth.size());
+        assertThat(group.keys())
+            .isBetween(group.allCounted() ? truth.size() : 0L, (long) truth.size());
         if (!group.estimated()) {
           assertThat(group.bytes()).isEqualTo(truth.stream().mapToLong(each -> each).sum());
         }

@@ -36,7 +36,9 @@ class SpaceAdviceTest {
 
   @Test
   void keepsTheHistoryIfFreeSpaceIsEnough() {
-    assertThat(text(alarm(100, 30).steps())).contains("etcd-probe defrag]").doesNotContain("--compact");
+    assertThat(text(alarm(100, 30).steps()))
+        .contains("etcd-probe defrag]")
+        .doesNotContain("--compact");
     assertThat(text(alarm(100, 65).steps(stored(null, 60))))
         .contains("etcd-probe defrag]")
         .doesNotContain("--compact");
@@ -63,7 +65,8 @@ class SpaceAdviceTest {
     StoredData spread = stored("/registry", 95, all, group("events/shop/*", "events/*", 40));
 
     assertThat(text(alarm(100, 99).steps(one)))
-        .containsSubsequence("--prefix /registry/events/shop/]", "defrag --compact]", "--event-ttl");
+        .containsSubsequence(
+            "--prefix /registry/events/shop/]", "defrag --compact]", "--event-ttl");
     assertThat(text(alarm(100, 99).steps(spread))).contains("--prefix /registry/events/]");
   }
 
@@ -74,7 +77,8 @@ class SpaceAdviceTest {
             stored(null, 95, group("events/*", null, 95)),
             stored("/registry", 95, group("secrets/*", null, 85), group("events/*", null, 10)))) {
       assertThat(text(alarm(100, 99).steps(stored)))
-          .containsSubsequence("--quota-backend-bytes=200000000", "disarm", stored.groups().getFirst().name())
+          .containsSubsequence(
+              "--quota-backend-bytes=200000000", "disarm", stored.groups().getFirst().name())
           .doesNotContain(" del ", "--compact");
     }
   }

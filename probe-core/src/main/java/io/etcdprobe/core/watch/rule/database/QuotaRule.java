@@ -1,7 +1,5 @@
 package io.etcdprobe.core.watch.rule.database;
 
-import java.util.Comparator;
-import io.etcdprobe.core.watch.space.SpaceAdvice;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
@@ -20,10 +18,12 @@ import io.etcdprobe.core.watch.fact.RaisedAlarms;
 import io.etcdprobe.core.watch.rule.Advice;
 import io.etcdprobe.core.watch.rule.Rule;
 import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.core.watch.space.SpaceAdvice;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -269,7 +269,8 @@ public final class QuotaRule implements Rule {
    * <p>A CORRUPT alarm names a member, but this method does not blame that member. The alarm proves
    * only that the member and the leader have different data. The leader may be the corrupt one.
    */
-  private static Suspicion alarm(Alarm alarm, String source, List<Evidence> sizes, ClusterWindow cluster) {
+  private static Suspicion alarm(
+      Alarm alarm, String source, List<Evidence> sizes, ClusterWindow cluster) {
     boolean space = alarm.type().equals(Alarm.NOSPACE);
     List<Evidence> evidence = new ArrayList<>();
     evidence.add(new Evidence(Alarm.evidenceKey(alarm.type()), 1, source));
@@ -305,7 +306,9 @@ public final class QuotaRule implements Rule {
         .findFirst()
         .map(space ->
             " (now %s of %s%s)"
-                .formatted(ValueText.bytes(space.size()), ValueText.bytes(space.quota()),
+                .formatted(
+                    ValueText.bytes(space.size()),
+                    ValueText.bytes(space.quota()),
                     space.inUse() > 0 ? ", " + ValueText.bytes(space.inUse()) + " in use" : ""))
         .orElse("");
   }
