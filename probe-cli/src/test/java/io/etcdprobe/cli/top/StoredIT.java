@@ -59,7 +59,8 @@ class StoredIT {
   /** Runs check, and returns one finding as JSON. A busy machine may cause other findings too. */
   private static String finding(EtcdMember member, String cause) {
     Result result =
-        ProbeProcess.inside("check", "--since=0s", "--format=json", "--endpoints=" + member.url());
+        ProbeProcess.inside(
+            "check", "--since=0s", "--timeout=10s", "--format=json", "--endpoints=" + member.url());
     try {
       for (JsonNode finding : new ObjectMapper().readTree(result.out()).at("/watch/findings")) {
         if (finding.at("/cause").asText().equals(cause)) {
