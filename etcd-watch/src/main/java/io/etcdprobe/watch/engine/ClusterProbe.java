@@ -438,6 +438,9 @@ public final class ClusterProbe implements AutoCloseable {
   private boolean undecided() {
     ClusterAvailability cluster = latest.availability();
     return latest.provisional()
+        // Another warning must not end the wait for the forecast of a flood.
+        || (latest.doubts().stream().anyMatch(doubt -> doubt.kind() == Doubt.Kind.GROWING)
+            && latest.findings().stream().noneMatch(KeyEvidence::aboutSpace))
         // A hanging member that was discovered late looks like a new one at first.
         || latest.findings().stream().anyMatch(found -> found.cause() == Cause.NOT_SERVING)
         || Finding.worst(latest.unconfirmed()).compareTo(latest.status()) > 0
