@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.ObjectWriter;
+import io.etcdprobe.core.attribution.keys.StoredReport;
 import io.etcdprobe.core.attribution.keys.TopReport;
 import io.etcdprobe.core.canstop.StopAnswer;
 import io.etcdprobe.core.check.CheckReport;
@@ -63,6 +64,10 @@ public record DocumentType<R extends Record>(String name, Class<R> type) {
   /** The results of {@code etcd-probe top}. */
   public static final DocumentType<TopReport> TOP = new DocumentType<>("top", TopReport.class);
 
+  /** The results of {@code etcd-probe top --stored}. */
+  public static final DocumentType<StoredReport> STORED =
+      new DocumentType<>("stored", StoredReport.class);
+
   /** The results of {@code etcd-probe explain}. */
   public static final DocumentType<Explanation> EXPLAIN =
       new DocumentType<>("explain", Explanation.class);
@@ -113,6 +118,7 @@ public record DocumentType<R extends Record>(String name, Class<R> type) {
           PREFLIGHT,
           EXPLAIN,
           TOP,
+          STORED,
           WATCH,
           FLEET,
           SIDECAR,

@@ -10,6 +10,7 @@ import io.etcdprobe.core.common.text.Step;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,6 +95,22 @@ public record Finding(
   public Finding withCulprit(Culprit found) {
     return new Finding(
         member, cause, severity, since, text, impact, evidence, advice, latestStall, reason, found);
+  }
+
+  /** Returns a copy with more text and evidence at the end. */
+  public Finding withMore(String moreText, List<Evidence> moreEvidence) {
+    return new Finding(
+        member,
+        cause,
+        severity,
+        since,
+        text + moreText,
+        impact,
+        Stream.concat(evidence.stream(), moreEvidence.stream()).toList(),
+        advice,
+        latestStall,
+        reason,
+        culprit);
   }
 
   /** Returns a copy with different advice. */

@@ -9,6 +9,7 @@ import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.ReadResult;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the keys that Kubernetes API servers write to register themselves (see {@link
@@ -50,6 +51,17 @@ public final class KubernetesKeys {
       results.add(result);
     }
     return results.stream().filter(ReadResult::ok).findFirst().orElse(results.getFirst());
+  }
+
+  /** Returns the prefix that has Kubernetes data, or null if there is none or a request fails. */
+  static @Nullable String prefix(MemberGrpc member) {
+    for (String prefix : PREFIXES) {
+      ApiServerKeys found = read(member, prefix).answer();
+      if (found == null || found.kubernetes()) {
+        return found == null ? null : prefix;
+      }
+    }
+    return null;
   }
 
   private static ReadResult<ApiServerKeys> read(MemberGrpc member, String prefix) {

@@ -10,6 +10,7 @@ import io.etcdprobe.watch.client.access.Credentials;
 import io.etcdprobe.watch.client.grpc.HoldKey;
 import io.etcdprobe.watch.client.grpc.KeyWatch;
 import io.etcdprobe.watch.client.grpc.MemberGrpc;
+import io.etcdprobe.watch.client.grpc.StoredKeys;
 import io.etcdprobe.watch.client.http.CertificateReader;
 import io.etcdprobe.watch.client.http.MemberHttp;
 import io.etcdprobe.watch.client.parse.SourceException;
@@ -160,6 +161,11 @@ public final class MemberSources implements AutoCloseable {
    */
   public KeyWatch keyWatch(URI endpoint) {
     return new KeyWatch(endpoint, credentials, timeout, transport.threads());
+  }
+
+  /** Creates a reader that counts one member's stored keys. The caller closes it. */
+  public StoredKeys storedKeys(URI endpoint) {
+    return new StoredKeys(new MemberGrpc(endpoint, credentials, timeout, transport.threads()));
   }
 
   /** Watches all keys of one member, to find writes that may explain a finding. */

@@ -3,8 +3,6 @@ package io.etcdprobe.core.watch.rule;
 import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
-import io.etcdprobe.core.member.EtcdMetric;
-import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.fact.MemberFacts;
 import io.etcdprobe.core.watch.fact.WalHang;
@@ -16,14 +14,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Builds steps. The commands in them contain the cluster's real endpoints, IDs and revision. */
+/** Builds steps. The commands in them contain the cluster's real endpoints and names. */
 public final class Advice {
-  /**
-   * The timeout flag for {@code etcdctl compact} and {@code etcdctl defrag}. The default timeout of
-   * 5s is too short for a large database.
-   */
-  public static final String SLOW_COMMAND = " --command-timeout 5m";
-
   private Advice() {}
 
   /** Returns a step that runs etcdctl against this member. */
@@ -45,31 +37,6 @@ public final class Advice {
                     Comparator.comparing((MemberWindow member) ->
                         Lookback.fresh(member.raft(), cluster.nowNanos()) == null))
                 .orElseThrow());
-  }
-
-  /** Returns the steps that free space in the database: compaction, then defragmentation. */
-  public static List<Step> freeSpace(ClusterWindow cluster) {
-    MemberWindow member = responding(cluster);
-    return List.of(
-        compact(member),
-        etcdctl("Defragment the members", member, "defrag --cluster" + SLOW_COMMAND));
-  }
-
-  /** Compacts up to the latest known revision. If none is known, the command reads it. */
-  private static Step compact(MemberWindow member) {
-    MetricsReading metrics = Lookback.last(member.metrics());
-    Long read = Lookback.last(member.canary().linearizable());
-    long revision =
-        Math.max(
-            read == null ? 0 : read,
-            metrics == null ? 0 : (long) metrics.value(EtcdMetric.REVISION));
-    String text = "Compact the history";
-    return revision > 0
-        ? etcdctl(text, member, "compact --physical " + revision + SLOW_COMMAND)
-        : etcdctl(text, member, "endpoint status -w fields")
-            .words("| awk '/\"Revision\"/ {print $3}' | xargs etcdctl --endpoints")
-            .value(member.endpoint())
-            .words("compact --physical" + SLOW_COMMAND);
   }
 
   /**
