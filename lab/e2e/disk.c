@@ -73,7 +73,11 @@ static void on_write(
 
 static void on_fsync(fuse_req_t request, fuse_ino_t inode, int data_only, struct fuse_file_info *file) {
   wait_until_cache_holds(0);
-  if (flush_millis > 0) usleep(flush_millis * 1000);
+  /* Reads the settings again every second, so that a flush that hangs can be ended. */
+  for (unsigned waited = 0; waited < flush_millis; waited += 1000) {
+    usleep((flush_millis - waited < 1000 ? flush_millis - waited : 1000) * 1000);
+    drain();
+  }
   fuse_reply_err(request, 0);
 }
 

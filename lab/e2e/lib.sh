@@ -18,6 +18,10 @@ fail() {
   exit 2
 }
 
+node() { "$here/node" "$@"; }
+# Prints the address of a host beside the node.
+address_of() { echo "${node_ip%0}$1"; }
+
 # retry SECONDS DESCRIPTION COMMAND...: runs the command until it succeeds.
 retry() {
   local limit=$1 description=$2 start=$SECONDS
@@ -65,4 +69,102 @@ image_archive() {
   jq -n --arg name "$name" '[{Config: "config.json", RepoTags: [$name], Layers: ["layer.tar"]}]' >"$directory/manifest.json"
   tar -C "$directory" -c manifest.json config.json layer.tar
   rm -r "$directory"
+}
+
+# The rest is for the tests that add two members to the node, and run the runbook's blocks. They set `results`.
+
+snapshot= time=
+others=https://$(address_of 2):2379,https://$(address_of 3):2379
+
+kubectl() { node exec kubectl --request-timeout=5s "$@"; }
+ctl() { node exec "${etcd}ctl" --cacert="$state/pki/ca.crt" --cert="$state/pki/client.crt" --key="$state/pki/client.key" "$@"; }
+has() { retry 240 "the API server to return $*" kubectl get configmap "$@"; }
+voters() { (($(ctl member list | grep -c ' started.*false$') == $1)); }
+await_stable_cluster() { shell 'etcd-probe can-stop $NAME --endpoints $OTHERS --purpose remove --wait 2m'; }
+api_server_stopped() { ! node exec pgrep -x kube-apiserver; }
+
+# Prints the runbook's code block that starts with this comment, with its placeholders filled in.
+block() {
+  sed -n "/^# $1/,/^\`\`\`/p" "$root/docs/runbook.md" |
+    sed "\$d; s/=MEMBER/=$node_name/; s|https://ADDRESS2[^ ]*|$others|; s/ADDRESS/$node_ip/
+      s|SNAPSHOT_FILE|$snapshot|; s/TIME/$time/" | grep . || fail "the runbook has no block \"$1\""
+}
+
+# Runs commands in a new shell on the node, prepared as the runbook says. The host's etcd programs are hidden.
+shell() {
+  local title
+  {
+    echo 'for program in $(type -aP etcd etcdctl etcdutl); do mount --bind /dev/null $program; done'
+    echo "PATH=$state/probe/bin:\$PATH"
+    for title in Certificates "Copy etcd" "This member" "For kubeadm" Functions; do block "$title"; done
+    echo "$1"
+  } | node exec unshare --mount bash
+}
+
+steps() {
+  local title text
+  for title; do
+    echo "== $title"
+    text=$(block "$title") && shell "$text" || return
+  done
+}
+
+stop_control_plane() {
+  steps "Stop the control plane"
+  retry 120 "the API server to exit" api_server_stopped
+}
+
+# join N [FLAG...]: adds member 2 or 3 as a plain process on a host beside the node.
+join() {
+  local name=m$1 pki=$state/pki address cluster
+  address=$(address_of "$1")
+  "$here/issue" "$pki/ca" "$pki/$name" "$name" "$address" 8000
+  retry 60 "$name to be added" ctl member add "$name" --learner --peer-urls="https://$address:2380"
+  cluster=$(ctl member list | awk -F ', ' -v new="$name" '{print ($3 ? $3 : new) "=" $4}' | paste -sd,)
+  rm -rf "${state:?}/$name"
+  node beside "$1" setsid --fork sh -c 'echo $$ >"$0" && exec "$@"' "$state/$name.pid" "$etcd" --name="$name" \
+    --data-dir="$state/$name" --initial-cluster="$cluster" --initial-cluster-state=existing \
+    --{listen,initial-advertise}-peer-urls="https://$address:2380" --advertise-client-urls="https://$address:2379" \
+    --listen-client-urls="https://127.0.0.1:2379,https://$address:2379" \
+    --{,peer-}{cert-file="$pki/$name.crt",key-file="$pki/$name.key",trusted-ca-file="$pki/ca.crt"} "${@:2}" &>>"$state/logs/$name.log"
+  retry 60 "$name to vote" ctl member promote "$(ctl member list | grep -F "$address:2380" | cut -d, -f1)"
+}
+
+# start_cluster [FLAG...]: starts the node, and joins two members with these flags.
+start_cluster() {
+  node up
+  mkdir -p "$state"/{pki,probe/bin}
+  if [[ -n ${E2E_PROBE:-} ]]; then
+    printf '#!/bin/sh\nexec %s "$@"\n' "$E2E_PROBE" | install /dev/stdin "$state/probe/bin/etcd-probe"
+  else
+    tar -xzf "$archive" --strip-components=1 -C "$state/probe"
+  fi
+  node exec mount -t tmpfs backups /var/backups
+  node exec cp /etc/kubernetes/pki/etcd/ca.{crt,key} "$state/pki"
+  "$here/issue" "$state/pki/ca" "$state/pki/client" client $node_ip 8000
+  join 2 "$@"
+  join 3 "$@"
+  await_stable_cluster
+}
+
+# Sends all output to the log, except for descriptor 3, and removes the node at the end.
+begin() {
+  [[ ! -e $state ]] || fail "the node $E2E_NODE already exists. Remove it: E2E_NODE=$E2E_NODE $here/node down"
+  exec 3>&1
+  trap finish EXIT
+  trap 'exit 130' INT TERM HUP
+  rm -rf "$results"
+  mkdir -p "$results"
+  exec &>"$results/run.log"
+}
+
+finish() {
+  local status=$?
+  trap '' INT TERM HUP
+  if ((status != 0)); then
+    tail -n 15 "$results/run.log" >&3
+    echo "FAILED. The logs are in $results" >&3
+  fi
+  cp -r "$state/logs/." "$results" || true
+  node down >&3 2>&3
 }

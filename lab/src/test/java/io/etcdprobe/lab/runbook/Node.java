@@ -8,6 +8,7 @@ import io.etcdprobe.lab.path.Namespaces;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,9 +18,9 @@ import java.util.stream.IntStream;
 /**
  * A host with a real etcd member, and a root shell to paste the runbook's blocks into.
  *
- * <p>It has its own network, processes, {@code /var} and {@code /etc/default}. The data directory
- * is a mount point, belongs to an ordinary user, and contains a sidecar's directory. As with
- * kubeadm, the first member lists only itself, so it starts a cluster of its own if it has no data.
+ * <p>It has its own network, processes, {@code /var}, {@code /run} and {@code /etc/default}. The
+ * data directory is a mount point, belongs to an ordinary user, and contains a sidecar's directory.
+ * Shell scripts stand in for systemd, systemctl and journalctl.
  */
 final class Node {
 
@@ -33,77 +34,121 @@ final class Node {
       echo 'hosts: files' >/var/nsswitch.conf
       mount --bind /var/nsswitch.conf /etc/nsswitch.conf
       mount --bind /var/lib/etcd /var/lib/etcd
+      mount -t tmpfs run /run
+      mkdir -p /run/systemd/system
       chmod 755 /var /var/lib
       chown 111:111 /var/lib/etcd /var/lib/fast
       touch /var/booted
       while sleep 0.2; do
         flock /var/running sh -ac 'test -e /var/enabled && . /etc/default/etcd && echo $$ >/var/pid &&
           exec setpriv --reuid=111 --regid=111 --clear-groups /var/bin/etcd' || rm -f /var/pid
-      done
+      done 2>&1 | while read -r line; do
+        TZ=UTC printf '%(%FT%T)T.000000+0000 node etcd[2]: %s\\n' -1 "$line"
+      done >>/var/journal
       """;
 
   private static final String SYSTEMCTL =
       """
-      systemctl() {
-        case $1 in
-          enable) touch /var/enabled ;;
-          disable) rm -f /var/enabled; until flock -w 0.5 /var/running true; do kill $(cat /var/pid) || true; done ;;
-          is-active) test -e /var/enabled && echo active || { echo inactive; return 3; } ;;
-        esac
-      }
+      #!/bin/sh
+      stop() { rm -f /var/enabled; until flock -w 0.5 /var/running true; do kill $(cat /var/pid); done; }
+      case $1 in
+        enable | start) touch /var/enabled ;;
+        disable | stop) stop ;;
+        restart) stop; touch /var/enabled ;;
+        is-active) test -e /var/enabled && echo active || { echo inactive; exit 3; } ;;
+        daemon-reload | show) ;;
+        *) echo "this stand-in does not know: systemctl $*" >&2; exit 1 ;;
+      esac
+      """;
+
+  private static final String JOURNALCTL =
+      """
+      #!/bin/sh
+      tail -n "$(echo "$*" | grep -oP -- '-n \\K\\d+' || echo +1)" /var/journal
       """;
 
   private static final String SETTINGS =
       """
       ETCD_NAME=m%1$d
       ETCD_DATA_DIR=/var/lib/etcd
-      ETCD_WAL_DIR=%2$s
-      ETCD_LISTEN_CLIENT_URLS=http://0.0.0.0:2379
-      ETCD_ADVERTISE_CLIENT_URLS=http://10.99.%1$d.2:2379
-      ETCD_LISTEN_PEER_URLS=http://10.99.%1$d.2:2380
-      ETCD_INITIAL_ADVERTISE_PEER_URLS=http://10.99.%1$d.2:2380
-      ETCD_INITIAL_CLUSTER=m1=http://10.99.1.2:2380,m2=http://10.99.2.2:2380,m3=http://10.99.3.2:2380
+      ETCD_LISTEN_CLIENT_URLS=%2$s://0.0.0.0:2379
+      ETCD_ADVERTISE_CLIENT_URLS=%2$s://10.99.%1$d.2:2379
+      ETCD_LISTEN_PEER_URLS=%2$s://10.99.%1$d.2:2380
+      ETCD_INITIAL_ADVERTISE_PEER_URLS=%2$s://10.99.%1$d.2:2380
+      ETCD_INITIAL_CLUSTER=m1=%2$s://10.99.1.2:2380,m2=%2$s://10.99.2.2:2380,m3=%2$s://10.99.3.2:2380
       """;
 
+  /** Runs its arguments as root on the node, with the variables that a user of etcdctl has set. */
+  private static final String LOGIN =
+      """
+      #!/bin/sh
+      exec nsenter --target=%d --mount --net --pid env -i PATH=/var/sbin:/var/bin:%s/bin:%s \\
+        ETCDCTL_API=3 ETCDCTL_ENDPOINTS=%s://127.0.0.1:2379 %s "$@"
+      """;
+
+  private static final String CERTIFICATES =
+      "ETCDCTL_CACERT=/var/pki/etcd/ca.crt ETCDCTL_CERT=/var/pki/etcd/healthcheck-client.crt"
+          + " ETCDCTL_KEY=/var/pki/etcd/healthcheck-client.key";
+
   private final Map<String, String> placeholders = new HashMap<>();
-  private final long init;
+  private final Path files;
+  private final Path login;
+  private final String scheme;
 
   /**
-   * Starts member 1, 2 or 3.
+   * Boots node 1, 2 or 3, without starting etcd. Writes {@code logins/NAME} for lab/e2e/follow.
    *
    * @param programs the directory with etcd, etcdctl and etcdutl
-   * @param wal the separate WAL directory, or an empty string
+   * @param tls whether the URLs use TLS. The caller provides the certificates in /var/pki/etcd
    */
-  Node(Namespaces network, Path directory, Path programs, int number, String wal) throws Exception {
-    Path files = Files.createDirectories(directory.resolve("m" + number));
+  Node(Namespaces network, Path directory, Path programs, int number, boolean tls) throws Exception {
+    files = Files.createDirectories(directory.resolve("m" + number));
+    scheme = tls ? "https" : "http";
     Process process =
         network.start(
             "abc".substring(number - 1, number),
-            files.resolve("etcd.log"),
+            files.resolve("init.log"),
             List.of(
                 "unshare",
                 "--pid",
                 "--mount-proc",
                 "--kill-child",
-                "sh",
+                "bash",
                 "-ec",
                 INIT,
                 "init",
                 files.toString(),
                 programs.toString()));
     await("the node has booted").until(() -> Files.exists(files.resolve("booted")));
-    init = process.children().findFirst().orElseThrow().pid();
-    Files.writeString(files.resolve("default/etcd"), SETTINGS.formatted(number, wal));
+    long init = process.children().findFirst().orElseThrow().pid();
+    login = directory.resolve("logins/m" + number);
+    install(login, LOGIN.formatted(init, Tool.distribution(), System.getenv("PATH"), scheme, tls ? CERTIFICATES : ""));
+    install(files.resolve("sbin/systemctl"), SYSTEMCTL);
+    install(files.resolve("sbin/journalctl"), JOURNALCTL);
+    Files.writeString(files.resolve("default/etcd"), SETTINGS.formatted(number, scheme));
     fill("=MEMBER", "=m" + number);
-    fill("https://ADDRESS:", "http://10.99.%d.2:".formatted(number));
-    fill("WAL= ", "WAL=" + wal + " ");
+    fill("https://ADDRESS:", "%s://10.99.%d.2:".formatted(scheme, number));
     fill(
         "https://ADDRESS2:2379,https://ADDRESS3:2379",
         IntStream.rangeClosed(1, 3)
             .filter(other -> other != number)
-            .mapToObj("http://10.99.%d.2:2379"::formatted)
+            .mapToObj(other -> "%s://10.99.%d.2:2379".formatted(scheme, other))
             .collect(Collectors.joining(",")));
-    run("start_etcd");
+  }
+
+  private static void install(Path program, String script) throws Exception {
+    // If this process wrote the file, a concurrent fork could keep it open, and it would not run.
+    Tool.run("sh", "-c", "printf %s \"$1\" | install -D /dev/stdin \"$0\"", program.toString(), script);
+  }
+
+  /** Returns the directory that the node sees as /var. */
+  Path files() {
+    return files;
+  }
+
+  /** Adds a line to etcd's settings, which applies at the next start. */
+  void configure(String setting) throws IOException {
+    Files.writeString(files.resolve("default/etcd"), setting + "\n", StandardOpenOption.APPEND);
   }
 
   /** Sets the text that replaces a placeholder in the runbook's blocks. */
@@ -126,26 +171,13 @@ final class Node {
   /** Runs commands in a new, prepared shell, and asserts that they do not exit that shell. */
   Tool.Result attempt(String commands) throws Exception {
     String script =
-        SYSTEMCTL
+        "ETCDCTL_ENDPOINTS+=,%s://localhost:2379".formatted(scheme)
             + block("This member")
             + block("For systemd")
             + block("Functions")
             + commands
             + "\nstatus=$?; printf prompt; exit $status";
-    Tool.Result result =
-        Tool.run(
-            "nsenter",
-            "--target=" + init,
-            "--mount",
-            "--net",
-            "--pid",
-            "env",
-            "-i",
-            "PATH=/var/bin:%s/bin:%s".formatted(Tool.distribution(), System.getenv("PATH")),
-            "ETCDCTL_ENDPOINTS=http://127.0.0.1:2379,http://localhost:2379",
-            "bash",
-            "-c",
-            script);
+    Tool.Result result = Tool.run(login.toString(), "bash", "-c", script);
     assertThat(result.output()).endsWith("prompt");
     return new Tool.Result(result.status(), result.output().replaceFirst("prompt$", "").strip());
   }

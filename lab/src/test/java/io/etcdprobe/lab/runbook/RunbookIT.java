@@ -21,32 +21,19 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the procedures of docs/runbook.md on three real members. m2 has a separate WAL directory.
  * The script lab/e2e/runbook runs them on kubeadm.
  */
-class RunbookIT {
+class RunbookIT extends ThreeNodes {
 
   private static final String CAN_REMOVE =
       "ETCDCTL_ENDPOINTS=$OTHERS etcd-probe can-stop $NAME --purpose remove";
 
-  @AutoClose private Namespaces network;
-  private Node m1;
-  private Node m2;
-  private Node m3;
-
-  @BeforeAll
-  static void requireTools() {
-    Require.root();
-    Require.programs("ip", "ss", "nft", "unshare", "nsenter", "setpriv", "flock", "curl");
-    EtcdBuild.all().getLast().require();
-    Require.that(Files.exists(programs().resolve("etcdutl")), "etcdutl (see build/newer-peers)");
-  }
-
   @BeforeEach
   void startCluster(@TempDir Path directory) throws Exception {
-    network = new Namespaces("a", "b", "c");
-    m1 = new Node(network, directory, programs(), 1, "");
-    m2 = new Node(network, directory, programs(), 2, "/var/lib/fast/wal");
-    m3 = new Node(network, directory, programs(), 3, "");
-    m1.eventually("etcdctl put first 1");
-    assertClusterHas("first");
+    boot(directory, false);
+    m2.configure("ETCD_WAL_DIR=/var/lib/fast/wal");
+    m2.fill("WAL= ", "WAL=/var/lib/fast/wal ");
+    start();
+    // As with kubeadm, the first member lists only itself, so it starts a cluster of its own if it
+    // has no data.
     m1.run("sed -i 's/,m2=.*//' $CONFIG");
   }
 
@@ -238,19 +225,6 @@ class RunbookIT {
     assertThat(m2.run("etcdctl get key")).contains("right-value");
   }
 
-  private static Path programs() {
-    return EtcdBuild.all().getLast().etcd().resolveSibling(".");
-  }
-
-  private List<Node> nodes() {
-    return List.of(m1, m2, m3);
-  }
-
-  private static void add(Node node) throws Exception {
-    node.step("Add 1");
-    node.step("Add 2");
-  }
-
   /** Asserts that etcd stays down for 25 times the supervisor's restart delay. */
   private static void pause(Node node) {
     await("etcd stays down")
@@ -261,19 +235,5 @@ class RunbookIT {
 
   private static long revision(String output) {
     return Long.parseLong(output.replaceFirst("(?s).* has \"Revision\" : (\\d+).*", "$1"));
-  }
-
-  /** Asserts that each member sees three voters and exactly these keys. */
-  private void assertClusterHas(String... keys) {
-    for (Node node : nodes()) {
-      await("the member has all keys")
-          .untilAsserted(() -> {
-            assertThat(node.run("etcdctl get '' --prefix --keys-only").split("\\s+", -1))
-                .containsExactlyInAnyOrder(keys);
-            assertThat(node.run("etcdctl member list").lines())
-                .hasSize(3)
-                .allMatch(line -> line.matches(".*, started,.*false"));
-          });
-    }
   }
 }

@@ -1,0 +1,322 @@
+package io.etcdprobe.lab.runbook;
+
+import static io.etcdprobe.testing.Waits.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.etcdprobe.testing.MemoryDirectory;
+import io.etcdprobe.testing.Programs;
+import io.etcdprobe.testing.Require;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.awaitility.core.ConditionTimeoutException;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Injects a fault into three plain members with TLS, follows what {@code check} prints under Next,
+ * and asks etcdctl whether the cluster is healthy. lab/e2e/README.md describes the method.
+ *
+ * <p>The printed commands run without etcdctl and sysstat. The runbook's procedures get etcdctl and
+ * etcdutl, as etcd's own package provides them.
+ */
+class NextStepsIT extends ThreeNodes {
+
+  private static final Path SCRIPTS = Path.of("e2e").toAbsolutePath();
+  private static final long QUOTA = 64_000_000;
+
+  /** How often the user runs check. A busy machine can put another finding first. */
+  private static final int ROUNDS = 5;
+
+  private static final List<String> CERTIFICATES =
+      List.of("etcd/server", "etcd/peer", "etcd/healthcheck-client", "apiserver-etcd-client");
+
+  /** Succeeds if all three members vote, accept writes, have room and still have the first key. */
+  private static final String HEALTHY =
+      """
+      ( set -e -o pipefail
+        test "$(etcdctl member list | grep -c ', started,.*false$')" = 3
+        test -z "$(etcdctl alarm list)"
+        etcdctl endpoint status --cluster -w json | jq -e 'all(.Status.dbSize < 0.8 * %d)'
+        for n in 1 2 3; do
+          export ETCDCTL_ENDPOINTS=https://10.99.$n.2:2379
+          etcdctl put written $n
+          etcdctl get first | grep first
+        done )"""
+          .formatted(QUOTA);
+
+  @TempDir(factory = MemoryDirectory.class)
+  private Path directory;
+
+  /** What the user does when a step has no command, or names a procedure of the runbook. */
+  private interface Response {
+    void to(Screen screen) throws Exception;
+  }
+
+  /** The output of lab/e2e/follow. */
+  private record Screen(String text) {
+
+    /** Returns whether a sentence under Next that applies has this pattern. */
+    boolean tells(String pattern) {
+      return Pattern.compile("(?m)^> .*(" + pattern + ")").matcher(text).find();
+    }
+  }
+
+  @BeforeAll
+  static void requireMoreTools() {
+    Require.programs("script", "openssl", "jq", "iptables", "cc", "losetup", "mkfs.ext4");
+    Require.that(Files.isDirectory(Path.of("/usr/include/fuse3")), "libfuse3-dev");
+  }
+
+  @BeforeEach
+  void bootNodes() throws Exception {
+    boot(directory, true);
+    host(
+        "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 3650"
+            + " -subj /CN=ca -keyout ca.key -out ca.crt");
+    for (Node node : nodes()) {
+      Path pki = Files.createDirectories(node.files().resolve("pki/etcd"));
+      Files.copy(directory.resolve("ca.crt"), pki.resolve("ca.crt"));
+      for (String name : CERTIFICATES) {
+        issue(node, name, 8000);
+      }
+      node.run("chown -R 111 /var/pki");
+      node.configure(
+          """
+          ETCD_QUOTA_BACKEND_BYTES=%d
+          ETCD_TRUSTED_CA_FILE=/var/pki/etcd/ca.crt
+          ETCD_CERT_FILE=/var/pki/etcd/server.crt
+          ETCD_KEY_FILE=/var/pki/etcd/server.key
+          ETCD_PEER_TRUSTED_CA_FILE=/var/pki/etcd/ca.crt
+          ETCD_PEER_CERT_FILE=/var/pki/etcd/peer.crt
+          ETCD_PEER_KEY_FILE=/var/pki/etcd/peer.key"""
+              .formatted(QUOTA));
+    }
+  }
+
+  @Test
+  void clearsNospace() throws Exception {
+    start();
+    m1.eventually("while printf %1000000s | etcdctl put big; do :; done; etcdctl alarm list | grep NOSPACE");
+
+    follow("", _ -> {}, HEALTHY);
+  }
+
+  @Test
+  void shrinksAFragmentedDatabaseNearItsQuota() throws Exception {
+    start();
+    m1.eventually(
+        """
+        status() { etcdctl endpoint status -w json | jq -e ".[0].Status | $1"; }
+        until status '.dbSize > 0.86 * %d'; do printf %%1000000s | etcdctl put big; done
+        etcdctl compact --physical "$(status .header.revision)\""""
+            .formatted(QUOTA));
+
+    follow("", _ -> {}, HEALTHY);
+  }
+
+  @Test
+  void endsAnEventFlood() throws Exception {
+    start();
+    m2.run(
+        """
+        touch /var/flooding
+        while test -e /var/flooding; do
+          printf %200000s | etcdctl put /registry/events/billing/retry-$((++n)); sleep 0.1
+        done &>/dev/null &""");
+    m1.eventually("etcdctl get /registry/events/billing/retry-50 --keys-only | grep retry");
+
+    follow(
+        "events|not needed|no longer need",
+        screen -> {
+          if (screen.tells("events.*billing|billing.*events")) {
+            Files.deleteIfExists(m2.files().resolve("flooding"));
+          }
+        },
+        "test ! -e /var/flooding && " + HEALTHY);
+  }
+
+  /** Only the user's own CA can issue these certificates, so Next has to name each file. */
+  @Test
+  void renewsAllFourCertificates() throws Exception {
+    start();
+    for (String name : CERTIFICATES) {
+      issue(m1, name, 10);
+    }
+
+    follow(
+        "",
+        screen -> {
+          for (String name : CERTIFICATES) {
+            if (screen.text().matches("(?s).*\n(> |m1# )[^\n]*/var/pki/" + name + "\\.crt.*")) {
+              issue(m1, name, 8000);
+            }
+          }
+        },
+        "printf '%%s\\n' %s | xargs -I NAME openssl x509 -noout -checkend 7776000 -in %s/pki/NAME.crt && %s"
+            .formatted(String.join(" ", CERTIFICATES), m1.files(), HEALTHY));
+  }
+
+  @Test
+  void startsAMemberWithABadFlag() throws Exception {
+    start();
+    m1.configure("ETCD_QUOTA_BACKEND_BYTES=8Gi");
+    m1.run("systemctl restart etcd");
+    m1.eventually("journalctl | grep 8Gi");
+
+    follow(
+        "should run|will return",
+        screen -> {
+          if (screen.text().contains("QUOTA_BACKEND_BYTES") && screen.tells("/etc/default/etcd")) {
+            m1.run("sed -i /8Gi/d /etc/default/etcd");
+          }
+        },
+        HEALTHY);
+  }
+
+  @Test
+  void replacesAMemberThatLostItsData() throws Exception {
+    start();
+    m1.crash();
+    m1.run("rm -r $DATA/member; start_etcd");
+    m1.eventually("journalctl | grep 'already been bootstrapped'");
+
+    follow(
+        "lost its data|data is lost|data is gone",
+        screen -> {
+          if (screen.tells("Replace a member|replace-a-member")) {
+            m2.step("Save a snapshot");
+            // The runbook says so for a member that is already down.
+            m1.run(m1.block("Replace 1") + "test $? = 0 || stop_etcd");
+            m1.step("Replace 2");
+            add(m1);
+          }
+        },
+        HEALTHY);
+  }
+
+  @Test
+  void recoversFromALostQuorum() throws Exception {
+    start();
+    for (Node lost : List.of(m2, m3)) {
+      lost.crash();
+      lost.run("rm -r $DATA/member");
+    }
+
+    follow(
+        "gone for good",
+        screen -> {
+          if (screen.tells("Recover from a lost majority|recover-from-a-lost-majority")) {
+            m1.step("Recover");
+            m1.fill("SNAPSHOT_FILE", m1.run("ls /var/backups/*/snapshot.db"));
+            m1.step("Restore 1");
+            m1.step("Restore 2");
+            add(m2);
+            add(m3);
+          }
+        },
+        HEALTHY);
+  }
+
+  @Test
+  void stopsANoisyNeighbor() throws Exception {
+    startWithSimulatedDisk();
+    host("echo 50 0 >disk.settings");
+    String pid =
+        m1.run(
+            """
+            flock --no-fork /var/writing perl -MFcntl -e '$0 = "nightly-backup";
+              sysopen(F, "/var/lib/etcd/backup", O_WRONLY | O_CREAT | O_SYNC);
+              sysseek(F, 0, 0) while syswrite(F, "x" x 32e6)' &>/dev/null &
+            echo $!""");
+    m1.eventually("test -s /var/lib/etcd/backup");
+
+    follow(
+        "",
+        screen -> {
+          if (screen.tells("nightly-backup.*pid " + pid + "\\b")) {
+            m1.attempt("kill " + pid);
+          }
+        },
+        "flock --nonblock %s/writing true && %s".formatted(m1.files(), HEALTHY));
+  }
+
+  /** Nothing can repair the disk, so clients that have all endpoints must stop waiting for it. */
+  @Test
+  void protectsClientsFromAHangingDisk() throws Exception {
+    startWithSimulatedDisk();
+    String served =
+        """
+        export ETCDCTL_ENDPOINTS=https://10.99.1.2:2379,https://10.99.2.2:2379,https://10.99.3.2:2379
+        seq 30 | xargs -n 1 sh -c 'etcdctl put written $0 || exit 255' &&
+          ! ss -Htnp state established dst 10.99.1.2:2379 | grep etcdctl""";
+    m2.run("ETCDCTL_ENDPOINTS=https://10.99.1.2:2379 etcdctl watch written &>/dev/null &");
+    m2.eventually("ss -Htnp state established dst 10.99.1.2:2379 | grep etcdctl");
+    host("echo 0 1000000000 >disk.settings");
+    m2.eventually("etcdctl put written 0");
+
+    follow("If yes|still hangs", _ -> {}, served);
+  }
+
+  /**
+   * Follows Next on m1 until the fault is gone.
+   *
+   * @param facts a pattern for the conditions under Next that are true
+   * @param fixed commands that succeed on m2 when the fault is gone
+   */
+  private void follow(String facts, Response response, String fixed) throws Exception {
+    assertThat(m2.attempt(fixed).status()).as("the fault has an effect").isNotZero();
+    StringBuilder screens = new StringBuilder();
+    for (int round = 0; round < ROUNDS; round++) {
+      String screen =
+          Programs.run(
+              new ProcessBuilder(SCRIPTS + "/follow", directory + "/logins", "m1", facts),
+              Duration.ofMinutes(10));
+      System.out.print(screen);
+      screens.append(screen);
+      assertThat(screen).as("every program exists").doesNotContainPattern("(?m)^! exit 12[67]");
+      response.to(new Screen(screen));
+      try {
+        await("the fault is gone").atMost(Duration.ofSeconds(15)).untilAsserted(() -> m2.run(fixed));
+        return;
+      } catch (ConditionTimeoutException notYet) {
+        screens.append(notYet.getMessage()).append('\n');
+      }
+    }
+    fail("Next did not lead to a healthy cluster:%n%s", screens);
+  }
+
+  /** Puts m1's data on lab/e2e/disk.c, whose process that node cannot see. */
+  private void startWithSimulatedDisk() throws Exception {
+    assumeTrue(Files.exists(Path.of("/dev/fuse")) && Files.exists(Path.of("/dev/loop-control")));
+    host(
+        "cc -I/usr/include/fuse3 -o disk %s/disk.c -lfuse3 && touch disk.fuse disk.settings && mkfs.ext4 -q disk.data 4G"
+            .formatted(SCRIPTS));
+    Process disk =
+        network.start(
+            "r",
+            directory.resolve("disk.log"),
+            List.of("env", "-C", directory.toString(), "./disk", "disk.data", "disk.settings", directory + "/disk.fuse"));
+    Path file = Path.of("/proc/" + disk.pid() + "/root" + directory, "disk.fuse");
+    await("the disk is there").until(() -> Files.size(file) > 0);
+    String device = host("losetup --find --show " + file).strip();
+    // A device that is detached while it is mounted goes away with the node.
+    m1.run("mount %1$s $DATA; losetup --detach %1$s; chown 111:111 $DATA".formatted(device));
+    start();
+  }
+
+  private void issue(Node node, String name, int hours) throws Exception {
+    int number = nodes().indexOf(node) + 1;
+    host("%1$s/issue ca m%2$d/pki/%3$s m%2$d 10.99.%2$d.2 %4$d".formatted(SCRIPTS, number, name, hours));
+  }
+
+  private String host(String commands) throws Exception {
+    return Programs.run(new ProcessBuilder("sh", "-c", commands).directory(directory.toFile()));
+  }
+}
