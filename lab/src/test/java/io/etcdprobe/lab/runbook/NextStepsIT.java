@@ -2,6 +2,7 @@ package io.etcdprobe.lab.runbook;
 
 import static io.etcdprobe.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.fail;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.awaitility.core.ConditionTimeoutException;
+import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -105,7 +107,7 @@ class NextStepsIT extends ThreeNodes {
     start();
     m1.eventually("while printf %1000000s | etcdctl put big; do :; done; etcdctl alarm list | grep NOSPACE");
 
-    follow("", _ -> {}, HEALTHY);
+    follow("", _ -> {}, this::assertHealthy);
   }
 
   @Test
@@ -118,7 +120,7 @@ class NextStepsIT extends ThreeNodes {
         etcdctl compact --physical "$(status .header.revision)\""""
             .formatted(QUOTA));
 
-    follow("", _ -> {}, HEALTHY);
+    follow("", _ -> {}, this::assertHealthy);
   }
 
   @Test
@@ -133,13 +135,16 @@ class NextStepsIT extends ThreeNodes {
     m1.eventually("etcdctl get /registry/events/billing/retry-50 --keys-only | grep retry");
 
     follow(
-        "events|not needed|no longer need",
+        "",
         screen -> {
-          if (screen.tells("events.*billing|billing.*events")) {
+          if (screen.tells("[Ss]top the client") && screen.text().contains("events/billing")) {
             Files.deleteIfExists(m2.files().resolve("flooding"));
           }
         },
-        "test ! -e /var/flooding && " + HEALTHY);
+        () -> {
+          m2.run("test ! -e /var/flooding");
+          assertHealthy();
+        });
   }
 
   /** Only the user's own CA can issue these certificates, so Next has to name each file. */
@@ -154,13 +159,17 @@ class NextStepsIT extends ThreeNodes {
         "",
         screen -> {
           for (String name : CERTIFICATES) {
-            if (screen.text().matches("(?s).*\n(> |m1# )[^\n]*/var/pki/" + name + "\\.crt.*")) {
+            if (screen.tells("/var/pki/" + name + ".crt")) {
               issue(m1, name, 8000);
             }
           }
         },
-        "printf '%%s\\n' %s | xargs -I NAME openssl x509 -noout -checkend 7776000 -in %s/pki/NAME.crt && %s"
-            .formatted(String.join(" ", CERTIFICATES), m1.files(), HEALTHY));
+        () -> {
+          for (String name : CERTIFICATES) {
+            m1.run("openssl x509 -noout -checkend $((90 * 86400)) -in /var/pki/" + name + ".crt");
+          }
+          assertHealthy();
+        });
   }
 
   @Test
@@ -170,14 +179,7 @@ class NextStepsIT extends ThreeNodes {
     m1.run("systemctl restart etcd");
     m1.eventually("journalctl | grep 8Gi");
 
-    follow(
-        "should run|will return",
-        screen -> {
-          if (screen.text().contains("QUOTA_BACKEND_BYTES") && screen.tells("/etc/default/etcd")) {
-            m1.run("sed -i /8Gi/d /etc/default/etcd");
-          }
-        },
-        HEALTHY);
+    follow("should run", _ -> {}, this::assertHealthy);
   }
 
   @Test
@@ -188,9 +190,9 @@ class NextStepsIT extends ThreeNodes {
     m1.eventually("journalctl | grep 'already been bootstrapped'");
 
     follow(
-        "lost its data|data is lost|data is gone",
+        "lost its data",
         screen -> {
-          if (screen.tells("Replace a member|replace-a-member")) {
+          if (screen.tells("Replace a member")) {
             m2.step("Save a snapshot");
             // The runbook says so for a member that is already down.
             m1.run(m1.block("Replace 1") + "test $? = 0 || stop_etcd");
@@ -198,7 +200,7 @@ class NextStepsIT extends ThreeNodes {
             add(m1);
           }
         },
-        HEALTHY);
+        this::assertHealthy);
   }
 
   @Test
@@ -212,7 +214,7 @@ class NextStepsIT extends ThreeNodes {
     follow(
         "gone for good",
         screen -> {
-          if (screen.tells("Recover from a lost majority|recover-from-a-lost-majority")) {
+          if (screen.tells("Recover from a lost majority")) {
             m1.step("Recover");
             m1.fill("SNAPSHOT_FILE", m1.run("ls /var/backups/*/snapshot.db"));
             m1.step("Restore 1");
@@ -221,7 +223,7 @@ class NextStepsIT extends ThreeNodes {
             add(m3);
           }
         },
-        HEALTHY);
+        this::assertHealthy);
   }
 
   @Test
@@ -231,20 +233,19 @@ class NextStepsIT extends ThreeNodes {
     String pid =
         m1.run(
             """
-            flock --no-fork /var/writing perl -MFcntl -e '$0 = "nightly-backup";
+            perl -MFcntl -e '$0 = "nightly-backup";
               sysopen(F, "/var/lib/etcd/backup", O_WRONLY | O_CREAT | O_SYNC);
               sysseek(F, 0, 0) while syswrite(F, "x" x 32e6)' &>/dev/null &
             echo $!""");
     m1.eventually("test -s /var/lib/etcd/backup");
 
     follow(
-        "",
-        screen -> {
-          if (screen.tells("nightly-backup.*pid " + pid + "\\b")) {
-            m1.attempt("kill " + pid);
-          }
-        },
-        "flock --nonblock %s/writing true && %s".formatted(m1.files(), HEALTHY));
+        "can wait",
+        _ -> {},
+        () -> {
+          m1.run("! grep -s '^State:.[DRS]' /proc/" + pid + "/status");
+          assertHealthy();
+        });
   }
 
   /** Nothing can repair the disk, so clients that have all endpoints must stop waiting for it. */
@@ -261,17 +262,17 @@ class NextStepsIT extends ThreeNodes {
     host("echo 0 1000000000 >disk.settings");
     m2.eventually("etcdctl put written 0");
 
-    follow("If yes|still hangs", _ -> {}, served);
+    follow("still hangs", _ -> {}, () -> m2.run(served));
   }
 
   /**
    * Follows Next on m1 until the fault is gone.
    *
    * @param facts a pattern for the conditions under Next that are true
-   * @param fixed commands that succeed on m2 when the fault is gone
+   * @param fixed asserts that the fault is gone
    */
-  private void follow(String facts, Response response, String fixed) throws Exception {
-    assertThat(m2.attempt(fixed).status()).as("the fault has an effect").isNotZero();
+  private void follow(String facts, Response response, ThrowingRunnable fixed) throws Exception {
+    assertThatThrownBy(fixed::run, "the fault has no effect").isInstanceOf(AssertionError.class);
     StringBuilder screens = new StringBuilder();
     for (int round = 0; round < ROUNDS; round++) {
       String screen =
@@ -283,13 +284,17 @@ class NextStepsIT extends ThreeNodes {
       assertThat(screen).as("every program exists").doesNotContainPattern("(?m)^! exit 12[67]");
       response.to(new Screen(screen));
       try {
-        await("the fault is gone").atMost(Duration.ofSeconds(15)).untilAsserted(() -> m2.run(fixed));
+        await("the fault is gone").atMost(Duration.ofSeconds(15)).untilAsserted(fixed);
         return;
       } catch (ConditionTimeoutException notYet) {
         screens.append(notYet.getMessage()).append('\n');
       }
     }
     fail("Next did not lead to a healthy cluster:%n%s", screens);
+  }
+
+  private void assertHealthy() throws Exception {
+    m2.run(HEALTHY);
   }
 
   /** Puts m1's data on lab/e2e/disk.c, whose process that node cannot see. */
