@@ -81,7 +81,7 @@ class LayersTest {
         "cli.fleet"),
     EXPLAIN("core.explain", "watch.explain", "export.text.explain", "cli.explain"),
     PREFLIGHT("core.preflight", "watch.preflight", "export.text.preflight", "cli.preflight"),
-    CANSTOP("core.canstop", "export.text.canstop", "cli.canstop"),
+    CANSTOP("core.canstop", "export.text.canstop", "cli.canstop", "cli.gate"),
     ATTRIBUTION("core.attribution", "fsync.host.usage", "export.text.top", "cli.top"),
     /** Shared packages that every feature may use. This is not a feature itself. */
     SHARED(

@@ -3,6 +3,10 @@ package io.etcdprobe.cli.canstop;
 import static io.etcdprobe.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.cli.gate.Handover;
+import io.etcdprobe.cli.gate.Holds;
+import io.etcdprobe.cli.gate.Reports;
+import io.etcdprobe.cli.gate.StopGate;
 import io.etcdprobe.core.canstop.StopAnswer;
 import io.etcdprobe.core.canstop.StopPurpose;
 import io.etcdprobe.core.watch.history.History;

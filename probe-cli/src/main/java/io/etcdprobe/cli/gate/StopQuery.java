@@ -1,4 +1,4 @@
-package io.etcdprobe.cli.canstop;
+package io.etcdprobe.cli.gate;
 
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.core.canstop.ClusterAvailability;

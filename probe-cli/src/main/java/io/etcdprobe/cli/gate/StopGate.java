@@ -1,4 +1,4 @@
-package io.etcdprobe.cli.canstop;
+package io.etcdprobe.cli.gate;
 
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.core.canstop.ClusterAvailability;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The stop is allowed only if two conditions are met. First, it has looked safe for 3s. Second,
  * fresh data confirms that it is safe. Data is fresh if it was read after polling started.
  */
-final class StopGate {
+public final class StopGate {
 
   private static final long SECOND = 1_000_000_000L;
   private static final long POLL_MILLIS = 500;
@@ -73,7 +73,7 @@ final class StopGate {
    * @param progress the callback for each intermediate answer while the member cannot be stopped
    *     yet
    */
-  StopGate(
+  public StopGate(
       Reports reports,
       @Nullable String member,
       StopPurpose purpose,
@@ -97,7 +97,7 @@ final class StopGate {
    *
    * @param wait the maximum time to wait, counted from the creation of this object
    */
-  StopAnswer await(Duration wait) throws UsageException, ProbeException, InterruptedException {
+  public StopAnswer await(Duration wait) throws UsageException, ProbeException, InterruptedException {
     return repeat(wait, this::handOver);
   }
 
@@ -151,7 +151,7 @@ final class StopGate {
    *
    * @param time how long the hold lasts after this method returns
    */
-  StopAnswer awaitHolding(Duration wait, Holds holds, Duration time)
+  public StopAnswer awaitHolding(Duration wait, Holds holds, Duration time)
       throws UsageException, ProbeException, InterruptedException {
     return repeat(
         wait,

@@ -1,4 +1,4 @@
-package io.etcdprobe.cli.canstop;
+package io.etcdprobe.cli.gate;
 
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.settings.AccessOptions;
@@ -15,7 +15,7 @@ import java.time.Duration;
  * Provides the cluster reports that {@code can-stop} uses for its answer. The command either
  * monitors the cluster itself or gets the reports from a running sidecar.
  */
-interface Reports {
+public interface Reports {
 
   /**
    * Returns the latest report, and starts collecting new data for later reports.
@@ -83,7 +83,7 @@ interface Reports {
      *
      * @param access the certificates and user for connecting to the sidecar
      */
-    OfSidecar(String address, AccessOptions access) {
+    public OfSidecar(String address, AccessOptions access) {
       this.address = address;
       this.access = access;
     }

@@ -1,4 +1,4 @@
-package io.etcdprobe.cli.canstop;
+package io.etcdprobe.cli.gate;
 
 import io.etcdprobe.core.canstop.ClusterAvailability;
 import io.etcdprobe.core.canstop.ClusterAvailability.HoldReading;

@@ -1,4 +1,4 @@
-package io.etcdprobe.cli.canstop;
+package io.etcdprobe.cli.gate;
 
 import io.etcdprobe.core.canstop.ClusterAvailability;
 import io.etcdprobe.core.canstop.MemberAvailability;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Moves the leadership away from the member that is to be stopped. It tries only once, because the
  * leader rejects writes during each attempt.
  */
-final class Handover {
+public final class Handover {
 
   /** Sends the MoveLeader request. */
   interface Request {
@@ -55,7 +55,7 @@ final class Handover {
    * Returns a {@code Handover} that sends its MoveLeader request to a real etcd cluster, using the
    * given connections.
    */
-  static Handover through(MemberSources sources) {
+  public static Handover through(MemberSources sources) {
     return new Handover((leader, targetId) -> {
       try (MemberSource source = sources.source(leader)) {
         return source.moveLeader(targetId).error();

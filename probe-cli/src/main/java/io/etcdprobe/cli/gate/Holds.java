@@ -1,4 +1,4 @@
-package io.etcdprobe.cli.canstop;
+package io.etcdprobe.cli.gate;
 
 import io.etcdprobe.cli.common.ExitStatus;
 import io.etcdprobe.core.canstop.StopAnswer;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * Acquires and releases the hold, which is the cluster-wide lock for stopping a member. It uses the
  * first endpoint that responds.
  */
-final class Holds implements AutoCloseable {
+public final class Holds implements AutoCloseable {
 
   /**
    * The clients for the lock key, one per endpoint. The first client is the one that got the most
@@ -47,7 +47,7 @@ final class Holds implements AutoCloseable {
    *
    * @param holder the name of the lock's owner. Other callers see this name
    */
-  Holds(MemberSources sources, List<URI> endpoints, String holder, InstantSource clock) {
+  public Holds(MemberSources sources, List<URI> endpoints, String holder, InstantSource clock) {
     this.keys = new ArrayList<>(endpoints.stream().map(sources::hold).toList());
     this.holder = holder;
     this.clock = clock;
@@ -197,7 +197,7 @@ final class Holds implements AutoCloseable {
    * @return the exit status
    * @throws ProbeException if the etcd key that stores the hold cannot be read or deleted
    */
-  int release(@Nullable String member, PrintStream out) throws ProbeException {
+  public int release(@Nullable String member, PrintStream out) throws ProbeException {
     try {
       HoldKey.Entry entry = read().orElse(null);
       if (entry == null) {
