@@ -87,6 +87,14 @@ public final class Lab {
     for (String leftover : Scratch.removeLeftovers(options.disks())) {
       System.err.println("lab: removed " + leftover + ", left by a run that was killed");
     }
+    if (options.defragMib() > 0) {
+      Optional<String> lacking = ControlPlane.missing();
+      if (lacking.isPresent()) {
+        throw new IOException("--defrag " + lacking.get());
+      }
+      System.out.print(new DefragComparison(options, options.defragMib(), System.err).run().text());
+      return EXIT_OK;
+    }
     if (options.protect() != null) {
       return measureProtection(options, options.protect(), scenarios);
     }

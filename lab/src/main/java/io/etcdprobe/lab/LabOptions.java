@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param protect the value of the sidecars' {@code --protect} option. If it is set, the lab
  *     measures the effect of that option. If it is null, the lab scores the monitoring tool's
  *     findings.
+ * @param defragMib the database size for the comparison of defragmentations, or 0 for none
  * @param output the files to keep from each run
  * @param list whether to list the scenarios instead of running them
  * @param earlier the results of earlier runs to evaluate instead of running scenarios
@@ -43,6 +44,7 @@ public record LabOptions(
     int graceSeconds,
     int settleSeconds,
     @Nullable String protect,
+    int defragMib,
     PlayOutput output,
     boolean list,
     EarlierPlays earlier) {
@@ -100,6 +102,7 @@ public record LabOptions(
     Path prometheus = null;
     Path alertRules = null;
     String protect = null;
+    int defragMib = 0;
     boolean list = false;
     Path next = null;
     List<Path> explained = new ArrayList<>();
@@ -128,6 +131,7 @@ public record LabOptions(
           }
         }
         case "--protect" -> protect = value;
+        case "--defrag" -> defragMib = number(option, value, 2);
         case "--probe" -> probe = value;
         case "--scenarios" -> scenarios = Path.of(value);
         case "--plays" -> plays = number(option, value, 1);
@@ -165,6 +169,7 @@ public record LabOptions(
         grace,
         settle,
         protect,
+        defragMib,
         new PlayOutput(json, keep, prometheus, alertRules, traces),
         list,
         new EarlierPlays(List.copyOf(explained), probe));

@@ -72,7 +72,8 @@ final class Testbed implements AutoCloseable {
     return ready;
   }
 
-  private Running start(Cluster.Plan plan) throws IOException, InterruptedException {
+  /** Replaces the cluster with a new one. */
+  Running start(Cluster.Plan plan) throws IOException, InterruptedException {
     close();
     Cleanup owner = new Cleanup("lab");
     cleanup = owner;

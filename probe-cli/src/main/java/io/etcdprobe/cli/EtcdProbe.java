@@ -4,6 +4,7 @@ import io.etcdprobe.cli.canstop.CanStopCommand;
 import io.etcdprobe.cli.check.CheckCommand;
 import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.compare.CompareCommand;
+import io.etcdprobe.cli.defrag.DefragCommand;
 import io.etcdprobe.cli.disk.DiskCommand;
 import io.etcdprobe.cli.explain.ExplainCommand;
 import io.etcdprobe.cli.ioping.IopingHelp;
@@ -45,6 +46,7 @@ public final class EtcdProbe {
           CompareCommand.class,
           PreflightCommand.class,
           CanStopCommand.class,
+          DefragCommand.class,
           SidecarCommand.class,
           IopingHelp.class,
           CompletionCommand.class);

@@ -82,6 +82,7 @@ class LayersTest {
     EXPLAIN("core.explain", "watch.explain", "export.text.explain", "cli.explain"),
     PREFLIGHT("core.preflight", "watch.preflight", "export.text.preflight", "cli.preflight"),
     CANSTOP("core.canstop", "export.text.canstop", "cli.canstop", "cli.gate"),
+    DEFRAG("core.defrag", "export.text.defrag", "cli.defrag"),
     ATTRIBUTION("core.attribution", "fsync.host.usage", "export.text.top", "cli.top"),
     /** Shared packages that every feature may use. This is not a feature itself. */
     SHARED(
@@ -164,6 +165,15 @@ class LayersTest {
                   "core.watch.fleet",
                   "cli.fleet"),
               "can-stop runs a short watch and reads the history, or asks the sidecars"),
+          new Allowed(
+              Feature.DEFRAG,
+              List.of(
+                  "watch.live.loop",
+                  "watch.engine",
+                  "core.canstop",
+                  "export.text.canstop",
+                  "cli.gate"),
+              "defrag watches the cluster, and asks can-stop before each member"),
           new Allowed(
               Feature.WATCH,
               List.of("core.canstop"),
@@ -431,6 +441,7 @@ class LayersTest {
         "ioping",
         "watch",
         "canstop",
+        "defrag",
         "top",
         "sidecar",
         "preflight",
@@ -444,6 +455,7 @@ class LayersTest {
                 "ioping",
                 "watch",
                 "canstop",
+                "defrag",
                 "top",
                 "sidecar",
                 "preflight",

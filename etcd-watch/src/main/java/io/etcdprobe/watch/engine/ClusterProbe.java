@@ -338,6 +338,11 @@ public final class ClusterProbe implements AutoCloseable {
   public WatchReport evaluateForStop() {
     watch.inspect();
     watch.compareHashes();
+    return evaluateWithFreeSpace();
+  }
+
+  /** Evaluates the cluster, and adds the free disk space of the members on this machine. */
+  public WatchReport evaluateWithFreeSpace() {
     return space.complete(evaluate());
   }
 

@@ -12,6 +12,7 @@ import io.etcdprobe.core.canstop.StopAnswer;
 import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.common.json.Json;
 import io.etcdprobe.core.common.json.JsonErrors;
+import io.etcdprobe.core.defrag.DefragReport;
 import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.disk.compare.Comparison;
 import io.etcdprobe.core.explain.Explanation;
@@ -93,6 +94,10 @@ public record DocumentType<R extends Record>(String name, Class<R> type) {
   public static final DocumentType<StopAnswer> CAN_STOP =
       new DocumentType<>("can-stop", StopAnswer.class);
 
+  /** The plan or the result of {@code etcd-probe defrag}. */
+  public static final DocumentType<DefragReport> DEFRAG =
+      new DocumentType<>("defrag", DefragReport.class);
+
   /** One line in a sidecar's event log. The line records a change in a finding. */
   public static final DocumentType<FindingEvent> EVENT =
       new DocumentType<>("event", FindingEvent.class);
@@ -121,7 +126,8 @@ public record DocumentType<R extends Record>(String name, Class<R> type) {
           HISTORY,
           EVENT,
           PROTECTION,
-          CAN_STOP);
+          CAN_STOP,
+          DEFRAG);
 
   /** Returns the name and version of the format, such as {@code etcd-probe/disk/v1}. */
   public String schema() {

@@ -78,7 +78,7 @@ public final class ClientLoad implements AutoCloseable {
    * Fills the database with the given number of MiB. Each value is written to a new key. The
    * clients that {@code ClientLoad} runs later do not read or write these keys.
    */
-  static void fill(Gateway gateway, List<String> urls, int mib) throws IOException {
+  static void fill(Gateway gateway, List<String> urls, String prefix, int mib) throws IOException {
     byte[] value = new byte[FILL_BYTES];
     new Random(SEED).nextBytes(value);
     String text = Base64.getEncoder().encodeToString(value);
@@ -86,7 +86,7 @@ public final class ClientLoad implements AutoCloseable {
     for (int done = 0; done < all; done += urls.size()) {
       List<CompletableFuture<Boolean>> pending = new ArrayList<>();
       for (int i = 0; i < urls.size(); i++) {
-        String key = Gateway.base64("/fill/" + (done + i));
+        String key = Gateway.base64(prefix + (done + i));
         String body = "{\"key\":\"" + key + "\",\"value\":\"" + text + "\"}";
         pending.add(gateway.send(urls.get(i), "/v3/kv/put", body, FILL_TIMEOUT));
       }

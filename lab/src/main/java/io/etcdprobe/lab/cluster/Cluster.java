@@ -165,7 +165,7 @@ public final class Cluster {
   /** Starts all members, waits until each is healthy, and fills the database. */
   public void start() throws IOException, InterruptedException {
     startMembers();
-    ClientLoad.fill(gateway, gateways(), plan.databaseMib());
+    ClientLoad.fill(gateway, gateways(), "/fill/", plan.databaseMib());
   }
 
   private void startMembers() throws IOException, InterruptedException {
@@ -237,6 +237,19 @@ public final class Cluster {
         "/v3/kv/compaction",
         "{\"revision\":\"" + revision + "\",\"physical\":true}",
         Duration.ofSeconds(60));
+  }
+
+  /** Adds free space to the database files, until m1's file has about the given size in MiB. */
+  public void fragment(int mib) throws IOException, InterruptedException {
+    Member first = member("m1");
+    double inUse = metric(first, "etcd_mvcc_db_total_size_in_use_in_bytes");
+    ClientLoad.fill(gateway, gateways(), "/free/", mib - (int) (inUse / (1 << 20)));
+    post(
+        first,
+        "/v3/kv/deleterange",
+        "{\"key\":\"%s\",\"range_end\":\"%s\"}"
+            .formatted(Gateway.base64("/free/"), Gateway.base64("/free0")));
+    compact(first);
   }
 
   public void defragment(Member member) throws IOException, InterruptedException {

@@ -128,7 +128,7 @@ public final class LabCertificates {
   }
 
   /** Returns the TLS command-line options for the monitoring tool under test. */
-  List<String> watchdogOptions() {
+  public List<String> watchdogOptions() {
     return List.of(
         "--cacert", ca.toString(), "--cert", certificate.toString(), "--key", key.toString());
   }

@@ -194,21 +194,25 @@ class RunbookIT {
 
   @Test
   @Concurrent
-  void clearsNospaceOnlyAfterAllMembersAreDefragmented() throws Exception {
+  void clearsNospaceWithAMemberDownAndWithAllMembers() throws Exception {
+    String fill = "printf %200000s | etcdctl put big; etcdctl alarm list | grep NOSPACE";
+    String defrag = m1.block("Free space").strip() + " --yes";
     m1.run("stop_etcd; echo ETCD_QUOTA_BACKEND_BYTES=2000000 >>$CONFIG; start_etcd");
-    m1.eventually("printf %200000s | etcdctl put big; etcdctl alarm list | grep NOSPACE");
+    m1.eventually(fill);
     m3.crash();
     m1.eventually("etcdctl get first");
 
+    assertThat(m1.attempt(defrag).output()).contains("m3 is not available");
     // The shorter timeout only ends the wait for m3 sooner.
-    assertThat(m1.attempt(m1.block("Free space").replace("=5m", "=5s")).status()).isNotZero();
-    assertThat(m1.run("etcdctl alarm list")).contains("NOSPACE");
+    m1.run(m1.block("Clear the alarm while").replace("=5m", "=5s"));
+    m1.eventually("etcdctl put meanwhile 1");
 
     m3.run("start_etcd");
-    m3.eventually("etcdctl del big");
-    m1.step("Free space");
+    m3.eventually("etcdctl get meanwhile");
+    m1.eventually(fill);
+    m1.run(defrag);
     m1.eventually("etcdctl put again 1");
-    assertClusterHas("first", "again");
+    assertClusterHas("first", "big", "meanwhile", "again");
   }
 
   @Test

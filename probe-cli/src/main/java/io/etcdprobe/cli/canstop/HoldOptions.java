@@ -2,10 +2,8 @@ package io.etcdprobe.cli.canstop;
 
 import io.etcdprobe.cli.common.DurationText;
 import io.etcdprobe.cli.common.UsageException;
+import io.etcdprobe.cli.gate.Holds;
 import io.etcdprobe.core.common.text.OneLine;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -22,7 +20,6 @@ final class HoldOptions {
   private static final Duration MIN_HOLD = Duration.ofSeconds(30);
 
   private static final Duration MAX_HOLD = Duration.ofDays(1);
-  private static final Path HOST_NAME = Path.of("/proc/sys/kernel/hostname");
 
   @Option(
       names = "--hold",
@@ -65,10 +62,6 @@ final class HoldOptions {
   }
 
   String holder() {
-    try {
-      return OneLine.brief(holder == null ? Files.readString(HOST_NAME).strip() : holder);
-    } catch (IOException unknown) {
-      return "unknown host";
-    }
+    return holder == null ? Holds.hostName() : OneLine.brief(holder);
   }
 }

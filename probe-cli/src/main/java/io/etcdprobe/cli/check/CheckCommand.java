@@ -75,7 +75,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "check",
     description = {
-      "Check the etcd on this node, or a remote cluster, for current and past trouble.",
+      "Check a local or remote cluster for current and past trouble.",
       "Stores nothing in etcd. Without etcd, checks the machine as a future member."
     },
     exitCodeList = {"0:OK", "1:WARNING", "2:CRITICAL", "3:UNKNOWN: no result, or a usage error"})

@@ -188,6 +188,11 @@ public final class Handover {
                 answer.verdict(), "the leadership was moved to " + movedTo + why, List.of()));
   }
 
+  /** Returns the name of the member that took over the leadership, or null if none did. */
+  public @Nullable String movedTo() {
+    return movedBack ? null : movedTo;
+  }
+
   private StopAnswer fail(
       StopAnswer yes, MemberAvailability successor, String why, List<Step> advice) {
     failed = true;

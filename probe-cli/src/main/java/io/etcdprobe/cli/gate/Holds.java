@@ -12,8 +12,11 @@ import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.client.grpc.HoldKey;
 import io.etcdprobe.watch.live.loop.MemberSources;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -51,6 +54,15 @@ public final class Holds implements AutoCloseable {
     this.keys = new ArrayList<>(endpoints.stream().map(sources::hold).toList());
     this.holder = holder;
     this.clock = clock;
+  }
+
+  /** Returns this machine's name, which is the default name of a holder. */
+  public static String hostName() {
+    try {
+      return OneLine.brief(Files.readString(Path.of("/proc/sys/kernel/hostname")).strip());
+    } catch (IOException unknown) {
+      return "unknown host";
+    }
   }
 
   /**

@@ -97,7 +97,8 @@ public final class StopGate {
    *
    * @param wait the maximum time to wait, counted from the creation of this object
    */
-  public StopAnswer await(Duration wait) throws UsageException, ProbeException, InterruptedException {
+  public StopAnswer await(Duration wait)
+      throws UsageException, ProbeException, InterruptedException {
     return repeat(wait, this::handOver);
   }
 

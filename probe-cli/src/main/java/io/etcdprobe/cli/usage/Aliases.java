@@ -103,7 +103,8 @@ public final class Aliases {
       }
     }
     // These commands find all members by default.
-    if (command.optionsMap().containsKey("--no-discover") || command.name().equals("can-stop")) {
+    if (command.optionsMap().containsKey("--no-discover")
+        || Set.of("can-stop", "defrag").contains(command.name())) {
       alias(
           "--cluster",
           null,

@@ -118,12 +118,20 @@ final class QuorumCheck {
 
   private List<StopReason> defragmented() {
     List<MemberAvailability> busy =
-        where(others, voter -> voter.service().state() == ServingState.DEFRAGMENTING);
+        where(
+            others,
+            voter ->
+                purpose.rolling()
+                    ? !voter.serves()
+                    : voter.service().state() == ServingState.DEFRAGMENTING);
     if (!busy.isEmpty()) {
       return List.of(StopReason.no(states(busy)));
     }
     List<StopReason> reasons =
-        new ArrayList<>(stale(where(voters, MemberAvailability::votes), needed));
+        new ArrayList<>(
+            stale(
+                where(voters, MemberAvailability::votes),
+                purpose.rolling() ? serving(voters) : needed));
     if (serving(others) < needed) {
       reasons.add(
           StopReason.note(

@@ -9,13 +9,23 @@ import org.jspecify.annotations.Nullable;
  *
  * @param kind the maintenance operation
  * @param version the target version of an upgrade; null for other purposes
+ * @param rolling whether all members are defragmented in turn, from one machine. All other voters
+ *     must then be serving, and the caller warns if it cannot see the member's free disk space
  */
-public record StopPurpose(Kind kind, @Nullable EtcdVersion version) {
+public record StopPurpose(Kind kind, @Nullable EtcdVersion version, boolean rolling) {
 
   /** A restart of the member's process or machine. */
   public static final StopPurpose RESTART = new StopPurpose(Kind.RESTART, null);
 
+  /** One member's turn in {@code etcd-probe defrag}. */
+  public static final StopPurpose ROLLING_DEFRAG = new StopPurpose(Kind.DEFRAG, null, true);
+
   private static final String UPGRADE = "upgrade=";
+
+  /** Creates the purpose of a single stop. */
+  public StopPurpose(Kind kind, @Nullable EtcdVersion version) {
+    this(kind, version, false);
+  }
 
   /** The maintenance operation that is performed on a member. */
   public enum Kind implements Keyed {

@@ -47,7 +47,7 @@ final class VolumeSpaceCheck {
       // database. Otherwise, the member needs room for about one WAL segment, and a running member
       // normally has that.
       reasons.add(
-          copied > SEGMENT_BYTES
+          copied > SEGMENT_BYTES && !purpose.rolling()
               ? new StopReason(
                   StopVerdict.UNKNOWN,
                   "the defragmentation needs "

@@ -418,6 +418,25 @@ class StopJudgeTest {
   }
 
   @Test
+  void aRollingDefragmentationNeedsAllVotersButNotTheFreeSpaceOfOtherNodes() {
+    ClusterAvailability unseen =
+        change(change(healthy(3), "m2", "dbInUseBytes", 900_000_000L), "m2", "freeSpace", null);
+
+    assertThat(rolling(unseen).verdict()).isEqualTo(StopVerdict.YES);
+    assertThat(rolling(Clusters.of(SERVING, SERVING, DOWN)).reasons())
+        .contains(StopReason.no("m3 is not responding"));
+  }
+
+  private static StopAnswer rolling(ClusterAvailability cluster) {
+    return StopJudge.judge(
+        Instant.EPOCH,
+        cluster,
+        cluster.find("m2").getFirst(),
+        StopPurpose.ROLLING_DEFRAG,
+        StallRanking.NONE);
+  }
+
+  @Test
   void checksFreeSpaceForDefragmentationAndRestart() {
     ClusterAvailability large = change(healthy(3), "m2", "dbInUseBytes", 900_000_000L);
 

@@ -264,7 +264,7 @@ public final class MemberGrpc implements AutoCloseable {
     return call(method, message, reading, timeout.toNanos());
   }
 
-  private <Q, A, T> ReadResult<T> call(
+  <Q, A, T> ReadResult<T> call(
       MethodDescriptor<Q, A> method, Q message, Function<A, T> reading, long timeoutNanos) {
     long start = System.nanoTime();
     Deadline deadline = Deadline.after(timeoutNanos, TimeUnit.NANOSECONDS);

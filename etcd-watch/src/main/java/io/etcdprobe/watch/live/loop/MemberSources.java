@@ -9,6 +9,7 @@ import io.etcdprobe.watch.client.access.ClientUrl;
 import io.etcdprobe.watch.client.access.Credentials;
 import io.etcdprobe.watch.client.grpc.HoldKey;
 import io.etcdprobe.watch.client.grpc.KeyWatch;
+import io.etcdprobe.watch.client.grpc.MemberDatabase;
 import io.etcdprobe.watch.client.grpc.MemberGrpc;
 import io.etcdprobe.watch.client.http.CertificateReader;
 import io.etcdprobe.watch.client.http.MemberHttp;
@@ -150,6 +151,11 @@ public final class MemberSources implements AutoCloseable {
    */
   public HoldKey hold(URI endpoint) {
     return new HoldKey(new MemberGrpc(endpoint, credentials, timeout, transport.threads()));
+  }
+
+  /** Creates a client that compacts and defragments the member at an endpoint. */
+  public MemberDatabase database(URI endpoint) {
+    return new MemberDatabase(new MemberGrpc(endpoint, credentials, timeout, transport.threads()));
   }
 
   /**

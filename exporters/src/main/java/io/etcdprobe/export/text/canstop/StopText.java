@@ -36,6 +36,11 @@ public final class StopText {
             advice(answer).flatMap(List::stream).toList()));
   }
 
+  /** Returns the reasons that determine the verdict, without their advice. */
+  public static String reasons(StopAnswer answer) {
+    return texts(decisive(answer));
+  }
+
   /** Returns the verdict and its reasons, followed by notes or the next step. */
   public static String full(StopAnswer answer, Style style) {
     StringBuilder text = new StringBuilder();

@@ -1,0 +1,152 @@
+package io.etcdprobe.cli.defrag;
+
+import static io.etcdprobe.testing.Waits.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.etcdprobe.cli.ProbeProcess;
+import io.etcdprobe.cli.ProbeProcess.Result;
+import io.etcdprobe.cli.Tmux;
+import io.etcdprobe.testing.Concurrent;
+import io.etcdprobe.testing.EtcdBuild;
+import io.etcdprobe.testing.EtcdCluster;
+import io.etcdprobe.testing.EtcdMember;
+import io.etcdprobe.testing.MemoryDirectory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntFunction;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Tests {@code defrag} on real clusters. */
+class DefragIT {
+
+  private static final String QUOTA = "--quota-backend-bytes=4000000";
+
+  @TempDir(factory = MemoryDirectory.class)
+  Path data;
+
+  private ProbeProcess start(EtcdCluster cluster, String... words) throws Exception {
+    List<String> all = new ArrayList<>(List.of("defrag", "--endpoints", cluster.url(0)));
+    all.addAll(List.of(words));
+    return ProbeProcess.start(data, List.of(), all.toArray(String[]::new));
+  }
+
+  /** Writes until etcd raises NOSPACE. */
+  private static void fill(EtcdMember member, IntFunction<String> key) {
+    try {
+      for (int i = 0; i < 1000; i++) {
+        member.put(key.apply(i), new byte[100_000]);
+      }
+    } catch (IOException full) {
+      // The wait below fails if this was another error.
+    }
+    await("the alarm").until(() -> member.ctl("alarm", "list").contains("NOSPACE"));
+  }
+
+  @Concurrent
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
+  void clearsNospaceOnlyWithPermissionToCompact(EtcdBuild build) throws Exception {
+    try (EtcdCluster cluster = new EtcdCluster(build, data, 3, QUOTA)) {
+      EtcdMember m1 = cluster.member(0);
+      m1.ctl("put", "kept", "value");
+      fill(m1, _ -> "rewritten");
+
+      Result uncompacted = start(cluster, "--yes").await();
+      Result unconfirmed = start(cluster, "--compact").await();
+      assertThat(uncompacted.status()).as(uncompacted.out()).isEqualTo(2);
+      assertThat(uncompacted.text()).contains("sudo etcd-probe defrag --compact");
+      assertThat(unconfirmed.status()).isEqualTo(3);
+      assertThat(unconfirmed.text()).contains("Nothing was changed", "add --yes");
+      assertThat(m1.ctl("get", "kept", "--rev=2")).contains("value");
+
+      Result fixed = start(cluster, "--compact", "--yes").await();
+      assertThat(fixed.status()).as(fixed.out()).isZero();
+      assertThat(fixed.text())
+          .contains("Writes work again", "moved the leadership", "--auto-compaction-retention");
+      for (EtcdMember member : cluster.members()) {
+        member.put("after", new byte[100_000]);
+      }
+      assertThat(m1.ctl("alarm", "list")).isBlank();
+      assertThat(m1.ctl("get", "kept")).contains("value");
+      assertThat(start(cluster, "--yes").await().out()).startsWith("OK  Nothing to do");
+    }
+  }
+
+  @Concurrent
+  @Test
+  void stopsBeforeTheNextMemberOnCtrlCOrWhenAMemberIsDown() throws Exception {
+    try (EtcdCluster cluster = new EtcdCluster(data, 3, QUOTA)) {
+      EtcdMember m1 = cluster.member(0);
+      cluster.lead(0);
+      for (int i = 0; i < 20; i++) {
+        m1.put("rewritten", new byte[100_000]);
+      }
+      m1.ctl("compact", "--physical", "21");
+
+      ProbeProcess interrupted = start(cluster, "--yes");
+      interrupted.until("the hold is taken", () -> !m1.ctl("get", "etcd-probe/hold").isBlank());
+      interrupted.signal("INT");
+      assertThat(interrupted.await().out()).startsWith("UNKNOWN  Interrupted.");
+      assertThat(m1.ctl("get", "etcd-probe/hold")).isBlank();
+
+      ProbeProcess losing = start(cluster, "--yes", "--format=json");
+      losing.until("a member is done", () -> losing.stderr().matches("(?s).*\\[1/.* to .* in .*"));
+      cluster.member(2).kill();
+      JsonNode stopped = new ObjectMapper().readTree(losing.await().out());
+      assertThat(stopped.at("/status").asText()).as("%s", stopped).isEqualTo("critical");
+      assertThat(stopped.findValuesAsText("action")).startsWith("done").endsWith("planned");
+      assertThat(m1.ctl("get", "etcd-probe/hold")).isBlank();
+    }
+  }
+
+  @Concurrent
+  @Test
+  void needsTheRootRoleAndKeepsTheAlarmIfCurrentKeysFillTheDatabase() throws Exception {
+    try (EtcdCluster cluster = new EtcdCluster(data, 1, QUOTA)) {
+      EtcdMember m1 = cluster.member(0);
+      fill(m1, i -> "key" + i);
+      for (String command :
+          List.of("user add root:secret", "user add plain:secret", "auth enable")) {
+        m1.ctl(command.split(" ", -1));
+      }
+      String login = "--password-file=" + Files.writeString(data.resolve("password"), "secret");
+
+      Result denied = start(cluster, "--compact", "--yes", "--user=plain", login).await();
+      assertThat(denied.status()).isEqualTo(3);
+      assertThat(denied.errLines().getLast()).contains("nothing was changed", "root role");
+      assertThat(m1.ctl("--user=root:secret", "get", "key0", "--rev=2", "--keys-only"))
+          .contains("key0");
+
+      Result full = start(cluster, "--compact", "--yes", "--user=root", login).await();
+      assertThat(full.status()).as(full.out()).isEqualTo(2);
+      assertThat(full.text()).contains("Current keys fill", "sudo etcd-probe top --stored");
+      assertThat(m1.ctl("--user=root:secret", "alarm", "list")).contains("NOSPACE");
+    }
+  }
+
+  @Concurrent
+  @Test
+  void asksOnATerminalAndWarnsBeforePausingTheOnlyMember() throws Exception {
+    try (EtcdCluster cluster = new EtcdCluster(data, 1, QUOTA)) {
+      fill(cluster.member(0), _ -> "rewritten");
+      try (Tmux terminal = new Tmux(data, "defrag", "--compact", "--endpoints", cluster.url(0))) {
+        assertThat(terminal.awaitText("Continue? [y/N]")).contains("the only voting member");
+
+        terminal.press("y");
+        terminal.press("Enter");
+
+        assertThat(terminal.awaitText("exit status"))
+            .contains("OK  Writes work again", "exit status 0");
+      }
+      cluster.member(0).put("after", new byte[100_000]);
+    }
+  }
+}
