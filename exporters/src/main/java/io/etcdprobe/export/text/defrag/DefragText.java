@@ -322,6 +322,10 @@ public final class DefragText {
           Step.of("etcd cannot defragment a learner. Promote or remove " + fullest.name() + "."),
           AGAIN);
     }
+    if (fullest.action() == Action.SKIPPED && fullest.afterBytes() < 0.9 * fullest.beforeBytes()) {
+      return List.of(
+          Step.of(fullest.name() + " was not in the plan, but can shrink. Run this command again."));
+    }
     return report.history()
         ? List.of(
             Step.run(
