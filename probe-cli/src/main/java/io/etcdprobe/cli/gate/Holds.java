@@ -1,4 +1,4 @@
-package io.etcdprobe.cli.canstop;
+package io.etcdprobe.cli.gate;
 
 import io.etcdprobe.cli.common.ExitStatus;
 import io.etcdprobe.core.canstop.StopAnswer;
@@ -12,8 +12,11 @@ import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.client.grpc.HoldKey;
 import io.etcdprobe.watch.live.loop.MemberSources;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -30,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * Acquires and releases the hold, which is the cluster-wide lock for stopping a member. It uses the
  * first endpoint that responds.
  */
-final class Holds implements AutoCloseable {
+public final class Holds implements AutoCloseable {
 
   /**
    * The clients for the lock key, one per endpoint. The first client is the one that got the most
@@ -47,10 +50,19 @@ final class Holds implements AutoCloseable {
    *
    * @param holder the name of the lock's owner. Other callers see this name
    */
-  Holds(MemberSources sources, List<URI> endpoints, String holder, InstantSource clock) {
+  public Holds(MemberSources sources, List<URI> endpoints, String holder, InstantSource clock) {
     this.keys = new ArrayList<>(endpoints.stream().map(sources::hold).toList());
     this.holder = holder;
     this.clock = clock;
+  }
+
+  /** Returns this machine's name, which is the default name of a holder. */
+  public static String hostName() {
+    try {
+      return OneLine.brief(Files.readString(Path.of("/proc/sys/kernel/hostname")).strip());
+    } catch (IOException unknown) {
+      return "unknown host";
+    }
   }
 
   /**
@@ -197,7 +209,7 @@ final class Holds implements AutoCloseable {
    * @return the exit status
    * @throws ProbeException if the etcd key that stores the hold cannot be read or deleted
    */
-  int release(@Nullable String member, PrintStream out) throws ProbeException {
+  public int release(@Nullable String member, PrintStream out) throws ProbeException {
     try {
       HoldKey.Entry entry = read().orElse(null);
       if (entry == null) {
