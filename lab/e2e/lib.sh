@@ -80,7 +80,6 @@ kubectl() { node exec kubectl --request-timeout=5s "$@"; }
 ctl() { node exec "${etcd}ctl" --cacert="$state/pki/ca.crt" --cert="$state/pki/client.crt" --key="$state/pki/client.key" "$@"; }
 has() { retry 240 "the API server to return $*" kubectl get configmap "$@"; }
 voters() { (($(ctl member list | grep -c ' started.*false$') == $1)); }
-await_stable_cluster() { shell 'etcd-probe can-stop $NAME --endpoints $OTHERS --purpose remove --wait 2m'; }
 api_server_stopped() { ! node exec pgrep -x kube-apiserver; }
 
 # Prints the runbook's code block that starts with this comment, with its placeholders filled in.
@@ -144,7 +143,14 @@ start_cluster() {
   "$here/issue" "$state/pki/ca" "$state/pki/client" client $node_ip 8000
   join 2 "$@"
   join 3 "$@"
-  await_stable_cluster
+}
+
+# Starts an API server on m2's host, as a second control plane node has.
+start_second_api_server() {
+  local flags
+  mapfile -t flags < <(node exec sed -n 's/^ *- --/--/p' /etc/kubernetes/manifests/kube-apiserver.yaml)
+  node exec nsenter --net=/run/netns/m2 unshare --uts setsid --fork sh -c 'hostname m2 && echo $$ >"$0" && exec "$@"' \
+    "$state/apiserver.pid" kube-apiserver "${flags[@]}" --advertise-address="$(address_of 2)" &>"$state/logs/m2-apiserver.log"
 }
 
 # Sends all output to the log, except for descriptor 3, and removes the node at the end.

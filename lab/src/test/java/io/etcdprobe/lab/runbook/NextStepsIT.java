@@ -34,7 +34,7 @@ class NextStepsIT extends ThreeNodes {
   private static final long QUOTA = 64_000_000;
 
   /** How often the user runs check. A busy machine can put another finding first. */
-  private static final int ROUNDS = 5;
+  private static final int ROUNDS = Integer.getInteger("rounds", 5);
 
   private static final List<String> CERTIFICATES =
       List.of("etcd/server", "etcd/peer", "etcd/healthcheck-client", "apiserver-etcd-client");
@@ -260,6 +260,7 @@ class NextStepsIT extends ThreeNodes {
     m2.run("ETCDCTL_ENDPOINTS=https://10.99.1.2:2379 etcdctl watch written &>/dev/null &");
     m2.eventually("ss -Htnp state established dst 10.99.1.2:2379 | grep etcdctl");
     host("echo 0 1000000000 >disk.settings");
+    m1.eventually("! etcdctl put written 0");
     m2.eventually("etcdctl put written 0");
 
     follow("still hangs", _ -> {}, () -> m2.run(served));
@@ -273,24 +274,23 @@ class NextStepsIT extends ThreeNodes {
    */
   private void follow(String facts, Response response, ThrowingRunnable fixed) throws Exception {
     assertThatThrownBy(fixed::run, "the fault has no effect").isInstanceOf(AssertionError.class);
-    StringBuilder screens = new StringBuilder();
+    Throwable reason = null;
     for (int round = 0; round < ROUNDS; round++) {
       String screen =
           Programs.run(
               new ProcessBuilder(SCRIPTS + "/follow", directory + "/logins", "m1", facts),
               Duration.ofMinutes(10));
       System.out.print(screen);
-      screens.append(screen);
       assertThat(screen).as("every program exists").doesNotContainPattern("(?m)^! exit 12[67]");
       response.to(new Screen(screen));
       try {
         await("the fault is gone").atMost(Duration.ofSeconds(15)).untilAsserted(fixed);
         return;
       } catch (ConditionTimeoutException notYet) {
-        screens.append(notYet.getMessage()).append('\n');
+        reason = notYet;
       }
     }
-    fail("Next did not lead to a healthy cluster:%n%s", screens);
+    fail("Next did not lead to a healthy cluster. The test's output has the screens.", reason);
   }
 
   private void assertHealthy() throws Exception {
@@ -308,11 +308,12 @@ class NextStepsIT extends ThreeNodes {
             "r",
             directory.resolve("disk.log"),
             List.of("env", "-C", directory.toString(), "./disk", "disk.data", "disk.settings", directory + "/disk.fuse"));
-    Path file = Path.of("/proc/" + disk.pid() + "/root" + directory, "disk.fuse");
-    await("the disk is there").until(() -> Files.size(file) > 0);
-    String device = host("losetup --find --show " + file).strip();
+    String attach = "nsenter --target=%d --mount losetup --find --show %s/disk.fuse".formatted(disk.pid(), directory);
+    await("the disk is there")
+        .until(() -> Files.size(Path.of("/proc/" + disk.pid() + "/root" + directory, "disk.fuse")) > 0);
+    String device = host(attach).strip();
     // A device that is detached while it is mounted goes away with the node.
-    m1.run("mount %1$s $DATA; losetup --detach %1$s; chown 111:111 $DATA".formatted(device));
+    m1.run("mount %1$s $DATA; losetup --detach %1$s && chown 111 $DATA/lost+found $DATA".formatted(device));
     start();
   }
 

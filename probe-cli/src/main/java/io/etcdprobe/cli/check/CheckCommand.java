@@ -256,21 +256,29 @@ public final class CheckCommand extends ProbeCommand {
       settings.requireNodeMember();
     }
     LocalEtcd etcd = settings.local();
-    if (!settings.endpointsGiven() && StoppedMember.nothingRuns(settings)) {
+    if (!settings.endpointsChosen() && StoppedMember.nothingRuns(settings)) {
       return etcd == null ? checkMachine() : checkStopped(etcd, settings);
     }
     try {
-      return run(settings, place(settings), past(settings));
-    } catch (ProbeException unreachable) {
-      // A member that exits at each start has a process for a moment, but never opens its port.
+      CheckReport report = run(settings, place(settings), past(settings));
       if (etcd == null
-          || !etcd.ofNode()
-          || settings.endpointsGiven()
-          || LocalEndpoint.isListening(ClientUrl.of(etcd.endpoint()))) {
+          || Objects.requireNonNull(report.watch()).respondingCount() > 0
+          || !hasExited(etcd, settings)) {
+        return report;
+      }
+    } catch (ProbeException unreachable) {
+      if (etcd == null || !hasExited(etcd, settings)) {
         throw unreachable;
       }
-      return checkStopped(etcd, settings);
     }
+    return checkStopped(etcd, settings);
+  }
+
+  /** A member that exits at each start has a process for a moment, and may even open its port. */
+  private static boolean hasExited(LocalEtcd etcd, Settings settings) {
+    return etcd.ofNode()
+        && !settings.endpointsChosen()
+        && !LocalEndpoint.isListening(ClientUrl.of(etcd.endpoint()));
   }
 
   /** Fits the steps that were added after the engine's report, or without one. */

@@ -248,7 +248,8 @@ public final class Settings {
         continue;
       }
       // sudo removes the variables that a value may have come from.
-      if (given(setting) && shell.user() != Shell.User.SERVICE) {
+      boolean kept = shell.user() == Shell.User.ROOT && EtcdctlVariables.isOrigin(value.origin());
+      if (given(setting) && !kept && shell.user() != Shell.User.SERVICE) {
         options.addAll(Step.of("").words(setting.option()).value(value.text()).command());
       }
       // etcdctl would resolve a link in another process's files against the node's root.
@@ -264,6 +265,21 @@ public final class Settings {
   /** Returns whether the user named endpoints, by an option, a file or a variable. */
   public boolean endpointsGiven() {
     return given(ClusterOptions.ENDPOINTS);
+  }
+
+  /**
+   * Returns whether the user asked for certain endpoints, and not just for this node's member. On a
+   * node, ETCDCTL_ENDPOINTS is often set to that member for every shell.
+   */
+  public boolean endpointsChosen() {
+    SettingValue value = get(ClusterOptions.ENDPOINTS);
+    boolean onlyTheNode =
+        value != null
+            && EtcdctlVariables.isOrigin(value.origin())
+            && !value.text().contains(",")
+            && local != null
+            && local.ofNode();
+    return endpointsGiven() && !onlyTheNode;
   }
 
   /**

@@ -286,9 +286,8 @@ public record PastText(CheckReport present) {
                 && reason.cause() != Cause.MEMBER_REMOVED
                 && Headline.of(watch)
                     .finding()
-                    .map(Finding::cause)
-                    .filter(MISSING::contains)
-                    .isPresent());
+                    .map(finding -> MISSING.contains(finding.cause()))
+                    .orElse(true));
     return lead(
         withRows(
             List.of(new Item(Topic.LOG, status, when + "etcd " + error.text())), present.earlier()),
