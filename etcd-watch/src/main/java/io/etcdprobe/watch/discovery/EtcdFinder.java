@@ -571,6 +571,7 @@ public final class EtcdFinder {
             " ",
             process.isK3s() ? "k3s" : "etcd",
             Objects.requireNonNullElse(data, ""),
+            process.cgroups().contains("kubepods") ? "pod" : "host",
             Objects.requireNonNullElse(settings.value("cert-file"), ""));
     return Layout.ALL.stream()
         .filter(layout -> layout.signature().matcher(traits).find())

@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
  *
  * @param name the name shown to the user
  * @param signature the pattern that recognizes a process of this distribution. It is matched
- *     against the program, the data directory and the server certificate's path
+ *     against the program, the data directory, the word "pod" if it runs in one, and the server
+ *     certificate's path
  * @param marker a path that exists if the distribution is installed
  * @param settingsFile the pod manifest, environment file or configuration file with etcd's options.
  *     It is empty if there is no such file that we can parse
@@ -83,7 +84,7 @@ record Layout(
               UNIT_LOG),
           new Layout(
               "kubeadm",
-              Pattern.compile("/etcd/server\\.crt$"),
+              Pattern.compile("(/kubernetes/pki| pod .*)/etcd/server\\.crt$"),
               "/etc/kubernetes/pki/etcd",
               "/etc/kubernetes/manifests/etcd.yaml",
               tls("/var/lib/etcd", "/etc/kubernetes/pki/etcd/", "ca.crt", "server"),
