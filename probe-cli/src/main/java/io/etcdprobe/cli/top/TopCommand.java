@@ -1,5 +1,6 @@
 package io.etcdprobe.cli.top;
 
+import io.etcdprobe.cli.common.UserShell;
 import io.etcdprobe.export.text.top.StoredText;
 import io.etcdprobe.core.attribution.keys.StoredReport;
 import io.etcdprobe.cli.common.CommandHelp;
@@ -67,6 +68,7 @@ public final class TopCommand extends ProbeCommand {
 
   private static final Duration ONE_COUNT = Duration.ofSeconds(10);
   private static final Duration STORED_COUNT = Duration.ofSeconds(5);
+  private static final Duration LONGEST_STORED_COUNT = Duration.ofSeconds(30);
   private static final Duration LIVE_COUNT = Duration.ofSeconds(3);
 
   @Mixin private final SettingOptions cluster = SettingOptions.of(ClusterOptions.ENDPOINTS);
@@ -77,7 +79,7 @@ public final class TopCommand extends ProbeCommand {
       names = "--stored",
       description = {
         "show live data, history, free space and the largest prefixes",
-        "Reads at most 20 MB per second for --duration (default: 5s), and estimates the rest."
+        "Reads at most 20 MB per second for --duration (default: 5s to 30s), and estimates the rest."
       })
   private boolean stored;
 
@@ -125,7 +127,7 @@ public final class TopCommand extends ProbeCommand {
       AccessOptions.announce(settings);
       StopSignals.handle(this::stop, () -> {});
       if (stored) {
-        printStored(sources, endpoints);
+        printStored(sources, endpoints, settings);
         return ExitStatus.OK;
       }
       if (length == null && format.isText() && Screen.live()) {
@@ -146,14 +148,15 @@ public final class TopCommand extends ProbeCommand {
     return ExitStatus.OK;
   }
 
-  private void printStored(MemberSources sources, List<URI> endpoints) throws Exception {
+  private void printStored(MemberSources sources, List<URI> endpoints, Settings settings) throws Exception {
     ReadResult<StoredReport> result =
         reader(sources, endpoints)
-            .readStored(Tool.version(Version.number()), prefix, length == null ? STORED_COUNT : length);
-    StoredReport report = result.answer();
-    if (report == null) {
+            .readStored(Tool.version(Version.number()), prefix, length == null ? STORED_COUNT : length, length == null ? LONGEST_STORED_COUNT : length);
+    StoredReport counted = result.answer();
+    if (counted == null) {
       throw new ProbeException(reason(result));
     }
+    StoredReport report = counted.withNext(settings.installation(UserShell.get()).fit(counted.next()));
     format.print(
         out -> out.print(new StoredText(report).text(display.style())),
         out -> DocumentType.STORED.write(report, out));

@@ -106,7 +106,7 @@ class StoredIT {
 
       assertThat(run(member, "check", "--since=0s"))
           .contains("of live data (100% in /jobs/done/*)", "--quota-backend-bytes")
-          .doesNotContain(" del ", "etcd-probe defrag", "top --stored");
+          .doesNotContain(" del ", "--compact", "top --stored");
     }
   }
 
@@ -123,8 +123,8 @@ class StoredIT {
       }
 
       assertThat(check.get())
-          .contains("WARNING Database", "will be full in", "Stop the client that writes /locks/")
-          .contains("defrag --compact", "--auto-compaction-retention");
+          .contains("WARNING Database", "will be full in", "Stop the client that writes /locks/*")
+          .contains("defrag --compact");
     }
   }
 

@@ -50,13 +50,14 @@ public final class StoredKeys implements AutoCloseable {
   /**
    * Counts the keys with a prefix, or returns a one-line error for the user.
    *
-   * @param longest the time after which no request is started. The sizes are then estimated
+   * @param usual the time after which the count ends, once it has the number of keys. The sizes are then estimated
+   * @param longest that time while the keys are not {@linkplain StoredData#grouped grouped}
    * @param stop ends the count early when it returns true
    */
-  public ReadResult<StoredData> count(String prefix, Duration longest, BooleanSupplier stop)
+  public ReadResult<StoredData> count(String prefix, Duration usual, Duration longest, BooleanSupplier stop)
       throws InterruptedException {
     String kubernetes = KubernetesKeys.prefix(member);
-    KeyScan scan = new KeyScan(prefix.getBytes(UTF_8));
+    KeyScan scan = new KeyScan(prefix.getBytes(UTF_8), kubernetes);
     long start = System.nanoTime();
     long revision = 0;
     long roundTrip = Long.MAX_VALUE;
@@ -81,14 +82,18 @@ public final class StoredKeys implements AutoCloseable {
           Math.max(
               Math.max(MIN_PAUSE_NANOS, NANOS_PER_BYTE * bytes),
               PAUSE_FACTOR * busy);
-      if (++requests == MAX_REQUESTS
-          || System.nanoTime() + pause - start >= longest.toNanos()
-          || stop.getAsBoolean()) {
+      long elapsed = System.nanoTime() + pause - start;
+      boolean enough =
+          ++requests >= MAX_REQUESTS
+              || elapsed >= longest.toNanos()
+              || (elapsed >= usual.toNanos() && scan.grouped())
+              || stop.getAsBoolean();
+      if (enough && scan.countedAll()) {
         break;
       }
       TimeUnit.NANOSECONDS.sleep(pause);
     }
-    return ReadResult.answered(start, System.nanoTime(), scan.result(revision, kubernetes));
+    return ReadResult.answered(start, System.nanoTime(), scan.result(revision));
   }
 
   private static RangeRequest request(KeyScan.Request range, long revision) {

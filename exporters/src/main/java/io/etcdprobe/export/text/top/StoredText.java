@@ -61,6 +61,9 @@ public record StoredText(StoredReport report) {
     StoredData stored = report.stored();
     DatabaseSpace database = report.database();
     String scope = report.prefix().isEmpty() ? "" : " under " + report.prefix();
+    if (!stored.grouped()) {
+      return "The count ended too early to tell what is stored most";
+    }
     if (database != null && database.liveBytes() != null && database.historyBytes() != null) {
       if (database.freeBytes() > Math.max(database.liveBytes(), database.historyBytes())) {
         return "Free space is the largest part of the database file";
@@ -78,7 +81,7 @@ public record StoredText(StoredReport report) {
                     mark(stored.estimated()),
                     TopText.percent(stored.share(group)),
                     scope))
-        .orElse(stored.keys() == 0 ? "No keys are stored" + scope : "The keys have no prefixes");
+        .orElse(stored.keys() == 0 ? "No keys are stored" + scope : "No prefix stands out");
   }
 
   private void database(Page page, DatabaseSpace database) {

@@ -1,6 +1,5 @@
 package io.etcdprobe.core.watch.space;
 
-import io.etcdprobe.core.common.text.Etcdctl;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.member.Alarm;
 import io.etcdprobe.core.finding.Evidence;
@@ -33,6 +32,7 @@ public record SpaceAdvice(
   /** The largest quota that etcd recommends. */
   private static final long MAX_QUOTA = 8L << 30;
 
+  private static final String STORED = "sudo etcd-probe top --stored";
   private static final String DEFRAG = "sudo etcd-probe defrag";
   private static final String COMPACT = DEFRAG + " --compact";
 
@@ -58,7 +58,7 @@ public record SpaceAdvice(
                 List.of(
                     Step.run(
                         "See what fills the database, and how to make room",
-                        "sudo etcd-probe top --stored"))));
+                        STORED))));
   }
 
   /** Returns the steps if the keys cannot be counted. */
@@ -71,15 +71,15 @@ public record SpaceAdvice(
                     raiseQuota("If that frees too little, raise"))));
   }
 
-  /**
-   * Returns the steps for a count of all keys.
-   *
-   * @param endpoint the client URL of a member that responds
-   */
-  public List<Step> steps(StoredData stored, String endpoint) {
+  /** Returns the steps for a count of all keys. */
+  public List<Step> steps(StoredData stored) {
+    if (!stored.grouped()) {
+      return afterWriter(
+          withoutKeys().orElse(List.of(Step.run("Count the keys for longer", STORED + " --duration 2m"))));
+    }
     return space == null
         ? stepsWithoutAccess()
-        : afterWriter(withoutKeys().orElse(withKeys(space, stored, endpoint)));
+        : afterWriter(withoutKeys().orElse(withKeys(space, stored)));
   }
 
   private List<Step> afterWriter(List<Step> steps) {
@@ -104,7 +104,7 @@ public record SpaceAdvice(
     return space.inUseBytes() <= quota(space) / 2 ? Optional.of(defragment()) : Optional.empty();
   }
 
-  private List<Step> withKeys(DatabaseSpace sizes, StoredData stored, String endpoint) {
+  private List<Step> withKeys(DatabaseSpace sizes, StoredData stored) {
     double quota = quota(sizes);
     long live = sizes.liveBytes(stored);
     long history = sizes.inUseBytes() - live;
@@ -117,7 +117,7 @@ public record SpaceAdvice(
     }
     Optional<StoredGroup> events = events(stored, 1 - room / live);
     if (events.isPresent()) {
-      return deleteEvents(stored, events.get(), endpoint);
+      return deleteEvents(stored, events.get());
     }
     List<Step> steps = new ArrayList<>();
     boolean relief = alarm && sizes.bytes() - live >= WORTHWHILE * quota;
@@ -129,7 +129,7 @@ public record SpaceAdvice(
     }
     steps.add(raiseQuota(growing ? "To gain time, raise" : "Live data fills it, so raise"));
     if (alarm && !relief) {
-      steps.add(Etcdctl.step("Then disarm the alarm", endpoint, "alarm disarm"));
+      steps.add(Step.run("Then disarm the alarm. This skips members with nothing to free", DEFRAG));
     }
     if (!growing) {
       String keys = stored.largest().map(StoredGroup::name).orElse("the keys");
@@ -151,10 +151,12 @@ public record SpaceAdvice(
         Step.run(
             (growing ? "To gain time, discard" : "Discard") + " the history" + andDisarm(),
             COMPACT));
-    if (stored.kubernetesPrefix() == null) {
+    if (!growing && stored.kubernetesPrefix() == null) {
       steps.add(
-          Step.of(
-              "To keep it from filling again, set --auto-compaction-retention to 1h or less."));
+          Step.changeFlags(
+              "To keep it from filling again, compact hourly. Change one member at a time",
+              Step.EACH_MEMBER,
+              List.of("--auto-compaction-retention=1h")));
     } else if (!growing) {
       steps.add(
           Step.run(
@@ -181,12 +183,11 @@ public record SpaceAdvice(
                 .orElse(all));
   }
 
-  private List<Step> deleteEvents(StoredData stored, StoredGroup events, String endpoint) {
+  private List<Step> deleteEvents(StoredData stored, StoredGroup events) {
     return List.of(
-        Etcdctl.step(
+        Step.etcdctl(
                 (growing ? "To gain time, delete" : "Delete")
                     + " the events, which are only for information",
-                endpoint,
                 "del --command-timeout 5m --prefix")
             .value(stored.kubernetesPrefix() + "/" + events.name().replace("*", "")),
         Step.run("Free their space" + andDisarm(), COMPACT),
@@ -197,9 +198,14 @@ public record SpaceAdvice(
   }
 
   private Step raiseQuota(String opening) {
-    return space != null && quota(space) >= MAX_QUOTA
-        ? Step.of("etcd recommends no larger quota, so move data to another cluster.")
-        : Step.of(opening + " --quota-backend-bytes.");
+    long quota = space == null ? 0 : quota(space);
+    if (quota >= MAX_QUOTA) {
+      return Step.of("etcd recommends no larger quota, so move data to another cluster.");
+    }
+    return Step.changeFlags(
+        opening + " the quota, on one member at a time",
+        Step.EACH_MEMBER,
+        List.of("--quota-backend-bytes=" + (quota == 0 ? MAX_QUOTA : Math.min(2 * quota, MAX_QUOTA))));
   }
 
   private String andDisarm() {

@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param keys the exact number of keys
  * @param readKeys the number of keys whose size was read. If it is less than {@code keys}, the sizes
  *     are estimates
+ * @param grouped whether the count got far enough to tell which prefixes are large. If not, the
+ *     sizes can be far off
  * @param bytes the size of the keys and their values, in bytes
  * @param pageBytes the space that they need in the database file, in bytes. It is always an estimate
  * @param kubernetesPrefix the prefix of Kubernetes' keys, such as {@code /registry}; null if the
@@ -22,6 +24,7 @@ public record StoredData(
     long revision,
     long keys,
     long readKeys,
+    boolean grouped,
     long bytes,
     long pageBytes,
     @Nullable String kubernetesPrefix,
@@ -43,9 +46,16 @@ public record StoredData(
     return groups.stream().filter(group -> Objects.equals(group.parent(), name)).toList();
   }
 
-  /** Returns the largest group, narrowed down for as long as one part has most of its bytes. */
+  /**
+   * Returns the largest group, narrowed down for as long as one part has most of its bytes. Returns
+   * empty if the keys outside of all groups are larger.
+   */
   public Optional<StoredGroup> largest() {
-    return below(null).stream().findFirst().map(this::narrowed);
+    long rest = bytes - below(null).stream().mapToLong(StoredGroup::bytes).sum();
+    return below(null).stream()
+        .findFirst()
+        .filter(group -> grouped && group.bytes() >= rest)
+        .map(this::narrowed);
   }
 
   private StoredGroup narrowed(StoredGroup group) {

@@ -11,7 +11,6 @@ import org.junit.jupiter.api.Test;
 /** Tests the steps for a database with a quota of 100 MB. All sizes are in MB. */
 class SpaceAdviceTest {
   private static final long MB = 1_000_000;
-  private static final String ENDPOINT = "http://m1:2379";
 
   private static DatabaseSpace space(long file, long inUse) {
     return new DatabaseSpace(file * MB, (file - inUse) * MB, null, null, 100 * MB);
@@ -22,7 +21,7 @@ class SpaceAdviceTest {
   }
 
   private static StoredData stored(@Nullable String kubernetes, long live, StoredGroup... groups) {
-    return new StoredData(1, 1, 1, live * MB, live * MB, kubernetes, List.of(groups));
+    return new StoredData(1, 1, 1, true, live * MB, live * MB, kubernetes, List.of(groups));
   }
 
   private static StoredGroup group(String name, @Nullable String parent, long size) {
@@ -38,7 +37,7 @@ class SpaceAdviceTest {
   @Test
   void keepsTheHistoryIfFreeSpaceIsEnough() {
     assertThat(text(alarm(100, 30).steps())).contains("etcd-probe defrag]").doesNotContain("--compact");
-    assertThat(text(alarm(100, 65).steps(stored(null, 60), ENDPOINT)))
+    assertThat(text(alarm(100, 65).steps(stored(null, 60))))
         .contains("etcd-probe defrag]")
         .doesNotContain("--compact");
   }
@@ -52,7 +51,7 @@ class SpaceAdviceTest {
   void compactsHistoryBeforeItDeletesEvents() {
     StoredData stored = stored("/registry", 40, group("events/*", null, 39));
 
-    assertThat(text(alarm(100, 99).steps(stored, ENDPOINT)))
+    assertThat(text(alarm(100, 99).steps(stored)))
         .contains("defrag --compact]")
         .doesNotContain(" del ", "auto-compaction");
   }
@@ -63,9 +62,9 @@ class SpaceAdviceTest {
     StoredData one = stored("/registry", 95, all, group("events/shop/*", "events/*", 80));
     StoredData spread = stored("/registry", 95, all, group("events/shop/*", "events/*", 40));
 
-    assertThat(text(alarm(100, 99).steps(one, ENDPOINT)))
+    assertThat(text(alarm(100, 99).steps(one)))
         .containsSubsequence("--prefix /registry/events/shop/]", "defrag --compact]", "--event-ttl");
-    assertThat(text(alarm(100, 99).steps(spread, ENDPOINT))).contains("--prefix /registry/events/]");
+    assertThat(text(alarm(100, 99).steps(spread))).contains("--prefix /registry/events/]");
   }
 
   @Test
@@ -74,21 +73,21 @@ class SpaceAdviceTest {
         List.of(
             stored(null, 95, group("events/*", null, 95)),
             stored("/registry", 95, group("secrets/*", null, 85), group("events/*", null, 10)))) {
-      assertThat(text(alarm(100, 99).steps(stored, ENDPOINT)))
-          .containsSubsequence("--quota-backend-bytes", "disarm", stored.groups().getFirst().name())
-          .doesNotContain(" del ", "defrag");
+      assertThat(text(alarm(100, 99).steps(stored)))
+          .containsSubsequence("--quota-backend-bytes=200000000", "disarm", stored.groups().getFirst().name())
+          .doesNotContain(" del ", "--compact");
     }
   }
 
   @Test
   void restoresWritesFirstIfThereIsALittleHistory() {
-    assertThat(text(alarm(100, 99).steps(stored(null, 80), ENDPOINT)))
+    assertThat(text(alarm(100, 99).steps(stored(null, 80))))
         .containsSubsequence("defrag --compact]", "--quota-backend-bytes");
   }
 
   @Test
   void onlyDisarmsIfThereIsRoomAgain() {
-    assertThat(alarm(60, 59).steps(stored(null, 58), ENDPOINT))
+    assertThat(alarm(60, 59).steps(stored(null, 58)))
         .singleElement()
         .satisfies(step -> assertThat(step.text()).contains("disarm"));
   }
@@ -97,10 +96,10 @@ class SpaceAdviceTest {
   void stopsTheWriterOfAFloodFirst() {
     SpaceAdvice flood = new SpaceAdvice(space(20, 20), false, true, "/jobs/*");
 
-    assertThat(text(flood.steps(stored(null, 19), ENDPOINT)))
+    assertThat(text(flood.steps(stored(null, 19))))
         .startsWith("Stop the client that writes /jobs/*.")
         .contains("--quota-backend-bytes")
         .doesNotContain("defrag");
-    assertThat(text(flood.steps(stored(null, 1), ENDPOINT))).contains("defrag --compact]");
+    assertThat(text(flood.steps(stored(null, 1)))).contains("defrag --compact]");
   }
 }

@@ -1,0 +1,221 @@
+package io.etcdprobe.core.common.installation;
+
+import io.etcdprobe.core.common.text.Step;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How etcd is installed on this machine. It turns the rules' steps into commands that run there
+ * (decision 0064).
+ *
+ * @param member the name of this machine's member; empty if it has none
+ * @param service the unit or container, or a StatefulSet as namespace/name; empty if unknown
+ * @param log the command that prints the member's log; empty if unknown
+ * @param flags the file that has the member's settings; null if unknown
+ * @param dataDirectory the member's data directory; empty if unknown
+ * @param etcdctl how to call etcdctl outside of a container; empty if this machine has none
+ * @param measured whether the steps come from measuring the member just now
+ */
+public record Installation(
+    InstallationKind kind,
+    String member,
+    String service,
+    List<String> log,
+    @Nullable FlagFile flags,
+    String dataDirectory,
+    String etcdctl,
+    boolean measured,
+    Shell shell) {
+
+  /** An installation about which nothing is known. */
+  public static final Installation UNKNOWN = without(Shell.UNKNOWN);
+
+  private static final String DATA_DIR = "DATA_DIR";
+
+  /** Matches the URL of a StatefulSet's pod, and captures the set and its namespace. */
+  private static final Pattern POD =
+      Pattern.compile("(?:https?://)?([a-z0-9-]+)-\\d+\\.[a-z0-9-]+\\.([a-z0-9-]+)\\.svc[.:].*");
+
+  public Installation {
+    log = List.copyOf(log);
+  }
+
+  /** Returns the installation of a machine that has no member. */
+  public static Installation without(Shell shell) {
+    return of(InstallationKind.OTHER, "", shell);
+  }
+
+  private static Installation of(InstallationKind kind, String service, Shell shell) {
+    String etcdctl = shell.has().test(EtcdctlCall.PROGRAM) ? EtcdctlCall.PROGRAM : "";
+    return new Installation(kind, "", service, List.of(), null, "", etcdctl, false, shell);
+  }
+
+  /** Returns the steps that renew a member's certificates, if they show who issued them. */
+  public static List<Step> renewal(InstallationKind kind, @Nullable String node) {
+    Step renew = Step.of("Renew the certificates").words(kind.renew()).on(node);
+    return kind != InstallationKind.KUBEADM
+        ? List.of(renew.withText("Renew the certificates, on one server at a time"))
+        : List.of(
+            renew,
+            // The kubelet starts it again. The pattern spares API servers of other clusters.
+            Step.of("Then restart the API server")
+                .words("sudo pkill -f '^kube-apiserver .*/etc/kubernetes/pki/apiserver-etcd'")
+                .on(node),
+            Step.of(
+                "Its other certificates may be due too, and those of the other nodes. Each kubeadm"
+                    + " upgrade renews them all."));
+  }
+
+  /**
+   * Returns this installation as the engine knows it.
+   *
+   * @param name the name that this machine's member has in the findings; null to keep the name
+   * @param urls the members' URLs or addresses, which show whether they are pods
+   */
+  public Installation measuring(@Nullable String name, List<String> urls) {
+    if (!member.isEmpty()) {
+      String known = Objects.requireNonNullElse(name, member);
+      return new Installation(
+          kind, known, service, log, flags, dataDirectory, etcdctl, shell.privileged(), shell);
+    }
+    return urls.stream()
+        .map(POD::matcher)
+        .filter(Matcher::matches)
+        .findFirst()
+        .map(pod -> of(InstallationKind.POD, pod.group(2) + "/" + pod.group(1), shell))
+        .orElse(this);
+  }
+
+  /** Returns the steps as they run in this installation. Fitting them again changes nothing. */
+  public List<Step> fit(List<Step> steps) {
+    List<Step> fitted = new ArrayList<>();
+    for (Step step : steps) {
+      for (Step each : lookUp(step)) {
+        shell
+            .fit(locate(each))
+            .filter(next -> fitted.stream().noneMatch(earlier -> repeats(next, earlier)))
+            .ifPresent(fitted::add);
+      }
+    }
+    return fitted.isEmpty() && !steps.isEmpty() && !log.isEmpty()
+        ? shell.fit(new Step("Read etcd's log", log)).stream().toList()
+        : List.copyOf(fitted);
+  }
+
+  private static boolean repeats(Step step, Step earlier) {
+    return step.command().isEmpty()
+        ? step.equals(earlier)
+        : step.action() == Step.Action.CHECK && step.withText("").equals(earlier.withText(""));
+  }
+
+  private List<Step> lookUp(Step step) {
+    return switch (step.action()) {
+      case null -> List.of(step);
+      case MOVE_LEADER -> List.of(step);
+      case CHECK -> check(step);
+      case FAIL_OVER ->
+          List.of(ClientPort.forPrograms(step, isHere(step) ? shell.has() : _ -> true));
+      case ETCDCTL -> List.of(new EtcdctlCall(this).fit(step));
+      case READ_LOG -> List.of(readLog(step));
+      case CHANGE_FLAGS -> new FlagChange(this, step).steps();
+      case START -> List.of(start(step));
+      case RENEW_CERTIFICATES -> renew(step);
+    };
+  }
+
+  /** Leaves out the node if the user is on it, and fills in its data directory. */
+  private Step locate(Step step) {
+    if (!isHere(step)) {
+      return step;
+    }
+    List<String> command =
+        step.command().stream()
+            .map(word -> dataDirectory.isEmpty() ? word : word.replace(DATA_DIR, dataDirectory))
+            .toList();
+    return step.withCommand(command).on(shell.present() ? null : step.node());
+  }
+
+  boolean isHere(Step step) {
+    return step.node() == null || step.node().equals(member);
+  }
+
+  private boolean isInPod(Step step) {
+    return kind == InstallationKind.POD
+        && String.valueOf(step.node()).startsWith(statefulSet() + "-");
+  }
+
+  String statefulSet() {
+    return service.substring(service.indexOf('/') + 1);
+  }
+
+  private List<Step> check(Step step) {
+    if (isInPod(step)) {
+      return List.of(readLog(step));
+    }
+    if (measured && Step.EACH_MEMBER.equals(step.node())) {
+      return List.of(step.on("each other member"));
+    }
+    return measured && isHere(step) ? List.of() : List.of(step);
+  }
+
+  private List<Step> renew(Step step) {
+    if (!kind.renew().isEmpty()) {
+      return renewal(kind, step.node());
+    }
+    // On its own node, check can tell from the files who issued them.
+    Step words = Step.of(step.text());
+    return isHere(step) || kind == InstallationKind.POD
+        ? List.of(words)
+        : List.of(words, Step.check("To get the commands", String.valueOf(step.node())));
+  }
+
+  private Step readLog(Step step) {
+    if (isInPod(step)) {
+      return inPod(step, "kubectl logs --tail 50 --namespace NAMESPACE MEMBER");
+    }
+    return isHere(step) && !log.isEmpty() ? step.withCommand(log).as(null) : step;
+  }
+
+  private Step start(Step step) {
+    Step command = step.withText(step.text().replaceFirst("\\.$", "")).as(null);
+    if (isInPod(step)) {
+      return inPod(command, kind.restart());
+    }
+    if (!isHere(step) || kind.restart().isEmpty()) {
+      return step;
+    }
+    // A manifest is moved out of its directory to stop the member.
+    return kind == InstallationKind.KUBEADM
+            && flags != null
+            && !flags.path().contains("/manifests/")
+        ? command.words("sudo mv").value(flags.path()).value("/etc/kubernetes/manifests/")
+        : command.withCommand(fill(kind.restart(), member));
+  }
+
+  /**
+   * Returns a step that runs kubectl from here. A member that never started has only its DNS name.
+   */
+  private Step inPod(Step step, String template) {
+    return new Step(
+        step.text(),
+        fill(template, Objects.requireNonNullElse(step.node(), "POD").replaceFirst("\\..*", "")));
+  }
+
+  /** Returns a command of the table, with this installation's names. */
+  List<String> fill(String template, String name) {
+    int slash = service.indexOf('/');
+    Step command = Step.of("");
+    for (String word : template.split(" ", -1)) {
+      String filled =
+          word.replace("NAMESPACE", service.substring(0, Math.max(slash, 0)))
+              .replace("SERVICE", service.substring(slash + 1))
+              .replace("MEMBER", name);
+      command = filled.equals(word) ? command.words(word) : command.value(filled);
+    }
+    return command.command();
+  }
+}
