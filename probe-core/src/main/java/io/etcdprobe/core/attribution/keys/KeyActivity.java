@@ -80,6 +80,38 @@ public record KeyActivity(
         .filter(group -> !droppedMessage && share(group, byBytes) >= MIN_NAMED_SHARE);
   }
 
+  /**
+   * Returns the key or prefix with the most written bytes. If that has less than half of them, the
+   * groups are added up to the longest prefix that has more, if there is one.
+   */
+  Optional<KeyGroup> largestWithPrefixes() {
+    Optional<KeyGroup> largest = largest(true);
+    if (droppedMessage || largest.filter(group -> group.bytesShare() >= 0.5).isPresent()) {
+      return largest;
+    }
+    return groups.stream()
+        .flatMap(group -> KeyName.groups(group.name()).stream())
+        .map(this::sum)
+        .filter(prefix -> prefix.bytesShare() >= 0.5)
+        .max(Comparator.comparingInt(prefix -> prefix.name().length()))
+        .or(() -> largest);
+  }
+
+  private KeyGroup sum(String prefix) {
+    return groups.stream()
+        .filter(group -> group.name().equals(prefix) || KeyName.groups(group.name()).contains(prefix))
+        .reduce(
+            new KeyGroup(prefix, 0, 0, 0, 0, 0),
+            (sum, group) ->
+                new KeyGroup(
+                    prefix,
+                    sum.putsPerSecond() + group.putsPerSecond(),
+                    sum.deletesPerSecond() + group.deletesPerSecond(),
+                    sum.bytesPerSecond() + group.bytesPerSecond(),
+                    sum.changesShare() + group.changesShare(),
+                    sum.bytesShare() + group.bytesShare()));
+  }
+
   private static double share(KeyGroup group, boolean byBytes) {
     return byBytes ? group.bytesShare() : group.changesShare();
   }
