@@ -9,6 +9,7 @@ import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Doubt;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.member.ReadError;
@@ -445,8 +446,16 @@ public final class ClusterProbe implements AutoCloseable {
     return latest.provisional()
         // A hanging member that was discovered late looks like a new one at first.
         || latest.findings().stream().anyMatch(found -> found.cause() == Cause.NOT_SERVING)
+        || lacksCause()
         || Finding.worst(latest.unconfirmed()).compareTo(latest.status()) > 0
         || (latest.status() == Status.OK && cluster != null && cluster.countingLinks());
+  }
+
+  /** Returns whether the remedy depends on a member that is not named yet, or on its peers. */
+  private boolean lacksCause() {
+    Cause cause = Headline.of(latest).finding().map(Finding::cause).orElse(null);
+    return cause == Cause.WRITES_STALLED
+        || (cause == Cause.DISK_STALL && latest.cluster().size() == 0);
   }
 
   /** Returns whether the latest report is unknown because polling has only just started. */
