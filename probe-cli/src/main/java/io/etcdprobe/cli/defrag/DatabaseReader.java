@@ -3,8 +3,10 @@ package io.etcdprobe.cli.defrag;
 import io.etcdprobe.core.canstop.ClusterAvailability;
 import io.etcdprobe.core.canstop.FreeSpace;
 import io.etcdprobe.core.canstop.MemberAvailability;
+import io.etcdprobe.core.canstop.ServingState;
 import io.etcdprobe.core.defrag.Databases;
 import io.etcdprobe.core.finding.MemberReport;
+import io.etcdprobe.core.finding.UnwatchedMember;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.Alarm;
 import io.etcdprobe.core.member.Buckets;
@@ -35,8 +37,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class DatabaseReader implements AutoCloseable {
 
-  /** How long to retry, because a member is slow while it catches up after its pause. */
-  private static final Duration PATIENCE = Duration.ofSeconds(6);
+  /**
+   * How long to retry. The engine needs a few rounds to find the members, and a member is slow
+   * while it catches up after its pause.
+   */
+  private static final Duration PATIENCE = Duration.ofSeconds(20);
+
+  /** The least number of attempts, because one can take very long on a busy machine. */
+  private static final int ATTEMPTS = 6;
 
   private static final long RETRY_MILLIS = 500;
 
@@ -48,7 +56,9 @@ final class DatabaseReader implements AutoCloseable {
   private final Map<String, URI> endpoints = new HashMap<>();
 
   private final Map<String, MemberDatabase> connections = new HashMap<>();
-  private @Nullable ReadError refusal;
+
+  /** The error of the latest attempt, if a request failed. */
+  private @Nullable ReadError error;
 
   DatabaseReader(ClusterProbe probe, MemberSources sources, CountDownLatch stop) {
     this.probe = probe;
@@ -56,14 +66,15 @@ final class DatabaseReader implements AutoCloseable {
     this.stop = stop;
   }
 
-  /** Reads all members, and retries for a few seconds if one fails. */
+  /** Reads all members, and retries if one fails. */
   Databases read() throws InterruptedException {
-    long deadline = System.nanoTime() + PATIENCE.plus(sources.timeout()).toNanos();
-    while (true) {
+    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    for (int attempt = 1; ; attempt++) {
       Databases cluster = read(probe.evaluateWithFreeSpace());
+      boolean down = error != null && error.kind() == ReadError.Kind.REFUSED;
       if (cluster.failure() == null
-          || refusal != null
-          || System.nanoTime() - deadline >= 0
+          || refusal() != null
+          || (attempt >= ATTEMPTS && (down || System.nanoTime() - deadline >= 0))
           || stop.await(RETRY_MILLIS, TimeUnit.MILLISECONDS)) {
         return cluster;
       }
@@ -71,7 +82,7 @@ final class DatabaseReader implements AutoCloseable {
   }
 
   private Databases read(WatchReport report) throws InterruptedException {
-    refusal = null;
+    error = null;
     ClusterAvailability cluster = report.availability();
     if (cluster == null || cluster.listError() != null || cluster.members().isEmpty()) {
       return withoutMemberList();
@@ -92,7 +103,7 @@ final class DatabaseReader implements AutoCloseable {
               Math.min(revision, answer(database.member().serializableRead(Canary.DEFAULT_KEY)));
         }
       } catch (Unreadable failed) {
-        failure = new Databases.Failure(member.name(), String.valueOf(failed.getMessage()));
+        failure = new Databases.Failure(member.name(), String.valueOf(failed.getMessage()), member.service().state() == ServingState.DEFRAGMENTING);
         break;
       }
     }
@@ -107,13 +118,13 @@ final class DatabaseReader implements AutoCloseable {
 
   /** Asks the first endpoint directly, to learn why the engine has no member list. */
   private Databases withoutMemberList() {
-    String error = "the member list could not be read";
+    String reason = "the member list could not be read";
     try (MemberDatabase first = sources.database(probe.endpoint())) {
       answer(first.member().status());
     } catch (Unreadable failed) {
-      error = String.valueOf(failed.getMessage());
+      reason = String.valueOf(failed.getMessage());
     }
-    Databases.Failure failure = new Databases.Failure(probe.endpoint().getAuthority(), error);
+    Databases.Failure failure = new Databases.Failure(probe.endpoint().getAuthority(), reason, false);
     return new Databases(List.of(), failure, List.of(), 0, false, false);
   }
 
@@ -127,7 +138,12 @@ final class DatabaseReader implements AutoCloseable {
             .orElse(null);
     String id = member.id();
     if (watched == null || id == null) {
-      throw new Unreadable("it has no client URL that can be reached from here");
+      throw new Unreadable(
+          report.unwatched().stream()
+              .filter(each -> each.id().equals(id))
+              .map(UnwatchedMember::reason)
+              .findFirst()
+              .orElse("it has not responded"));
     }
     URI endpoint = URI.create(watched.endpoint());
     if (!endpoint.equals(endpoints.put(id, endpoint))) {
@@ -169,9 +185,8 @@ final class DatabaseReader implements AutoCloseable {
   }
 
   private <T> T answer(ReadResult<T> result) throws Unreadable {
-    ReadError error = result.error();
+    error = result.error();
     if (error != null) {
-      refusal = error.refusal() ? error : null;
       throw new Unreadable(error.reason());
     }
     return Objects.requireNonNull(result.answer());
@@ -179,7 +194,7 @@ final class DatabaseReader implements AutoCloseable {
 
   /** Returns the error if the latest reading failed for lack of a login or a permission. */
   @Nullable ReadError refusal() {
-    return refusal;
+    return error != null && error.refusal() ? error : null;
   }
 
   /** Returns the connection to a member that has been read. */

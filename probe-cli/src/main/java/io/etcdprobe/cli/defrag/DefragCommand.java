@@ -19,6 +19,7 @@ import io.etcdprobe.core.defrag.DefragReport;
 import io.etcdprobe.core.defrag.DefragReport.Outcome;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.export.json.DocumentType;
+import io.etcdprobe.export.text.Style;
 import io.etcdprobe.export.text.defrag.DefragText;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.fsync.posix.Terminal;
@@ -109,26 +110,27 @@ public final class DefragCommand extends ProbeCommand {
       AccessOptions.checkConnection(settings, sources);
       AccessOptions.announce(settings);
       DefragReport plan = plan(databases);
+      Style style = display.style().fittedTo(probe.installation());
       long planned = System.nanoTime();
       if (plan.outcome() != Outcome.PLANNED || dryRun) {
-        return print(plan);
+        return print(plan, style);
       }
       if (!mayRun) {
-        return print(plan.ended(Outcome.UNCONFIRMED, null, null));
+        return print(plan.ended(Outcome.UNCONFIRMED, null, null), style);
       }
-      System.err.println(DefragText.plan(plan, display.style()));
+      System.err.println(DefragText.plan(plan, style));
       if (!yes && !confirmed()) {
-        return print(plan.ended(Outcome.DECLINED, null, null));
+        return print(plan.ended(Outcome.DECLINED, null, null), style);
       }
       Reports reports = new Reports.OfProbe(probe, past.await(Instant.now()).history());
       DefragReport result;
       try (Progress progress =
-          new Progress(System.err, Terminal.STDERR.interactive(), display.style())) {
+          new Progress(System.err, Terminal.STDERR.interactive(), style)) {
         result =
             new DefragRun(plan, databases, reports, sources, progress, stop)
                 .run(Duration.ofNanos(System.nanoTime() - planned));
       }
-      return print(result);
+      return print(result, style);
     }
   }
 
@@ -171,9 +173,9 @@ public final class DefragCommand extends ProbeCommand {
     }
   }
 
-  private int print(DefragReport report) throws IOException, ProbeException {
+  private int print(DefragReport report, Style style) throws IOException, ProbeException {
     format.print(
-        out -> out.print(DefragText.result(report, display.style())),
+        out -> out.print(DefragText.result(report, style)),
         out -> DocumentType.DEFRAG.writeLine(report, out));
     return ExitStatus.of(report.status());
   }

@@ -44,8 +44,8 @@ public record Databases(
       @Nullable Long freeDiskBytes,
       @Nullable Long earlierPauseNanos) {}
 
-  /** A member whose database could not be read, and the error. */
-  public record Failure(String member, String error) {}
+  /** A member whose database could not be read, the error, and whether it is defragmenting. */
+  public record Failure(String member, String error, boolean defragmenting) {}
 
   /** Copies the lists. */
   public Databases {

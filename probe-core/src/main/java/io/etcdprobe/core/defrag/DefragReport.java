@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param status ok, warning (a database stays close to its quota), critical (the alarm stays, or it
  *     is not safe to go on) or unknown (the run was not confirmed, was interrupted or failed)
- * @param outcome planned, finished, or why the run stopped: unconfirmed, declined, unreachable,
+ * @param outcome planned, finished, or why the run stopped: unconfirmed, declined, unreachable, busy,
  *     corrupt, disk-full, unsafe, interrupted, timed-out or failed
  * @param member the member at which the run stopped; null if there is none
  * @param reason the error or can-stop's reason for which the run stopped; null if there is none
@@ -48,6 +48,8 @@ public record DefragReport(
     DECLINED(Status.UNKNOWN),
     /** A member does not respond. */
     UNREACHABLE(Status.CRITICAL),
+    /** A member is already defragmenting. */
+    BUSY(Status.CRITICAL),
     /** The CORRUPT alarm is raised. */
     CORRUPT(Status.CRITICAL),
     /** A member's volume has no room for the copy of its database. */

@@ -74,6 +74,7 @@ public final class DefragText {
           case UNREACHABLE ->
               "%s is not available (%s), so pausing a member is not safe."
                   .formatted(member, reason);
+          case BUSY -> member + " is already defragmenting.";
           case CORRUPT -> "The CORRUPT alarm is raised, and a defragmentation cannot fix it.";
           case DISK_FULL -> diskFull(report);
           case UNSAFE -> "It is not safe to pause %s: %s.".formatted(member, reason);
@@ -142,7 +143,7 @@ public final class DefragText {
       done.add("moved the leadership to " + report.movedTo());
     }
     if (!report.with(Action.DONE).isEmpty()) {
-      done.add("defragmented " + names(report.with(Action.DONE)));
+      done.add("defragmented " + Plural.of(report.with(Action.DONE).size(), "member"));
     }
     if (report.nospace() == Nospace.DISARMED) {
       done.add("disarmed NOSPACE");
@@ -213,7 +214,7 @@ public final class DefragText {
       notes.add(
           planned.stream().allMatch(each -> each.pauseSource() == PauseSource.EARLIER)
               ? "~ marks estimates. Pauses are those of earlier defragmentations."
-              : "~ marks estimates. Without an earlier defragmentation, pauses assume %s/s."
+              : "~ marks estimates. Pauses assume a copy rate of %s/s."
                   .formatted(ValueText.bytes(DefragPlanner.ASSUMED_RATE)));
     }
     List<DefragMember> unchecked =
@@ -273,8 +274,7 @@ public final class DefragText {
   }
 
   private static String gain(DefragReport plan, DefragMember member) {
-    return (plan.compaction() == Compaction.PLANNED ? "frees history + ~" : "frees ~")
-        + freed(member)
+    return "frees ~" + freed(member) + (plan.compaction() == Compaction.PLANNED ? " and the history" : "")
         + (member.leader() && plan.members().size() - plan.with(Action.LEARNER).size() > 1
             ? ", leader"
             : "");
@@ -293,16 +293,10 @@ public final class DefragText {
       case UNCONFIRMED -> List.of(Step.of("To go ahead, add --yes."));
       case FINISHED -> report.status() == Status.OK ? prevention(report) : makeRoom(report);
       case DECLINED -> List.of();
-      case UNREACHABLE ->
-          List.of(
-              Step.run(
-                  "Bring %s back, or remove it if it is gone for good. To see how"
-                      .formatted(report.member()),
-                  "sudo etcd-probe check"),
-              AGAIN);
+      case BUSY -> List.of(Step.of("Let it finish, and do not restart it."), AGAIN);
       case CORRUPT -> List.of(Step.run("Find the member that differs", "sudo etcd-probe check"));
       case DISK_FULL -> List.of(Step.of("Free some space on " + report.member() + "."), AGAIN);
-      case UNSAFE, FAILED -> List.of(CHECK, AGAIN);
+      case UNREACHABLE, UNSAFE, FAILED -> List.of(CHECK, AGAIN);
       case INTERRUPTED, TIMED_OUT ->
           List.of(
               Step.of(
@@ -339,21 +333,20 @@ public final class DefragText {
   }
 
   private static List<Step> prevention(DefragReport report) {
-    if (changes(report).isEmpty()) {
-      return report.history()
-          ? List.of(Step.of("Old revisions count as in use. To discard them, add --compact."))
-          : List.of();
-    }
     List<Step> steps = new ArrayList<>();
+    if (report.history()) {
+      steps.add(Step.of("Old revisions count as in use. To discard them, add --compact."));
+    }
+    if (changes(report).isEmpty()) {
+      return steps;
+    }
     if (report.compaction() == Compaction.DONE) {
       steps.add(
           report.kubernetes()
               ? Step.run(
                   "Kubernetes compacts every 5 minutes. If the history grows back, find the writer",
                   "sudo etcd-probe top")
-              : Step.of(
-                  "To keep the history from growing back, start etcd with"
-                      + " --auto-compaction-retention=1h."));
+              : Step.changeFlags("Keep the history from growing back", Step.EACH_MEMBER, List.of("--auto-compaction-retention=1h")));
     }
     steps.add(
         Step.run("To keep the files small, run this from a timer", "sudo etcd-probe defrag --yes"));
