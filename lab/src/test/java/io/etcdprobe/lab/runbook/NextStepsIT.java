@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 class NextStepsIT extends ThreeNodes {
 
   private static final Path SCRIPTS = Path.of("e2e").toAbsolutePath();
-  private static final long QUOTA = 64_000_000;
+  private static final long QUOTA = 20_000_000;
 
   /** How often the user runs check. A busy machine can put another finding first. */
   private static final int ROUNDS = Integer.getInteger("rounds", 5);
@@ -130,9 +130,9 @@ class NextStepsIT extends ThreeNodes {
         """
         touch /var/flooding
         while test -e /var/flooding; do
-          printf %200000s | etcdctl put /registry/events/billing/retry-$((++n)); sleep 0.1
+          printf %50000s | etcdctl put /registry/events/billing/retry-$((++n)); sleep 0.1
         done &>/dev/null &""");
-    m1.eventually("etcdctl get /registry/events/billing/retry-50 --keys-only | grep retry");
+    m1.eventually("etcdctl get /registry/events/billing/retry-10 --keys-only | grep retry");
 
     follow(
         "",
