@@ -18,7 +18,7 @@ import java.util.Objects;
 
 /**
  * Compares {@code etcd-probe defrag} with {@code etcdctl defrag --cluster} on a stacked control
- * plane. The tools take turns on one cluster, in which half of each database file is free space.
+ * plane. The tools take turns on one cluster, in which a tenth of each database file is free space.
  */
 final class DefragComparison {
 
@@ -58,7 +58,10 @@ final class DefragComparison {
 
   Table run() throws IOException, InterruptedException {
     try (Testbed testbed = new Testbed(options.disks(), options.etcd())) {
-      Testbed.Running running = testbed.start(new Cluster.Plan(Layout.STACKED, mib / 2, List.of()));
+      // Near the quota, a tenth is enough to gain. Refilling more would take minutes per run.
+      String quota = "--quota-backend-bytes=" + ((long) mib << 20) * 6 / 5;
+      Testbed.Running running =
+          testbed.start(new Cluster.Plan(Layout.STACKED, mib * 9 / 10, List.of(quota)));
       Cluster cluster = running.cluster();
       ControlPlane kubernetes = Objects.requireNonNull(running.controlPlane());
       String etcdctl = options.etcd().resolveSibling("etcdctl").toString();

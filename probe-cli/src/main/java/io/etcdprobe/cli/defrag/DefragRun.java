@@ -54,6 +54,11 @@ final class DefragRun {
   /** How old the oldest kept revision is at least, so that watches have passed it. */
   private static final Duration KEPT_HISTORY = Duration.ofSeconds(10);
 
+  private static final int REFRESHING_COMMITS = 4;
+
+  /** Twice the interval at which etcd commits its database. */
+  private static final Duration COMMIT_WAIT = Duration.ofMillis(200);
+
   /** Ends the run. The report already says why. */
   private static final class Stopped extends Exception {
     private static final long serialVersionUID = 1L;
@@ -135,6 +140,11 @@ final class DefragRun {
       await(member, TIMEOUT, () -> databases.of(member.id()).compact(revision, TIMEOUT));
     }
     report = report.compacted(Compaction.DONE);
+    // An idle member shows the freed space only after a few commits. A lease causes one.
+    for (int i = 0; i < REFRESHING_COMMITS && report.nospace() != Nospace.RAISED; i++) {
+      databases.of(voters().getFirst().id()).member().shortestLeaseSeconds();
+      Thread.sleep(COMMIT_WAIT);
+    }
   }
 
   private void takeTurn(DefragMember member) throws Stopped, InterruptedException {

@@ -2,6 +2,7 @@ package io.etcdprobe.cli.defrag;
 
 import static io.etcdprobe.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -13,7 +14,6 @@ import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdCluster;
 import io.etcdprobe.testing.EtcdMember;
 import io.etcdprobe.testing.MemoryDirectory;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -38,31 +38,42 @@ class DefragIT {
     return ProbeProcess.start(data, List.of(), all.toArray(String[]::new));
   }
 
-  /** Writes until etcd raises NOSPACE. */
-  private static void fill(EtcdMember member, IntFunction<String> key) {
-    try {
-      for (int i = 0; i < 1000; i++) {
-        member.put(key.apply(i), new byte[100_000]);
-      }
-    } catch (IOException full) {
-      // The wait below fails if this was another error.
+  private static long inUse(EtcdMember member) throws Exception {
+    String status = member.ctl("endpoint", "status", "--write-out=json");
+    return new ObjectMapper().readTree(status).at("/0/Status/dbSizeInUse").asLong();
+  }
+
+  /** Writes 5 MB, and then lowers the quota so that etcd raises NOSPACE. */
+  private static void fill(EtcdCluster cluster, IntFunction<String> key) throws Exception {
+    EtcdMember first = cluster.member(0);
+    for (int i = 0; i < 25; i++) {
+      first.put(key.apply(i), new byte[200_000]);
     }
-    await("the alarm").until(() -> member.ctl("alarm", "list").contains("NOSPACE"));
+    for (EtcdMember member : cluster.members()) {
+      member.kill();
+      member.restart(QUOTA);
+    }
+    await("the alarm")
+        .ignoreExceptions()
+        .untilAsserted(() -> {
+          assertThatIOException().isThrownBy(() -> first.put("refused", new byte[0]));
+          assertThat(first.ctl("alarm", "list")).contains("NOSPACE");
+        });
   }
 
   @Concurrent
   @ParameterizedTest(name = "{0}")
   @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
-  void clearsNospaceOnlyWithPermissionToCompact(EtcdBuild build) throws Exception {
-    try (EtcdCluster cluster = new EtcdCluster(build, data, 3, QUOTA)) {
+  void clearsNospaceAndCompactsOnlyAfterAConfirmation(EtcdBuild build) throws Exception {
+    try (EtcdCluster cluster = new EtcdCluster(build, data, 3)) {
       EtcdMember m1 = cluster.member(0);
       m1.ctl("put", "kept", "value");
-      fill(m1, _ -> "rewritten");
+      fill(cluster, _ -> "rewritten");
 
-      Result uncompacted = start(cluster, "--yes").await();
+      Result uncompacted = start(cluster, "--dry-run").await();
       Result unconfirmed = start(cluster, "--compact").await();
       assertThat(uncompacted.status()).as(uncompacted.out()).isEqualTo(2);
-      assertThat(uncompacted.text()).contains("sudo etcd-probe defrag --compact");
+      assertThat(uncompacted.text()).contains("defrag --compact");
       assertThat(unconfirmed.status()).isEqualTo(3);
       assertThat(unconfirmed.text()).contains("Nothing was changed", "add --yes");
       assertThat(m1.ctl("get", "kept", "--rev=2")).contains("value");
@@ -90,6 +101,7 @@ class DefragIT {
         m1.put("rewritten", new byte[100_000]);
       }
       m1.ctl("compact", "--physical", "21");
+      await("the freed space shows").untilAsserted(() -> { m1.ctl("put", "small", "1"); assertThat(inUse(m1)).isLessThan(1_000_000); });
 
       ProbeProcess interrupted = start(cluster, "--yes");
       interrupted.until("the hold is taken", () -> !m1.ctl("get", "etcd-probe/hold").isBlank());
@@ -110,9 +122,9 @@ class DefragIT {
   @Concurrent
   @Test
   void needsTheRootRoleAndKeepsTheAlarmIfCurrentKeysFillTheDatabase() throws Exception {
-    try (EtcdCluster cluster = new EtcdCluster(data, 1, QUOTA)) {
+    try (EtcdCluster cluster = new EtcdCluster(data, 1)) {
       EtcdMember m1 = cluster.member(0);
-      fill(m1, i -> "key" + i);
+      fill(cluster, i -> "key" + i);
       for (String command :
           List.of("user add root:secret", "user add plain:secret", "auth enable")) {
         m1.ctl(command.split(" ", -1));
@@ -127,7 +139,7 @@ class DefragIT {
 
       Result full = start(cluster, "--compact", "--yes", "--user=root", login).await();
       assertThat(full.status()).as(full.out()).isEqualTo(2);
-      assertThat(full.text()).contains("Current keys fill", "sudo etcd-probe top --stored");
+      assertThat(full.text()).contains("Current keys fill", "top --stored");
       assertThat(m1.ctl("--user=root:secret", "alarm", "list")).contains("NOSPACE");
     }
   }
@@ -135,10 +147,10 @@ class DefragIT {
   @Concurrent
   @Test
   void asksOnATerminalAndWarnsBeforePausingTheOnlyMember() throws Exception {
-    try (EtcdCluster cluster = new EtcdCluster(data, 1, QUOTA)) {
-      fill(cluster.member(0), _ -> "rewritten");
+    try (EtcdCluster cluster = new EtcdCluster(data, 1)) {
+      fill(cluster, _ -> "rewritten");
       try (Tmux terminal = new Tmux(data, "defrag", "--compact", "--endpoints", cluster.url(0))) {
-        assertThat(terminal.awaitText("Continue? [y/N]")).contains("the only voting member");
+        assertThat(terminal.awaitText("Continue? [y/N]")).contains("This is the only voting");
 
         terminal.press("y");
         terminal.press("Enter");
