@@ -103,7 +103,11 @@ final class DatabaseReader implements AutoCloseable {
               Math.min(revision, answer(database.member().serializableRead(Canary.DEFAULT_KEY)));
         }
       } catch (Unreadable failed) {
-        failure = new Databases.Failure(member.name(), String.valueOf(failed.getMessage()), member.service().state() == ServingState.DEFRAGMENTING);
+        failure =
+            new Databases.Failure(
+                member.name(),
+                String.valueOf(failed.getMessage()),
+                member.service().state() == ServingState.DEFRAGMENTING);
         break;
       }
     }
@@ -124,7 +128,8 @@ final class DatabaseReader implements AutoCloseable {
     } catch (Unreadable failed) {
       reason = String.valueOf(failed.getMessage());
     }
-    Databases.Failure failure = new Databases.Failure(probe.endpoint().getAuthority(), reason, false);
+    Databases.Failure failure =
+        new Databases.Failure(probe.endpoint().getAuthority(), reason, false);
     return new Databases(List.of(), failure, List.of(), 0, false, false);
   }
 

@@ -124,8 +124,7 @@ public final class DefragCommand extends ProbeCommand {
       }
       Reports reports = new Reports.OfProbe(probe, past.await(Instant.now()).history());
       DefragReport result;
-      try (Progress progress =
-          new Progress(System.err, Terminal.STDERR.interactive(), style)) {
+      try (Progress progress = new Progress(System.err, Terminal.STDERR.interactive(), style)) {
         result =
             new DefragRun(plan, databases, reports, sources, progress, stop)
                 .run(Duration.ofNanos(System.nanoTime() - planned));

@@ -101,7 +101,11 @@ class DefragIT {
         m1.put("rewritten", new byte[100_000]);
       }
       m1.ctl("compact", "--physical", "21");
-      await("the freed space shows").untilAsserted(() -> { m1.ctl("put", "small", "1"); assertThat(inUse(m1)).isLessThan(1_000_000); });
+      await("the freed space shows")
+          .untilAsserted(() -> {
+            m1.ctl("put", "small", "1");
+            assertThat(inUse(m1)).isLessThan(1_000_000);
+          });
 
       ProbeProcess interrupted = start(cluster, "--yes");
       interrupted.until("the hold is taken", () -> !m1.ctl("get", "etcd-probe/hold").isBlank());

@@ -70,7 +70,10 @@ public final class DefragPlanner {
     if (failure != null) {
       return previous
           .alarm(cluster.raised(Alarm.NOSPACE) ? Nospace.RAISED : previous.nospace())
-          .ended(failure.defragmenting() ? Outcome.BUSY : Outcome.UNREACHABLE, failure.member(), failure.error());
+          .ended(
+              failure.defragmenting() ? Outcome.BUSY : Outcome.UNREACHABLE,
+              failure.member(),
+              failure.error());
     }
     List<DefragMember> members =
         cluster.members().stream()

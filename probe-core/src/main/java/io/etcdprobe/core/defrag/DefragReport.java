@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param status ok, warning (a database stays close to its quota), critical (the alarm stays, or it
  *     is not safe to go on) or unknown (the run was not confirmed, was interrupted or failed)
- * @param outcome planned, finished, or why the run stopped: unconfirmed, declined, unreachable, busy,
- *     corrupt, disk-full, unsafe, interrupted, timed-out or failed
+ * @param outcome planned, finished, or why the run stopped: unconfirmed, declined, unreachable,
+ *     busy, corrupt, disk-full, unsafe, interrupted, timed-out or failed
  * @param member the member at which the run stopped; null if there is none
  * @param reason the error or can-stop's reason for which the run stopped; null if there is none
  * @param compaction off (without --compact), unneeded (there is no history), planned, unfinished or

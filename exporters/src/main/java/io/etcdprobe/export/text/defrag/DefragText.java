@@ -274,7 +274,9 @@ public final class DefragText {
   }
 
   private static String gain(DefragReport plan, DefragMember member) {
-    return "frees ~" + freed(member) + (plan.compaction() == Compaction.PLANNED ? " and the history" : "")
+    return "frees ~"
+        + freed(member)
+        + (plan.compaction() == Compaction.PLANNED ? " and the history" : "")
         + (member.leader() && plan.members().size() - plan.with(Action.LEARNER).size() > 1
             ? ", leader"
             : "");
@@ -318,7 +320,8 @@ public final class DefragText {
     }
     if (fullest.action() == Action.SKIPPED && fullest.afterBytes() < 0.9 * fullest.beforeBytes()) {
       return List.of(
-          Step.of(fullest.name() + " was not in the plan, but can shrink. Run this command again."));
+          Step.of(
+              fullest.name() + " was not in the plan, but can shrink. Run this command again."));
     }
     return report.history()
         ? List.of(
@@ -346,7 +349,10 @@ public final class DefragText {
               ? Step.run(
                   "Kubernetes compacts every 5 minutes. If the history grows back, find the writer",
                   "sudo etcd-probe top")
-              : Step.changeFlags("Keep the history from growing back", Step.EACH_MEMBER, List.of("--auto-compaction-retention=1h")));
+              : Step.changeFlags(
+                  "Keep the history from growing back",
+                  Step.EACH_MEMBER,
+                  List.of("--auto-compaction-retention=1h")));
     }
     steps.add(
         Step.run("To keep the files small, run this from a timer", "sudo etcd-probe defrag --yes"));
