@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,6 +26,8 @@ public final class Installations {
 
   private static final Pattern FLAG = Pattern.compile("--([a-z0-9][a-z0-9-]*)");
   private static final Pattern COMMENT = Pattern.compile("(?m)^\\s*#.*");
+
+  private static final Pattern ENVIRONMENT_FILE = Pattern.compile("(?m)^EnvironmentFile=-?(/\\S+)");
 
   /** Where the official images and Bitnami's have etcdctl. */
   private static final List<String> IN_IMAGE =
@@ -126,6 +129,11 @@ public final class Installations {
             ? null
             : new FlagFile(ours.toString(), FlagFile.Syntax.YAML, Set.of(), Set.of());
       }
+    }
+    if (path.isEmpty() && (process == null || process.unit() != null)) {
+      // A package's member has no layout once its data directory is not the default one.
+      Matcher file = ENVIRONMENT_FILE.matcher(unitText(unit));
+      path = file.find() ? file.group(1).replace("%p", unit) : "";
     }
     String text = finder.text(path);
     if (text == null) {

@@ -49,7 +49,7 @@ final class ApiServerCheck {
    *     requested from etcd before this time. Pass {@link Instant#MIN} to accept data of any age
    */
   static List<StopReason> check(
-      Instant now, ClusterAvailability cluster, MemberAvailability member, Instant notBefore) {
+      Instant now, ClusterAvailability cluster, MemberAvailability member, StopPurpose purpose, Instant notBefore) {
     KubernetesState kubernetes = cluster.kubernetes();
     // Skip this check during an alarm. No API server can renew its key in etcd then, and stopping
     // the member may fix the alarm. Also skip it for a single-member cluster, because the quorum
@@ -72,7 +72,8 @@ final class ApiServerCheck {
     ApiServer own = on(member, servers);
     boolean losesOne = own != null && own.alive();
     List<StopReason> reasons = new ArrayList<>();
-    if (losesOne) {
+    // The only API server can never be spared, and the user has accepted its pause in the plan.
+    if (losesOne && !(purpose.rolling() && servers.size() == 1)) {
       remaining(member, servers, notBefore).ifPresent(reasons::add);
     }
     for (MemberAvailability other : cluster.members()) {

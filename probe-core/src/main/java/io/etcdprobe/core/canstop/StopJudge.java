@@ -92,7 +92,7 @@ public final class StopJudge {
       reasons.addAll(AlarmCheck.check(cluster, member, purpose));
       reasons.addAll(DataCheck.check(cluster, member));
       reasons.addAll(CertificateCheck.check(time, cluster, member, purpose));
-      reasons.addAll(ApiServerCheck.check(time, cluster, member, notBefore));
+      reasons.addAll(ApiServerCheck.check(time, cluster, member, purpose, notBefore));
       reasons.addAll(VersionCheck.check(cluster, member, purpose));
       reasons.addAll(FlagCheck.check(member, purpose));
       reasons.addAll(VolumeSpaceCheck.check(member, purpose));

@@ -63,7 +63,7 @@ class ApiServerCheckTest {
   }
 
   private static String check(ClusterAvailability cluster, String member) {
-    return ApiServerCheck.check(NOW, cluster, cluster.find(member).getFirst(), REQUEST_TIME)
+    return ApiServerCheck.check(NOW, cluster, cluster.find(member).getFirst(), StopPurpose.RESTART, REQUEST_TIME)
         .stream()
         .map(reason -> reason.verdict().key() + ": " + reason.text())
         .collect(Collectors.joining("; "));
@@ -87,6 +87,17 @@ class ApiServerCheckTest {
         .isEqualTo("its node runs the only live Kubernetes API server");
     assertThat(check(cluster, "m2")).isEmpty();
     assertThat(check(cluster, "m3")).isEmpty();
+  }
+
+  @Test
+  void letsTheDefragCommandPauseAnApiServerOnlyIfItIsTheOnlyOneOrAnotherLives() {
+    ClusterAvailability alone = cluster(live(1));
+    ClusterAvailability degraded = cluster(live(1), server(2, 0, NOW));
+
+    assertThat(ApiServerCheck.check(NOW, alone, alone.find("m1").getFirst(), StopPurpose.ROLLING_DEFRAG, Instant.MIN))
+        .isEmpty();
+    assertThat(ApiServerCheck.check(NOW, degraded, degraded.find("m1").getFirst(), StopPurpose.ROLLING_DEFRAG, Instant.MIN))
+        .isNotEmpty();
   }
 
   @Test

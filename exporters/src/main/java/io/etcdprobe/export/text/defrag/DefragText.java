@@ -192,6 +192,9 @@ public final class DefragText {
           plan.members().size() - plan.with(Action.LEARNER).size() == 1
               ? "This is the only voting member, so etcd stops serving during the pause."
               : "Each member in turn serves no requests during its pause.");
+      if (plan.kubernetes()) {
+        impact.add("An API server that uses only that member pauses too.");
+      }
     }
     if (planned.stream().anyMatch(DefragMember::riskyPause)) {
       impact.add(

@@ -17,7 +17,7 @@ public final class FlagError {
   /** Matches the errors of Go's flag package and of etcd's pkg/flags. */
   private static final Pattern INVALID =
       Pattern.compile(
-          "invalid (?:boolean )?value \\\\?\"([^\"\\\\]*)\\\\?\" for (?:(?:flag"
+          "invalid (?:boolean )?value \\\\?[\"']([^\"'\\\\]*)\\\\?[\"'] for (?:(?:flag"
               + " )?-|ETCD_)([\\w-]+)");
 
   private static final Pattern SIZE =

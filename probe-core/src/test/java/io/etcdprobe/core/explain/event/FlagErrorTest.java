@@ -15,6 +15,7 @@ class FlagErrorTest {
           """
           invalid value "8Gi" for flag -quota-backend-bytes: parse error | --quota-backend-bytes=8589934592
           invalid value "2 GB" for ETCD_QUOTA_BACKEND_BYTES: parse error | --quota-backend-bytes=2000000000
+          invalid value '8Gi' for ETCD_QUOTA_BACKEND_BYTES: parse error | --quota-backend-bytes=8589934592
           invalid value "100ms" for flag -heartbeat-interval: parse error | --heartbeat-interval
           flag provided but not defined: -enable-v2 | --enable-v2
           """)
