@@ -34,7 +34,7 @@ class NextStepsIT extends ThreeNodes {
   private static final long QUOTA = 20_000_000;
 
   /** How often the user runs check. A busy machine can put another finding first. */
-  private static final int ROUNDS = Integer.getInteger("rounds", 5);
+  private static final int ROUNDS = 5;
 
   private static final List<String> CERTIFICATES =
       List.of("etcd/server", "etcd/peer", "etcd/healthcheck-client", "apiserver-etcd-client");
@@ -89,8 +89,10 @@ class NextStepsIT extends ThreeNodes {
         issue(node, name, 8000);
       }
       node.run("chown -R 111 /var/pki");
+      node.fill("DATA=/var/lib/etcd ", "DATA=/var/lib/etcd/default ");
       node.configure(
           """
+          ETCD_DATA_DIR=/var/lib/etcd/default
           ETCD_QUOTA_BACKEND_BYTES=%d
           ETCD_TRUSTED_CA_FILE=/var/pki/etcd/ca.crt
           ETCD_CERT_FILE=/var/pki/etcd/server.crt
@@ -132,7 +134,7 @@ class NextStepsIT extends ThreeNodes {
         while test -e /var/flooding; do
           printf %50000s | etcdctl put /registry/events/billing/retry-$((++n)); sleep 0.1
         done &>/dev/null &""");
-    m1.eventually("etcdctl get /registry/events/billing/retry-10 --keys-only | grep retry");
+    m1.eventually("etcdctl get /registry/events/billing/retry-3 --keys-only | grep retry");
 
     follow(
         "",
@@ -313,7 +315,7 @@ class NextStepsIT extends ThreeNodes {
         .until(() -> Files.size(Path.of("/proc/" + disk.pid() + "/root" + directory, "disk.fuse")) > 0);
     String device = host(attach).strip();
     // A device that is detached while it is mounted goes away with the node.
-    m1.run("mount %1$s $DATA; losetup --detach %1$s && chown 111 $DATA/lost+found $DATA".formatted(device));
+    m1.run("mount %1$s /var/lib/etcd; losetup --detach %1$s && chown 111 /var/lib/etcd/lost+found /var/lib/etcd".formatted(device));
     start();
   }
 
