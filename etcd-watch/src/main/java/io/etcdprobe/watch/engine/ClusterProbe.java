@@ -7,6 +7,7 @@ import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Doubt;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.member.ReadError;
@@ -399,6 +400,11 @@ public final class ClusterProbe implements AutoCloseable {
   public WatchReport evaluateForStop() {
     watch.inspect();
     watch.compareHashes();
+    return evaluateWithFreeSpace();
+  }
+
+  /** Evaluates the cluster, and adds the free disk space of the members on this machine. */
+  public WatchReport evaluateWithFreeSpace() {
     return space.complete(evaluate());
   }
 
@@ -443,8 +449,16 @@ public final class ClusterProbe implements AutoCloseable {
             && latest.findings().stream().noneMatch(KeyEvidence::aboutSpace))
         // A hanging member that was discovered late looks like a new one at first.
         || latest.findings().stream().anyMatch(found -> found.cause() == Cause.NOT_SERVING)
+        || lacksCause()
         || Finding.worst(latest.unconfirmed()).compareTo(latest.status()) > 0
         || (latest.status() == Status.OK && cluster != null && cluster.countingLinks());
+  }
+
+  /** Returns whether the remedy depends on a member that is not named yet, or on its peers. */
+  private boolean lacksCause() {
+    Cause cause = Headline.of(latest).finding().map(Finding::cause).orElse(null);
+    return cause == Cause.WRITES_STALLED
+        || (cause == Cause.DISK_STALL && latest.cluster().size() == 0);
   }
 
   /** Returns whether the latest report is unknown because polling has only just started. */

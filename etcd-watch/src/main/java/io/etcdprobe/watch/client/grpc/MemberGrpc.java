@@ -275,7 +275,7 @@ public final class MemberGrpc implements AutoCloseable {
     return call(method, message, reading, timeout.toNanos());
   }
 
-  private <Q, A, T> ReadResult<T> call(
+  <Q, A, T> ReadResult<T> call(
       MethodDescriptor<Q, A> method, Q message, Function<A, T> reading, long timeoutNanos) {
     return call(method, message, reading, timeoutNanos, CallOptions.DEFAULT);
   }
