@@ -27,6 +27,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import io.etcdprobe.core.common.installation.InstallationKind;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +49,9 @@ final class DatabaseReader implements AutoCloseable {
   private static final int ATTEMPTS = 6;
 
   private static final long RETRY_MILLIS = 500;
+
+  private static final Set<InstallationKind> KUBERNETES =
+      Set.of(InstallationKind.KUBEADM, InstallationKind.K3S, InstallationKind.RKE2);
 
   private final ClusterProbe probe;
   private final MemberSources sources;
@@ -117,7 +122,8 @@ final class DatabaseReader implements AutoCloseable {
         alarms,
         revision,
         failure == null && voter != null && voter.hasHistory(Canary.DEFAULT_KEY, revision),
-        report.cluster().apiServers() != null);
+        // The keys of the API servers expire during NOSPACE.
+        report.cluster().apiServers() != null || KUBERNETES.contains(probe.installation().kind()));
   }
 
   /** Asks the first endpoint directly, to learn why the engine has no member list. */
