@@ -43,6 +43,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -387,7 +388,7 @@ public final class ClusterProbe implements AutoCloseable {
   private Installation installation(WatchReport report) {
     return setup.installation.measuring(
         host == null || setup.memberStopped ? null : watch.localMember(),
-        Stream.ofNullable(report.availability())
+        Optional.ofNullable(report.availability()).stream()
             .flatMap(cluster -> cluster.members().stream())
             .flatMap(member -> Stream.concat(Stream.of(member.name()), member.urls().stream()))
             .toList());

@@ -21,9 +21,11 @@ class InstallationsTest {
     Files.writeString(units.resolve("etcd.service"), "[Service]\nEnvironmentFile=-/etc/%p.vars\n");
     Files.writeString(root.resolve("etc/etcd.vars"), "ETCD_QUOTA_BACKEND_BYTES=8Gi\n");
 
-    Installation installation = new Installations(new EtcdFinder(root), Shell.UNKNOWN).withoutData();
+    Installation installation =
+        new Installations(new EtcdFinder(root), Shell.UNKNOWN).withoutData();
     List<Step> steps =
-        installation.fit(List.of(Step.changeFlags("Fix it", "default", List.of("--quota-backend-bytes=1"))));
+        installation.fit(
+            List.of(Step.changeFlags("Fix it", "default", List.of("--quota-backend-bytes=1"))));
 
     assertThat(steps.getFirst().command()).contains("sed", "/etc/etcd.vars");
   }

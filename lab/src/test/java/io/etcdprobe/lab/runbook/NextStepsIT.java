@@ -50,7 +50,8 @@ class NextStepsIT extends ThreeNodes {
           export ETCDCTL_ENDPOINTS=https://10.99.$n.2:2379
           etcdctl put written $n
           etcdctl get first | grep first
-        done )"""
+        done )\
+      """
           .formatted(QUOTA);
 
   @TempDir(factory = MemoryDirectory.class)
@@ -99,7 +100,8 @@ class NextStepsIT extends ThreeNodes {
           ETCD_KEY_FILE=/var/pki/etcd/server.key
           ETCD_PEER_TRUSTED_CA_FILE=/var/pki/etcd/ca.crt
           ETCD_PEER_CERT_FILE=/var/pki/etcd/peer.crt
-          ETCD_PEER_KEY_FILE=/var/pki/etcd/peer.key"""
+          ETCD_PEER_KEY_FILE=/var/pki/etcd/peer.key\
+          """
               .formatted(QUOTA));
     }
   }
@@ -107,7 +109,8 @@ class NextStepsIT extends ThreeNodes {
   @Test
   void clearsNospace() throws Exception {
     start();
-    m1.eventually("while printf %1000000s | etcdctl put big; do :; done; etcdctl alarm list | grep NOSPACE");
+    m1.eventually(
+        "while printf %1000000s | etcdctl put big; do :; done; etcdctl alarm list | grep NOSPACE");
 
     follow("", _ -> {}, this::assertHealthy);
   }
@@ -119,7 +122,8 @@ class NextStepsIT extends ThreeNodes {
         """
         status() { etcdctl endpoint status -w json | jq -e ".[0].Status | $1"; }
         until status '.dbSize > 0.86 * %d'; do printf %%1000000s | etcdctl put big; done
-        etcdctl compact --physical "$(status .header.revision)\""""
+        etcdctl compact --physical "$(status .header.revision)\"\
+        """
             .formatted(QUOTA));
 
     follow("", _ -> {}, this::assertHealthy);
@@ -133,7 +137,8 @@ class NextStepsIT extends ThreeNodes {
         touch /var/flooding
         while test -e /var/flooding; do
           printf %50000s | etcdctl put /registry/events/billing/retry-$((++n)); sleep 0.1
-        done &>/dev/null &""");
+        done &>/dev/null &\
+        """);
     m1.eventually("etcdctl get /registry/events/billing/retry-3 --keys-only | grep retry");
 
     follow(
@@ -238,7 +243,8 @@ class NextStepsIT extends ThreeNodes {
             perl -MFcntl -e '$0 = "nightly-backup";
               sysopen(F, "/var/lib/etcd/backup", O_WRONLY | O_CREAT | O_SYNC);
               sysseek(F, 0, 0) while syswrite(F, "x" x 32e6)' &>/dev/null &
-            echo $!""");
+            echo $!\
+            """);
     m1.eventually("test -s /var/lib/etcd/backup");
 
     follow(
@@ -258,7 +264,8 @@ class NextStepsIT extends ThreeNodes {
         """
         export ETCDCTL_ENDPOINTS=https://10.99.1.2:2379,https://10.99.2.2:2379,https://10.99.3.2:2379
         seq 30 | xargs -n 1 sh -c 'etcdctl put written $0 || exit 255' &&
-          ! ss -Htnp state established dst 10.99.1.2:2379 | grep etcdctl""";
+          ! ss -Htnp state established dst 10.99.1.2:2379 | grep etcdctl\
+        """;
     m2.run("ETCDCTL_ENDPOINTS=https://10.99.1.2:2379 etcdctl watch written &>/dev/null &");
     m2.eventually("ss -Htnp state established dst 10.99.1.2:2379 | grep etcdctl");
     host("echo 0 1000000000 >disk.settings");
@@ -309,19 +316,33 @@ class NextStepsIT extends ThreeNodes {
         network.start(
             "r",
             directory.resolve("disk.log"),
-            List.of("env", "-C", directory.toString(), "./disk", "disk.data", "disk.settings", directory + "/disk.fuse"));
-    String attach = "nsenter --target=%d --mount losetup --find --show %s/disk.fuse".formatted(disk.pid(), directory);
+            List.of(
+                "env",
+                "-C",
+                directory.toString(),
+                "./disk",
+                "disk.data",
+                "disk.settings",
+                directory + "/disk.fuse"));
+    String attach =
+        "nsenter --target=%d --mount losetup --find --show %s/disk.fuse"
+            .formatted(disk.pid(), directory);
     await("the disk is there")
-        .until(() -> Files.size(Path.of("/proc/" + disk.pid() + "/root" + directory, "disk.fuse")) > 0);
+        .until(() ->
+            Files.size(Path.of("/proc/" + disk.pid() + "/root" + directory, "disk.fuse")) > 0);
     String device = host(attach).strip();
     // A device that is detached while it is mounted goes away with the node.
-    m1.run("mount %1$s /var/lib/etcd; losetup --detach %1$s && chown 111 /var/lib/etcd/lost+found /var/lib/etcd".formatted(device));
+    m1.run(
+        "mount %1$s /var/lib/etcd; losetup --detach %1$s && chown 111 /var/lib/etcd/lost+found /var/lib/etcd"
+            .formatted(device));
     start();
   }
 
   private void issue(Node node, String name, int hours) throws Exception {
     int number = nodes().indexOf(node) + 1;
-    host("%1$s/issue ca m%2$d/pki/%3$s m%2$d 10.99.%2$d.2 %4$d".formatted(SCRIPTS, number, name, hours));
+    host(
+        "%1$s/issue ca m%2$d/pki/%3$s m%2$d 10.99.%2$d.2 %4$d"
+            .formatted(SCRIPTS, number, name, hours));
   }
 
   private String host(String commands) throws Exception {

@@ -101,7 +101,8 @@ final class Node {
    * @param programs the directory with etcd, etcdctl and etcdutl
    * @param tls whether the URLs use TLS. The caller provides the certificates in /var/pki/etcd
    */
-  Node(Namespaces network, Path directory, Path programs, int number, boolean tls) throws Exception {
+  Node(Namespaces network, Path directory, Path programs, int number, boolean tls)
+      throws Exception {
     files = Files.createDirectories(directory.resolve("m" + number));
     scheme = tls ? "https" : "http";
     Process process =
@@ -122,7 +123,10 @@ final class Node {
     await("the node has booted").until(() -> Files.exists(files.resolve("booted")));
     long init = process.children().findFirst().orElseThrow().pid();
     login = directory.resolve("logins/m" + number);
-    install(login, LOGIN.formatted(init, Tool.distribution(), System.getenv("PATH"), scheme, tls ? CERTIFICATES : ""));
+    install(
+        login,
+        LOGIN.formatted(
+            init, Tool.distribution(), System.getenv("PATH"), scheme, tls ? CERTIFICATES : ""));
     install(files.resolve("sbin/systemctl"), SYSTEMCTL);
     install(files.resolve("sbin/journalctl"), JOURNALCTL);
     Files.writeString(files.resolve("default/etcd"), SETTINGS.formatted(number, scheme));
@@ -138,7 +142,8 @@ final class Node {
 
   private static void install(Path program, String script) throws Exception {
     // If this process wrote the file, a concurrent fork could keep it open, and it would not run.
-    Tool.run("sh", "-c", "printf %s \"$1\" | install -D /dev/stdin \"$0\"", program.toString(), script);
+    Tool.run(
+        "sh", "-c", "printf %s \"$1\" | install -D /dev/stdin \"$0\"", program.toString(), script);
   }
 
   /** Returns the directory that the node sees as /var. */

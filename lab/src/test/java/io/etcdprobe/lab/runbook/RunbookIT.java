@@ -3,16 +3,9 @@ package io.etcdprobe.lab.runbook;
 import static io.etcdprobe.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.lab.path.Namespaces;
 import io.etcdprobe.testing.Concurrent;
-import io.etcdprobe.testing.EtcdBuild;
-import io.etcdprobe.testing.Require;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -49,7 +49,11 @@ final class ApiServerCheck {
    *     requested from etcd before this time. Pass {@link Instant#MIN} to accept data of any age
    */
   static List<StopReason> check(
-      Instant now, ClusterAvailability cluster, MemberAvailability member, StopPurpose purpose, Instant notBefore) {
+      Instant now,
+      ClusterAvailability cluster,
+      MemberAvailability member,
+      StopPurpose purpose,
+      Instant notBefore) {
     KubernetesState kubernetes = cluster.kubernetes();
     // Skip this check during an alarm. No API server can renew its key in etcd then, and stopping
     // the member may fix the alarm. Also skip it for a single-member cluster, because the quorum

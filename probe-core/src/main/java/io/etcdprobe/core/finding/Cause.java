@@ -103,7 +103,8 @@ public enum Cause implements Keyed {
       "member down",
       Step.check("See whether etcd runs, and why not", "%"),
       Step.of(
-          "If % is gone for good, follow \"Replace a member\" in docs/runbook.md, or \"Recover from a lost majority\" if the others have no quorum.")),
+          "If % is gone for good, follow \"Replace a member\" in docs/runbook.md, or \"Recover from"
+              + " a lost majority\" if the others have no quorum.")),
   /** etcd-probe cannot reach the member, but the rest of the cluster can. */
   NOT_REACHABLE(
       "not reachable from here",

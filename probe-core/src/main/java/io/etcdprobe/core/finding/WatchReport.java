@@ -199,14 +199,15 @@ public record WatchReport(
 
   /** Returns how many bytes of a member's database file are in use, or null if that is unknown. */
   public @Nullable Long dbInUseBytes(MemberReport member) {
-    return Stream.ofNullable(availability)
-        .flatMap(facts -> facts.members().stream())
-        .filter(each -> each.name().equals(member.name()))
-        .flatMap(each -> Stream.ofNullable(each.dbInUseBytes()))
-        .findFirst()
-        // The two sizes may have been read at different times.
-        .map(inUse -> Math.min(inUse, member.dbBytes()))
-        .orElse(null);
+    return availability == null
+        ? null
+        : availability.members().stream()
+            .filter(each -> each.name().equals(member.name()))
+            .flatMap(each -> Stream.ofNullable(each.dbInUseBytes()))
+            .findFirst()
+            // The two sizes may have been read at different times.
+            .map(inUse -> Math.min(inUse, member.dbBytes()))
+            .orElse(null);
   }
 
   /** Returns a copy with additional doubts. */

@@ -63,7 +63,8 @@ class ApiServerCheckTest {
   }
 
   private static String check(ClusterAvailability cluster, String member) {
-    return ApiServerCheck.check(NOW, cluster, cluster.find(member).getFirst(), StopPurpose.RESTART, REQUEST_TIME)
+    return ApiServerCheck.check(
+            NOW, cluster, cluster.find(member).getFirst(), StopPurpose.RESTART, REQUEST_TIME)
         .stream()
         .map(reason -> reason.verdict().key() + ": " + reason.text())
         .collect(Collectors.joining("; "));
@@ -94,9 +95,17 @@ class ApiServerCheckTest {
     ClusterAvailability alone = cluster(live(1));
     ClusterAvailability degraded = cluster(live(1), server(2, 0, NOW));
 
-    assertThat(ApiServerCheck.check(NOW, alone, alone.find("m1").getFirst(), StopPurpose.ROLLING_DEFRAG, Instant.MIN))
+    assertThat(
+            ApiServerCheck.check(
+                NOW, alone, alone.find("m1").getFirst(), StopPurpose.ROLLING_DEFRAG, Instant.MIN))
         .isEmpty();
-    assertThat(ApiServerCheck.check(NOW, degraded, degraded.find("m1").getFirst(), StopPurpose.ROLLING_DEFRAG, Instant.MIN))
+    assertThat(
+            ApiServerCheck.check(
+                NOW,
+                degraded,
+                degraded.find("m1").getFirst(),
+                StopPurpose.ROLLING_DEFRAG,
+                Instant.MIN))
         .isNotEmpty();
   }
 

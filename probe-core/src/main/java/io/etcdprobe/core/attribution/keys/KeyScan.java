@@ -285,7 +285,7 @@ public final class KeyScan {
 
   private static @Nullable Split split(Range range) {
     String last = range.last;
-    if (range.keys <= FEW_REQUESTS * range.limit || range.depth == last.length()) {
+    if (range.keys <= (long) FEW_REQUESTS * range.limit || range.depth == last.length()) {
       return null;
     }
     // Most names end at "z", so the bytes after it would only give empty parts.

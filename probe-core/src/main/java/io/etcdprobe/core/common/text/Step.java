@@ -2,11 +2,9 @@ package io.etcdprobe.core.common.text;
 
 import io.etcdprobe.core.common.json.Keyed;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -132,9 +130,12 @@ public record Step(
 
   /** Puts a remedy after a move of the leadership and before a failover, which is more drastic. */
   public static List<Step> leastDrasticFirst(List<Step> remedy, List<Step> others) {
-    Map<Boolean, List<Step>> last =
-        others.stream().collect(Collectors.partitioningBy(step -> step.action == Action.FAIL_OVER));
-    return Stream.of(last.get(false), remedy, last.get(true)).flatMap(List::stream).toList();
+    return Stream.of(
+            others.stream().filter(step -> step.action != Action.FAIL_OVER),
+            remedy.stream(),
+            others.stream().filter(step -> step.action == Action.FAIL_OVER))
+        .flatMap(steps -> steps)
+        .toList();
   }
 
   /** Returns a copy with another {@link #action}. */
