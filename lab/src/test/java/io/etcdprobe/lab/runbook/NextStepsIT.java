@@ -121,7 +121,7 @@ class NextStepsIT extends ThreeNodes {
     m1.eventually(
         """
         status() { etcdctl endpoint status -w json | jq -e ".[0].Status | $1"; }
-        until status '.dbSize > 0.86 * %d'; do printf %%1000000s | etcdctl put big; done
+        until status '.dbSize > 0.82 * %d'; do printf %%$((++n < 6 ? 1000000 : 400000))s | etcdctl put big; done
         etcdctl compact --physical "$(status .header.revision)\"\
         """
             .formatted(QUOTA));
