@@ -121,7 +121,7 @@ class NextStepsIT extends ThreeNodes {
     m1.eventually(
         """
         status() { etcdctl endpoint status -w json | jq -e ".[0].Status | $1"; }
-        until status '.dbSize > 0.82 * %d'; do printf %%$((++n < 6 ? 1000000 : 400000))s | etcdctl put big; done
+        until status '.dbSize > 0.82 * %d'; do ((++n)); printf %%$((n < 6 ? 1000000 : 400000))s | etcdctl put big; done
         etcdctl compact --physical "$(status .header.revision)\"\
         """
             .formatted(QUOTA));
@@ -135,8 +135,8 @@ class NextStepsIT extends ThreeNodes {
     m2.run(
         """
         touch /var/flooding
-        while test -e /var/flooding; do
-          printf %50000s | etcdctl put /registry/events/billing/retry-$((++n)); sleep 0.1
+        while test -e /var/flooding && ((++n)); do
+          printf %50000s | etcdctl put /registry/events/billing/retry-$n; sleep 0.1
         done &>/dev/null &\
         """);
     m1.eventually("etcdctl get /registry/events/billing/retry-3 --keys-only | grep retry");
