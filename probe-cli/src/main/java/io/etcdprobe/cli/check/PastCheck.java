@@ -8,6 +8,7 @@ import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.explain.LookbackPeriod;
 import io.etcdprobe.core.explain.MemberLog;
 import io.etcdprobe.core.explain.evidence.ProcessTotals;
+import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.MetricsReading;
@@ -29,6 +30,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +47,8 @@ record PastCheck(
     @Nullable LocalEtcd local,
     LookbackPeriod period,
     boolean scrubbed) {
+
+  private static final Set<String> HANGING = Set.of("hanging_seconds", "blocked_seconds");
 
   private static final Duration LOG_LIMIT = Duration.ofSeconds(3);
 
@@ -77,8 +81,10 @@ record PastCheck(
     MemberLog log =
         local == null || source == null
             ? null
-            : new LocalLog(source, localId, names, local.timing(), scrubbed)
-                .read(ZoneId.systemDefault(), LOG_LIMIT);
+            : diskHangs(all, probe.watch().localMember())
+                ? new MemberLog("", null, "not read, because the disk hangs", "")
+                : new LocalLog(source, localId, names, local.timing(), scrubbed)
+                    .read(ZoneId.systemDefault(), LOG_LIMIT);
     return judge(present, all, totals, log, local == null ? "" : probe.watch().localMember());
   }
 
@@ -132,6 +138,18 @@ record PastCheck(
     return found.problem() == null || !onNode
         ? report
         : new PastText(report).withHistoryProblem(found.problem());
+  }
+
+  /**
+   * Returns whether a member's disk hangs now. Its log may be on that disk, and a process cannot
+   * exit while one of its threads waits for it.
+   */
+  private static boolean diskHangs(WatchReport report, String member) {
+    return report.findings().stream()
+        .filter(found -> found.member().equals(member) && found.cause() == Cause.DISK_STALL)
+        .filter(found -> found.evidence().stream().anyMatch(each -> HANGING.contains(each.key())))
+        .flatMap(found -> Stream.ofNullable(found.latestStall()))
+        .anyMatch(stall -> stall.to().isAfter(report.time().minusSeconds(1)));
   }
 
   private static List<String> names(WatchReport report) {

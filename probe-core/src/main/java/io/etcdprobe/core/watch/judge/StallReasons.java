@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * Applies the reason that the samples of etcd's threads give for a stall (decision 0060). The rules
@@ -95,7 +96,8 @@ final class StallReasons {
             Comparator.comparing(Finding::severity)
                 .reversed()
                 .thenComparing(each -> ended(each, cluster)))
-        .forEach(each -> merged.putIfAbsent(Map.entry(each.member(), each.cause()), each));
+        .forEach(each ->
+            merged.merge(Map.entry(each.member(), each.cause()), each, StallReasons::keepFailover));
     String leader = cluster.leader().map(MemberWindow::name).orElse("");
     merged.values().stream()
         .filter(each -> each.member().equals(leader))
@@ -106,6 +108,15 @@ final class StallReasons {
                 Map.entry(Finding.CLUSTER, Cause.WRITES_STALLED),
                 (_, writes) -> writes.withAdvice(stall.advice())));
     return List.copyOf(merged.values());
+  }
+
+  /** Returns the first finding, with the failover that only the rule of the other one may know. */
+  private static Finding keepFailover(Finding kept, Finding dropped) {
+    Predicate<Step> failover = step -> step.action() == Step.Action.FAIL_OVER;
+    return kept.advice().stream().anyMatch(failover)
+        ? kept
+        : kept.withAdvice(
+            Step.concat(kept.advice(), dropped.advice().stream().filter(failover).toList()));
   }
 
   private static boolean ended(Finding finding, ClusterWindow cluster) {

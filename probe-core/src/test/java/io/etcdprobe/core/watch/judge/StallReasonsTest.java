@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.WaitDetail;
 import io.etcdprobe.core.common.stall.WaitReason;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
+import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.sidecar.HostReading;
@@ -58,6 +60,20 @@ class StallReasonsTest {
     assertThat(finding.cause()).isEqualTo(Cause.DISK_STALL);
     assertThat(Headline.title(finding))
         .isEqualTo("m2: disk stalls because the device is slow to write or flush");
+  }
+
+  @Test
+  void keepsTheFailoverWhenThreadsAndMetricsBothShowAHang() {
+    Samples member =
+        Samples.follower("m2")
+            .value(EtcdMetric.PROPOSALS_APPLIED, 100)
+            .healthy(17)
+            .unsynced(5)
+            .hanging(8);
+
+    Finding finding = only(member.waited(20, WaitReason.DEVICE, WaitDetail.at("vda")));
+
+    assertThat(finding.advice().getLast().action()).isEqualTo(Step.Action.FAIL_OVER);
   }
 
   @Test
