@@ -40,8 +40,11 @@ public final class Failover {
     }
     // The advice has a condition, because etcd does not know which endpoints an API server is
     // configured to use.
+    // The key of its own API server expires during a hang, so the other nodes show the layout.
+    boolean stacked =
+        facts.apiServers().all().stream().anyMatch(server -> server.memberId() != null);
     String text =
-        facts.apiServers().on(member).isPresent()
+        stacked && !facts.apiServers().bypassed().contains(member.id())
             ? "If it still hangs and its API server uses only this member (kubeadm), take that"
                 + " server out of the load balancer. Otherwise, make its clients fail over"
             : "If it still hangs, make its clients fail over";

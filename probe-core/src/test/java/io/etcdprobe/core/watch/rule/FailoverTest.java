@@ -89,6 +89,11 @@ class FailoverTest {
   }
 
   @Test
+  void mentionsLoadBalancerAfterTheKeyOfItsApiServerHasExpired() {
+    assertThat(advice(withApiServers(Map.of("10.0.0.1", "m1")))).contains("load balancer");
+  }
+
+  @Test
   void doesNotAdviseBlockingClientPortIfNodeRunsTheOnlyApiServer() {
     assertThat(advice(withApiServers(Map.of("10.0.0.2", "m2")))).doesNotContain("iptables");
   }
