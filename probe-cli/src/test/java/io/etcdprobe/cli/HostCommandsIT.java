@@ -285,10 +285,11 @@ class HostCommandsIT {
                   new FlagFile(
                       "/etc/kubernetes/manifests/etcd.yaml",
                       FlagFile.Syntax.MANIFEST,
-                      Set.of(),
+                      "- etcd",
                       Set.of());
               case SYSTEMD ->
-                  new FlagFile("/etc/default/etcd", FlagFile.Syntax.VARIABLES, Set.of(), Set.of());
+                  new FlagFile(
+                      "/etc/default/etcd", FlagFile.Syntax.VARIABLES, "ETCD_NAME=m1", Set.of());
               default -> null;
             },
             "",

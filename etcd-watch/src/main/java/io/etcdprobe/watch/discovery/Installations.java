@@ -114,7 +114,11 @@ public final class Installations {
           finder.text(path) == null && finder.text(STOPPED_MANIFEST) != null
               ? STOPPED_MANIFEST
               : path;
-      return new FlagFile(path, FlagFile.Syntax.MANIFEST, Set.of(), Set.of());
+      return new FlagFile(
+          path,
+          FlagFile.Syntax.MANIFEST,
+          Objects.requireNonNullElse(finder.text(path), ""),
+          Set.of());
     }
     if (layout.kind() == InstallationKind.K3S || layout.kind() == InstallationKind.RKE2) {
       return null;
@@ -125,9 +129,10 @@ public final class Installations {
               process.commandLine(), Objects.requireNonNullElse(process.environment(), Map.of()));
       if (file != null) {
         Path ours = process.ourPath(process.absolute(file));
-        return ours.startsWith(process.root())
+        String text = process.text(file);
+        return text == null || ours.startsWith(process.root())
             ? null
-            : new FlagFile(ours.toString(), FlagFile.Syntax.YAML, Set.of(), Set.of());
+            : new FlagFile(ours.toString(), FlagFile.Syntax.YAML, text, Set.of());
       }
     }
     if (path.isEmpty() && (process == null || process.unit() != null)) {
@@ -142,7 +147,7 @@ public final class Installations {
     Set<String> elsewhere =
         flags(process == null ? unitText(unit) : String.join(" ", process.commandLine()));
     elsewhere.removeAll(flags(text));
-    return new FlagFile(path, FlagFile.Syntax.VARIABLES, flags(text), elsewhere);
+    return new FlagFile(path, FlagFile.Syntax.VARIABLES, text, elsewhere);
   }
 
   private static Set<String> flags(String text) {

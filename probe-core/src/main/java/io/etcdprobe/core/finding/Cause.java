@@ -213,10 +213,7 @@ public enum Cause implements Keyed {
       "history never compacted",
       Step.run("Change one member at a time. Ask before each", "sudo etcd-probe can-stop")
           .on(Step.EACH_MEMBER),
-      Step.changeFlags(
-          "If yes, turn on hourly compaction",
-          Step.EACH_MEMBER,
-          List.of("--auto-compaction-retention=1h"))),
+      Remedies.compactHourly("If yes, turn on hourly compaction")),
   /** Members return different data. */
   DATA_DIVERGED(
       "data differs between members",

@@ -21,6 +21,16 @@ public final class Remedies {
     return of("this machine", reason).stream().map(step -> step.on(null)).toList();
   }
 
+  /**
+   * Returns the step that makes etcd compact its history. The mode gives the retention its unit.
+   */
+  public static Step compactHourly(String text) {
+    return Step.changeFlags(
+        text,
+        Step.EACH_MEMBER,
+        List.of("--auto-compaction-mode=periodic", "--auto-compaction-retention=1h"));
+  }
+
   private static List<Step> at(WaitDetail detail, StallReason reason) {
     return switch (reason.kind()) {
       case IO_LIMIT, CPU_LIMIT, MEMORY_LIMIT ->

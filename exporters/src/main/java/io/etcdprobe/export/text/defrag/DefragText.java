@@ -14,6 +14,7 @@ import io.etcdprobe.core.defrag.DefragReport;
 import io.etcdprobe.core.defrag.DefragReport.Compaction;
 import io.etcdprobe.core.defrag.DefragReport.Nospace;
 import io.etcdprobe.core.defrag.DefragReport.Outcome;
+import io.etcdprobe.core.finding.Remedies;
 import io.etcdprobe.export.text.Page;
 import io.etcdprobe.export.text.Style;
 import io.etcdprobe.export.text.TextWidth;
@@ -352,10 +353,8 @@ public final class DefragText {
               ? Step.run(
                   "Kubernetes compacts every 5 minutes. If the history grows back, find the writer",
                   "sudo etcd-probe top")
-              : Step.changeFlags(
-                  "Keep the history from growing back",
-                  Step.EACH_MEMBER,
-                  List.of("--auto-compaction-retention=1h")));
+              : Remedies.compactHourly(
+                  "If etcd has no auto-compaction yet, turn it on, one member at a time"));
     }
     steps.add(
         Step.run("To keep the files small, run this from a timer", "sudo etcd-probe defrag --yes"));

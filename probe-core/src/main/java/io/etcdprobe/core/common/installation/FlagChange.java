@@ -38,7 +38,10 @@ record FlagChange(Installation here, Step step) {
             .map(empty::withCommand);
     return switch (here.kind()) {
       case KUBEADM -> edit.map(found -> List.of(found, KUBEADM_CONFIG));
-      case SYSTEMD -> Optional.of(restarting(edit.orElseGet(() -> editUnit(empty))));
+      case SYSTEMD ->
+          here.flags() == null || here.flags().overridden(changes)
+              ? Optional.of(restarting(editUnit(empty)))
+              : edit.map(this::restarting);
       case K3S, RKE2 ->
           changes.size() == 1 && changes.getFirst().value() != null
               ? Optional.of(restarting(dropIn(empty, changes.getFirst())))
@@ -85,15 +88,14 @@ record FlagChange(Installation here, Step step) {
 
   private Step inWords() {
     boolean present = step.node() == null || (here.isHere(step) && here.shell().present());
+    FlagFile file = here.isHere(step) ? here.flags() : null;
+    String how =
+        here.kind() == InstallationKind.DOCKER
+            ? "recreate etcd's container"
+            : file == null ? "change etcd's settings" : "edit " + file.path();
     return Step.of(
-        "%s: %s%s %s."
-            .formatted(
-                step.text(),
-                here.kind() == InstallationKind.DOCKER
-                    ? "recreate etcd's container"
-                    : "restart etcd",
-                present ? "" : " on " + step.node(),
-                change()));
+        "%s: %s%s, so that etcd starts %s."
+            .formatted(step.text(), how, present ? "" : " on " + step.node(), change()));
   }
 
   private String change() {

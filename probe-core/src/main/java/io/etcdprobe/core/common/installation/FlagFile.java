@@ -4,17 +4,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
  * The file that has a member's settings.
  *
  * @param path its absolute path
- * @param flags the names of the settings that it writes as flags, such as in {@code DAEMON_ARGS}
+ * @param text its content, which may have credentials
  * @param elsewhere the names of the flags that come from another place, such as the unit. etcd
  *     refuses to start if the file sets their variables too
  */
-public record FlagFile(String path, Syntax syntax, Set<String> flags, Set<String> elsewhere) {
+public record FlagFile(String path, Syntax syntax, String text, Set<String> elsewhere) {
 
   /** How the file is written. */
   public enum Syntax {
@@ -27,13 +28,24 @@ public record FlagFile(String path, Syntax syntax, Set<String> flags, Set<String
   }
 
   public FlagFile {
-    flags = Set.copyOf(flags);
+
     elsewhere = Set.copyOf(elsewhere);
   }
 
-  /** Returns the command that makes the changes, or empty if they belong in another place. */
+  /** Returns whether a change belongs in another place. */
+  boolean overridden(List<Flag> changes) {
+    return changes.stream().anyMatch(flag -> elsewhere.contains(flag.name()));
+  }
+
+  /**
+   * Returns the command that makes the changes. Returns empty if the file is written in a way that
+   * the command does not expect, because sed would then succeed with a part of the changes.
+   */
   Optional<List<String>> edit(List<Flag> changes) {
-    if (changes.stream().anyMatch(flag -> elsewhere.contains(flag.name()))) {
+    if (overridden(changes)
+        || text.isBlank()
+        || (syntax == Syntax.MANIFEST && count("^ *- etcd$") != 1)
+        || !changes.stream().allMatch(this::findsAll)) {
       return Optional.empty();
     }
     List<Flag> set = changes.stream().filter(flag -> flag.value() != null).toList();
@@ -53,7 +65,7 @@ public record FlagFile(String path, Syntax syntax, Set<String> flags, Set<String
         set.forEach(flag -> scripts.add("$a " + flag.variable() + "=" + flag.value()));
         for (Flag flag : changes) {
           scripts.add("/^" + flag.variable() + "=/d");
-          if (flags.contains(flag.name())) {
+          if (count(asFlag(flag)) > 0) {
             scripts.add("s/--" + flag.name() + "([= ][^- \"][^ \"]*)?( |\"|$)/\\2/");
           }
         }
@@ -67,5 +79,39 @@ public record FlagFile(String path, Syntax syntax, Set<String> flags, Set<String
     scripts.forEach(script -> command.addAll(List.of("-e", script)));
     command.add(path);
     return Optional.of(command);
+  }
+
+  /** Returns whether the scripts match each line that has a setting, and one that is removed. */
+  private boolean findsAll(Flag flag) {
+    String name = flag.name();
+    long all =
+        count(
+            switch (syntax) {
+              case MANIFEST -> asFlag(flag);
+              case VARIABLES -> asFlag(flag) + "|^[^#\\n]*\\b" + flag.variable() + "\\b";
+              case YAML -> "^[^#\\n]*(?<![\\w-])" + name + "\\W*:";
+            });
+    long matched =
+        count(
+            switch (syntax) {
+              // A value on the next line would stay behind.
+              case MANIFEST -> "^ *- --" + name + "(=.*$|$(?!\\n *- (?!--)))";
+              case VARIABLES -> asFlag(flag) + "|^" + flag.variable() + "=";
+              case YAML -> "^" + name + ":";
+            });
+    return matched == all && (all > 0 || flag.value() != null);
+  }
+
+  private static String asFlag(Flag flag) {
+    return "^[^#\\n]*--" + flag.name() + "(?![\\w-])";
+  }
+
+  private long count(String regex) {
+    return Pattern.compile(regex, Pattern.MULTILINE).matcher(text).results().count();
+  }
+
+  @Override
+  public String toString() {
+    return path;
   }
 }

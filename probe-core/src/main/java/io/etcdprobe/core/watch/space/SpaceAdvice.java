@@ -2,6 +2,7 @@ package io.etcdprobe.core.watch.space;
 
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Evidence;
+import io.etcdprobe.core.finding.Remedies;
 import io.etcdprobe.core.member.Alarm;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.QuotaForecast;
@@ -118,7 +119,7 @@ public record SpaceAdvice(
       return deleteEvents(stored, events.get());
     }
     List<Step> steps = new ArrayList<>();
-    boolean relief = alarm && sizes.bytes() - live >= WORTHWHILE * quota;
+    boolean relief = alarm && live <= (1 - WORTHWHILE) * quota;
     if (relief) {
       steps.add(
           Step.run(
@@ -127,7 +128,7 @@ public record SpaceAdvice(
     }
     steps.add(raiseQuota(growing ? "To gain time, raise" : "Live data fills it, so raise"));
     if (alarm && !relief) {
-      steps.add(Step.run("Then disarm the alarm. This skips members with nothing to free", DEFRAG));
+      steps.add(Step.run("Then disarm the alarm", DEFRAG));
     }
     if (!growing) {
       String keys = stored.largest().map(StoredGroup::name).orElse("the keys");
@@ -154,10 +155,8 @@ public record SpaceAdvice(
     }
     if (!growing && stored.kubernetesPrefix() == null) {
       steps.add(
-          Step.changeFlags(
-              "To keep it from filling again, compact hourly. Change one member at a time",
-              Step.EACH_MEMBER,
-              List.of("--auto-compaction-retention=1h")));
+          Remedies.compactHourly(
+              "If etcd has no auto-compaction yet, turn it on, one member at a time"));
     } else if (!growing) {
       steps.add(
           Step.run(
@@ -204,7 +203,7 @@ public record SpaceAdvice(
       return Step.of("etcd recommends no larger quota, so move data to another cluster.");
     }
     return Step.changeFlags(
-        opening + " the quota, on one member at a time",
+        opening + " the quota, one member at a time",
         Step.EACH_MEMBER,
         List.of(
             "--quota-backend-bytes=" + (quota == 0 ? MAX_QUOTA : Math.min(2 * quota, MAX_QUOTA))));

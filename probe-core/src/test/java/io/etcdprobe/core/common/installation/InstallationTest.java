@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class InstallationTest {
@@ -196,8 +197,7 @@ class InstallationTest {
   @Test
   void doesNotSetAVariableWhoseFlagIsInTheUnit() {
     FlagFile file =
-        new FlagFile(
-            "/etc/default/etcd", Syntax.VARIABLES, Set.of(), Set.of("quota-backend-bytes"));
+        new FlagFile("/etc/default/etcd", Syntax.VARIABLES, "A=b", Set.of("quota-backend-bytes"));
 
     assertThat(Steps.flat(installed(SYSTEMD, file, "", shell(User.SUDO)).fit(List.of(QUOTA))))
         .isEqualTo(
@@ -212,18 +212,47 @@ class InstallationTest {
 
     assertThat(Steps.flat(here.fit(List.of(QUOTA.on("m2"), QUOTA.withCommand(List.of("--a=b|e"))))))
         .isEqualTo(
-            "Raise the quota: restart etcd on m2 with --quota-backend-bytes=8000."
-                + " Raise the quota: restart etcd with --a=b|e.");
+            "Raise the quota: change etcd's settings on m2, so that etcd starts with"
+                + " --quota-backend-bytes=8000. Raise the quota: edit /manifests/etcd.yaml, so that"
+                + " etcd starts with --a=b|e.");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          MANIFEST  | - /bin/etcd;- --size=8Gi | --size=8
+          MANIFEST  | - etcd;- --size;- 10     | --size
+          MANIFEST  | - etcd;- --size 10       | --size
+          MANIFEST  | - etcd;- "--size=10"     | --size=8
+          VARIABLES | ''                       | --size=8
+          VARIABLES | A=b; ETCD_SIZE=1         | --size=8
+          VARIABLES | A=b                      | --size
+          YAML      | "size": 1                | --size=8
+          """)
+  void namesTheFileInsteadOfEditingItByHalves(Syntax syntax, String lines, String flag) {
+    FlagFile file = new FlagFile("/file", syntax, lines.replace(';', '\n'), Set.of());
+
+    assertThat(
+            Steps.flat(
+                installed(SYSTEMD, file, "", shell(User.ROOT))
+                    .fit(List.of(QUOTA.withCommand(List.of(flag))))))
+        .startsWith("Raise the quota: edit /file, so that etcd starts with");
   }
 
   private static FlagFile file(String path, Syntax syntax) {
-    return new FlagFile(path, syntax, Set.of("bad"), Set.of());
+    return new FlagFile(path, syntax, "- etcd", Set.of());
   }
 
   private String edited(Syntax syntax, String before, String... flags) throws Exception {
     Path file = Files.writeString(directory.resolve("settings"), before);
     List<Step> steps =
-        installed(OTHER, file(file.toString(), syntax), "", shell(User.ROOT))
+        installed(
+                OTHER,
+                new FlagFile(file.toString(), syntax, before, Set.of()),
+                "",
+                shell(User.ROOT))
             .fit(List.of(Step.changeFlags("Change", "m1", List.of(flags))));
     assertThat(new ProcessBuilder(steps.getFirst().command()).inheritIO().start().waitFor())
         .isZero();
