@@ -117,6 +117,7 @@ class HostCommandsIT {
     Process idle = new ProcessBuilder("sleep", "300").start();
     try (EtcdMember member = EtcdMember.launch(build, directory);
         LoopDisk disk = Objects.requireNonNull(LoopDisk.create(directory, 64 << 20))) {
+      EtcdMember.awaitHealthy(member.url());
       member.halt();
       sh("cp -a " + member.data() + " " + stopped);
       member.resume();

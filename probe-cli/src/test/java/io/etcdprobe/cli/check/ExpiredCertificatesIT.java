@@ -54,8 +54,9 @@ class ExpiredCertificatesIT {
         .contains(
             "its server certificate, its health check certificate and the API server's client"
                 + " certificate expired",
-            "kubeadm certs renew apiserver-etcd-client &&",
-            "kubeadm certs renew etcd-healthcheck-client");
+            // The commands are printed only where kubeadm is installed.
+            "Renew the certificates",
+            "restart the API server");
   }
 
   @Concurrent
