@@ -131,6 +131,7 @@ class StallReasonsIT {
             .filter(line -> line.startsWith(" ".repeat(10)))
             .findFirst()
             .orElseThrow();
+    assertThat(command).as("%s", result).doesNotContain("etcd-probe check");
     run("sh", "-c", "sudo() { \"$@\"; }; " + command);
 
     EtcdMember.awaitHealthy(member.url());

@@ -86,6 +86,7 @@ final class StallReasons {
   /**
    * Keeps one finding for each member and cause, because one reason can explain several symptoms.
    * If the leader's stall has a remedy, that is also the remedy for the cluster's stalled writes.
+   * Without a leader, any member's remedy comes first.
    *
    * @return the findings, most severe first. Of equally severe ones, an ended stall comes last
    */
@@ -100,13 +101,17 @@ final class StallReasons {
             merged.merge(Map.entry(each.member(), each.cause()), each, StallReasons::keepFailover));
     String leader = cluster.leader().map(MemberWindow::name).orElse("");
     merged.values().stream()
-        .filter(each -> each.member().equals(leader))
+        .filter(each -> leader.isEmpty() || each.member().equals(leader))
         .filter(each -> each.reason() != null && each.reason().kind() != WaitReason.DISK)
         .findFirst()
-        .ifPresent(stall ->
-            merged.computeIfPresent(
-                Map.entry(Finding.CLUSTER, Cause.WRITES_STALLED),
-                (_, writes) -> writes.withAdvice(stall.advice())));
+        .ifPresent(stall -> {
+          merged.computeIfPresent(
+              Map.entry(Finding.CLUSTER, Cause.WRITES_STALLED),
+              (_, writes) -> writes.withAdvice(stall.advice()));
+          merged.computeIfPresent(
+              Map.entry(Finding.CLUSTER, Cause.NO_LEADER),
+              (_, lost) -> lost.withAdvice(Step.concat(stall.advice(), lost.advice())));
+        });
     return List.copyOf(merged.values());
   }
 
