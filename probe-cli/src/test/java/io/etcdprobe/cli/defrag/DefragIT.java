@@ -91,7 +91,6 @@ class DefragIT {
     }
   }
 
-  @Concurrent
   @Test
   void stopsBeforeTheNextMemberOnCtrlCOrWhenAMemberIsDown() throws Exception {
     try (EtcdCluster cluster = new EtcdCluster(data, 3, QUOTA)) {
