@@ -173,7 +173,7 @@ public final class Installations {
       return "etcdctl";
     }
     if (shell.user() == Shell.User.SERVICE) {
-      return finder.installedLayout() == Layout.named("kubeadm") ? "" : "etcdctl";
+      return Layout.named("kubeadm").equals(finder.installedLayout()) ? "" : "etcdctl";
     }
     // Root must not be told to run a program that another user controls.
     return process == null || !process.ofNode() || !process.hasOurRights()

@@ -31,6 +31,7 @@ import io.etcdprobe.watch.live.loop.WatchOptions;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -124,7 +125,8 @@ public final class DefragCommand extends ProbeCommand {
       }
       Reports reports = new Reports.OfProbe(probe, past.await(Instant.now()).history());
       DefragReport result;
-      try (Progress progress = new Progress(System.err, Terminal.STDERR.interactive(), style)) {
+      PrintStream terminal = System.err;
+      try (Progress progress = new Progress(terminal, Terminal.STDERR.interactive(), style)) {
         result =
             new DefragRun(plan, databases, reports, sources, progress, stop)
                 .run(Duration.ofNanos(System.nanoTime() - planned));
