@@ -15,6 +15,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
@@ -104,15 +105,17 @@ class StoredIT {
           .doesNotContain(" del ");
 
       member.ctl("compact", "--physical", stored(member).at("/stored/revision").asText());
-      // The size in use is updated by the next commit.
       member.ctl("del", "/registry/secrets/shop/private-key");
 
       await("the free space shows")
-          .untilAsserted(() ->
-              assertThat(run(member, "top", "--stored"))
-                  .startsWith("Free space is the largest part")
-                  .contains("etcd-probe defrag")
-                  .doesNotContain("--compact"));
+          .untilAsserted(() -> {
+            // The size in use needs a few commits. A new role causes one, even during the alarm.
+            member.ctl("role", "add", UUID.randomUUID().toString());
+            assertThat(run(member, "top", "--stored"))
+                .startsWith("Free space is the largest part")
+                .contains("etcd-probe defrag")
+                .doesNotContain("--compact");
+          });
     }
   }
 
