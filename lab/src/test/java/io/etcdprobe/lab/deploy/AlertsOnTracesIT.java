@@ -209,7 +209,8 @@ class AlertsOnTracesIT {
         RecordBuilder.from(Objects.requireNonNull(reports.floorEntry(inTrace)).getValue())
             .with("time", Instant.ofEpochSecond(second));
     if (second >= FIXED_SECONDS) {
-      report = report.with("findings", List.of()).with("status", Status.OK);
+      report =
+          report.with("findings", List.of()).with("doubts", List.of()).with("status", Status.OK);
     }
     return report.build();
   }
