@@ -36,20 +36,18 @@ the volume for the test writes is the same directory.
 {{- $listener := .Values.listener -}}
 {{- $settings := deepCopy ($etcd.settings | default dict) -}}
 {{- range $name, $value := .Values.settings }}{{ $_ := set $settings $name $value }}{{ end -}}
+{{- $access := dict -}}
+{{- if $etcd.tls.secretName -}}
+  {{- $access = dict "cacert" "/etc/etcd-probe/etcd/ca.crt" "cert" "/etc/etcd-probe/etcd/tls.crt" "key" "/etc/etcd-probe/etcd/tls.key" -}}
+{{- else if $etcd.tls.caFile -}}
+  {{- $access = dict "cacert" $etcd.tls.caFile "cert" $etcd.tls.certFile "key" $etcd.tls.keyFile -}}
+{{- end -}}
+{{- $_ := set $access "endpoints" $etcd.endpoint -}}
 name: etcd-probe
 {{ include "etcd-probe.image" . }}
 args:
   - sidecar
-  - {{ printf "--endpoints=%s" $etcd.endpoint | toYaml }}
-  {{- if $etcd.tls.secretName }}
-  - --cacert=/etc/etcd-probe/etcd/ca.crt
-  - --cert=/etc/etcd-probe/etcd/tls.crt
-  - --key=/etc/etcd-probe/etcd/tls.key
-  {{- else if $etcd.tls.caFile }}
-  - --cacert={{ $etcd.tls.caFile }}
-  - --cert={{ $etcd.tls.certFile }}
-  - --key={{ $etcd.tls.keyFile }}
-  {{- end }}
+  {{- include "etcd-probe.options" $access | trim | nindent 2 }}
   - --probe-dir={{ $probeDir | default "/probe" }}
   - --history={{ with .Values.stateDir }}{{ . }}/history{{ else }}off{{ end }}
   - --listen={{ if $listener.nodeAddressOnly }}[$(HOST_IP)]{{ end }}:{{ $listener.port }}
@@ -61,8 +59,12 @@ args:
   - --state-dir={{ .Values.stateDir | default "/state" }}
   {{- end }}
   {{- with $settings }}{{ include "etcd-probe.options" . | trim | nindent 2 }}{{ end }}
-{{- if $listener.nodeAddressOnly }}
 env:
+  # For `kubectl exec POD -- etcd-probe check`.
+  {{- range $name, $value := $access }}
+  - {name: ETCDCTL_{{ upper $name }}, value: {{ quote $value }}}
+  {{- end }}
+{{- if $listener.nodeAddressOnly }}
   - name: HOST_IP
     valueFrom:
       fieldRef: {fieldPath: status.hostIP}

@@ -15,6 +15,16 @@ COPY ${ARCHIVES}/etcd-probe-${VERSION}-linux-*.tar.gz /archives/
 # tar preserves modification times. The startup cache is valid only if the times of the jars are unchanged.
 RUN mkdir -p /opt/etcd-probe && \
   tar -xzf /archives/*-linux-"$(uname -m | tr _ -)".tar.gz --no-same-owner --strip-components=1 -C /opt/etcd-probe
+# The launcher needs a shell, so for `kubectl exec POD -- etcd-probe`, the jar itself becomes the command. Java ignores
+# a line in front of a jar. Older kernels read only 127 characters of that line.
+RUN cd /opt/etcd-probe && \
+  { cat lib/common.args lib/command.args && echo "-XX:AOTCache=$PWD/lib/cluster.aot -jar"; } >lib/exec.args && \
+  { echo "#!$PWD/bin/env -S -uJAVA_TOOL_OPTIONS -uJDK_JAVA_OPTIONS -u_JAVA_OPTIONS java @$PWD/lib/exec.args" && \
+    cat lib/etcd-probe.jar; } >lib/new.jar && \
+  chmod 755 lib/new.jar && mv lib/new.jar lib/etcd-probe.jar && mkdir /opt/commands && \
+  ln -s "$PWD/runtime/bin/java" /opt/commands && ln -s "$PWD/lib/etcd-probe.jar" /opt/commands/etcd-probe
+# Other images copy this directory and use the launcher, which checks the sizes of these files.
+RUN cd /opt/etcd-probe && . lib/files && printf "names='%s'\nsizes='%s'\n" "$names" "$(stat -L -c %s $names)" >lib/files
 RUN TMPDIR=/tmp /opt/etcd-probe/lib/make-caches || echo "the images start without their caches, which takes longer"
 # Java variables that a pod or node sets for other programs must not affect this JVM. The launcher normally unsets them,
 # but it needs a shell. In these images, env does.
@@ -36,6 +46,7 @@ LABEL org.opencontainers.image.title="etcd-probe" \
       org.opencontainers.image.revision="${REVISION}"
 COPY --from=unpacked /opt/libraries/ /usr/lib/
 COPY --from=unpacked /opt/etcd-probe /opt/etcd-probe
+COPY --from=unpacked /opt/commands/ /usr/bin/
 # For the history. A named volume that is mounted here gets the owner of this directory.
 COPY --from=unpacked --chown=65532:65532 /opt/state /var/lib/etcd-probe
 USER 65532:65532

@@ -7,7 +7,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.regex.Matcher;
@@ -264,8 +263,9 @@ final class Distribution {
         "--owner=0",
         "--group=0",
         "--numeric-owner",
-        // This option also sets the modification times of symbolic links. Java cannot set them.
-        "--mtime=@" + released.to(TimeUnit.SECONDS),
+        // krew refuses an archive that has links.
+        "--dereference",
+        "--hard-dereference",
         "--mode=u=rwX,go=rX",
         name);
     System.out.printf("%s: %.1f MB%n", archive.getFileName(), Files.size(archive) / 1e6);

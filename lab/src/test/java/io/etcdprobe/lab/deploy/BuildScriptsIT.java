@@ -87,6 +87,34 @@ class BuildScriptsIT {
   }
 
   @Test
+  void krewManifestHasUrlAndChecksumOfEachArchive(@TempDir Path directory) throws Exception {
+    Files.writeString(directory.resolve("etcd-probe-0.2.0-linux-x86-64.tar.gz"), "abc");
+    Files.writeString(directory.resolve("etcd-probe-0.2.0-linux-aarch64.tar.gz"), "");
+
+    Tool.Result result =
+        Tool.run(
+            "env", "GITHUB_REPOSITORY=a/b", "../build/krew-manifest", "" + directory, "0.2.0");
+
+    JsonNode spec = Yaml.documents(result.output()).getFirst().path("spec");
+    assertThat(spec.findValuesAsText("arch")).containsExactly("amd64", "arm64");
+    assertThat(spec.findValuesAsText("sha256"))
+        .containsExactly(
+            "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad",
+            "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855");
+    assertThat(spec.at("/platforms/1/uri").asText())
+        .endsWith("/a/b/releases/download/v0.2.0/etcd-probe-0.2.0-linux-aarch64.tar.gz");
+  }
+
+  @Test
+  void archiveHasPluginAndNoLinksBecauseKrewRefusesThem() throws Exception {
+    Path archive = ImageIT.archive(Tool.distribution());
+
+    assertThat(Tool.run("tar", "-tvzf", archive.toString()).output().lines())
+        .allMatch(entry -> entry.matches("[-d].*"))
+        .anyMatch(entry -> entry.matches("-rwx.*/bin/kubectl-etcd_probe"));
+  }
+
+  @Test
   void refusesReleaseWhenDockerfileHasDifferentVersion(@TempDir Path directory) throws Exception {
     Require.programs("git", "mvn");
     Files.copy(Path.of("../release"), directory.resolve("release"));

@@ -21,6 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** Installs the chart on a real API server that has no nodes and no Prometheus operator. */
 class ChartInstallIT {
 
+  private static final String STATEFUL_SET =
+      "src/test/resources/io/etcdprobe/lab/deploy/statefulset.yaml";
+
   @TempDir private static Path directory;
   private static EtcdMember etcd;
   private static Process apiServer;
@@ -125,7 +128,7 @@ class ChartInstallIT {
 
   @Test
   void installNotesWarnWhenPodSecurityLevelBlocksPods() throws Exception {
-    enforce("baseline");
+    enforce("baseline", "baseline");
 
     assertThat(passed(install("baseline", "")))
         .contains("No pod can start", "pod-security.kubernetes.io/enforce=privileged");
@@ -133,11 +136,32 @@ class ChartInstallIT {
 
   @Test
   void installsMultiClusterModeInRestrictedNamespace() throws Exception {
-    enforce("restricted");
+    enforce("restricted", "restricted");
 
     assertThat(passed(install("restricted", Helm.FLEET)))
         .contains("port-forward deployment/etcd-probe-0")
         .doesNotContain("would violate");
+  }
+
+  @Test
+  void acceptsStatefulSetExamplesInRestrictedNamespace() throws Exception {
+    String examples = "../examples/kubernetes/statefulset/";
+    String namespace = "--namespace=application";
+    enforce("application", "restricted");
+    StringBuilder output = new StringBuilder();
+
+    for (String file :
+        List.of(STATEFUL_SET, examples + "role.yaml", examples + "disk-job.yaml")) {
+      output.append(passed(kubectl("create", namespace, "--validate=strict", "-f", file)));
+    }
+    for (String patch : List.of("sidecar.yaml", "sidecar-password.yaml", "sidecar-tls.yaml")) {
+      output.append(
+          passed(kubectl("patch", namespace, "sts/etcd", "--patch-file=" + examples + patch)));
+    }
+
+    assertThat(output).doesNotContain("Warning");
+    assertThat(passed(kubectl("get", namespace, "sts/etcd", "-ojsonpath={..containers[*].name}")))
+        .isEqualTo("etcd etcd-probe");
   }
 
   @Test
@@ -147,13 +171,10 @@ class ChartInstallIT {
     assertThat(install("refused", "mode=static-pod").output()).contains("Use `helm template`");
   }
 
-  /**
-   * Creates a namespace that enforces the given Pod Security level. The namespace has the same name
-   * as the level.
-   */
-  private static void enforce(String level) throws Exception {
-    passed(kubectl("create", "namespace", level));
-    passed(kubectl("label", "namespace", level, "pod-security.kubernetes.io/enforce=" + level));
+  /** Creates a namespace that enforces the given Pod Security level. */
+  private static void enforce(String name, String level) throws Exception {
+    passed(kubectl("create", "namespace", name));
+    passed(kubectl("label", "namespace", name, "pod-security.kubernetes.io/enforce=" + level));
   }
 
   private static Tool.Result install(String namespace, String values) throws Exception {

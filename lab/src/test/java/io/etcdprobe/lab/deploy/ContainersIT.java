@@ -57,7 +57,9 @@ class ContainersIT {
     List<String> bases = ImageIT.images();
     podman = new Podman(Files.createDirectory(directory.resolve("podman")));
     podman.makeBaseImage(
-        bases.get(0), libraries, "sh cp env grep gzip mkdir rm sed stat tar tr uname".split(" "));
+        bases.get(0),
+        libraries,
+        "sh cat chmod cp env grep gzip ln mkdir mv rm sed stat tar tr uname".split(" "));
     podman.makeBaseImage(bases.get(1), libraries);
     podman.makeBaseImage(ETCD, libraries, "etcd");
     build("sidecar", SIDECAR);

@@ -103,7 +103,9 @@ class ImageIT {
             steps=$1 archives=$2 root=$3 probed=$4 libraries=$5
             mount -t tmpfs -o mode=0755 none /opt
             sh -eu "$steps" "$archives"
+            %1$s/bin/etcd-probe --version | sed 's/^/launcher: /'
             mount -t tmpfs -o mode=0755 none "$root"
+            mkdir "$root/usr" && cp -a /opt/commands "$root/usr/bin"
             mkdir -p "$root%1$s" "$root/proc" "$root/sys" "$root/dev" "$root/tmp" "$root/probe"
             for library in $libraries; do cp -L --parents "$library" "$root"; done
             mount --bind "%1$s" "$root%1$s"
@@ -120,6 +122,7 @@ class ImageIT {
             ! touch "$root/opt/etcd-probe-was-here" 2>/dev/null || echo "it is writable"
             export %4$s JAVA_TOOL_OPTIONS=-XX:+UseG1GC JDK_JAVA_OPTIONS=-javaagent:/no.jar _JAVA_OPTIONS=-Xmx9m
             setpriv --no-new-privs chroot --userspec=65532:65532 "$root" %2$s --version
+            setpriv --no-new-privs chroot --userspec=65532:65532 "$root" etcd-probe --version | sed 's/^/exec: /'
             setpriv --no-new-privs chroot --userspec=65532:65532 "$root" %3$s sidecar \\
               --listen=127.0.0.1:0 --endpoints=$endpoint --probe-dir=/probe >/dev/shm/log 2>&1 &
             set -- - - /dev/shm/log
@@ -142,7 +145,7 @@ class ImageIT {
             String.join(" ", libraries(Tool.distribution())));
 
     assertThat(result.output())
-        .contains("etcd-probe 0.1.0")
+        .contains("\netcd-probe 0.1.0", "exec: etcd-probe 0.1.0", "launcher: etcd-probe 0.1.0")
         .contains("probe of /probe: running")
         .contains("ended with 0")
         .doesNotContain("is writable", "startup cache", "Picked up");
