@@ -32,6 +32,14 @@ retry() {
   done
 }
 
+# prints PATTERN COMMAND...: succeeds if the command succeeds and its output matches.
+prints() {
+  local output
+  output=$("${@:2}" 2>&1) && grep -E -- "$1" <<<"$output"
+}
+
+expect() { prints "$@" || { "${@:2}" || true; fail "expected \"$1\" in the output of: ${*:2}"; }; }
+
 # need PROGRAM:PACKAGE...: fails with the Debian packages of all programs that are missing.
 need() {
   local pair missing=

@@ -3,6 +3,7 @@
 
 examples=$root/examples/kubernetes/statefulset
 faults=(slow-volume cpu-limit oom-kill removed-member pending-pod nospace)
+certificates=/opt/bitnami/etcd/certs/client
 password=correct-horse-battery
 client_home=$state/client
 
@@ -101,7 +102,7 @@ END
 # Runs a command as an ordinary user on a workstation, which reaches only the node's address, and sees none of the
 # node's processes or files. With E2E_PROBE, the user is root and sees the host's /tmp.
 client() {
-  local user=nobody
+  local user=${E2E_USER:-nobody}
   if [[ -n ${E2E_PROBE:-} ]]; then
     user=root
     mkdir -p "$client_home/development"
@@ -193,7 +194,6 @@ $(only tls "            - {name: etcd-client-certs, mountPath: $certificates/, r
       spec: {storageClassName: standard, accessModes: [ReadWriteOnce], resources: {requests: {storage: 8Gi}}}
 END
 }
-certificates=/opt/bitnami/etcd/certs/client
 
 # The certificate is not valid for 127.0.0.1, where a forwarded port is.
 create_certificates() {
@@ -226,15 +226,19 @@ remove_set() {
   rm -r "$files"
 }
 
-# create_set VARIANT: replaces the StatefulSet with a new one, and so undoes any fault.
-create_set() {
-  local files=$state/sets/$namespace
+create_namespace() {
   prepare_node
   remove_set
-  mkdir -p "$files"
+  mkdir -p "$state/sets/$namespace"
   kubectl get namespace "$namespace" &>/dev/null || kubectl create namespace "$namespace"
   kubectl label --overwrite namespace "$namespace" pod-security.kubernetes.io/enforce=restricted
   grant "$namespace"
+}
+
+# create_set VARIANT: replaces the StatefulSet with a new one, and so undoes any fault.
+create_set() {
+  local files=$state/sets/$namespace
+  create_namespace
   kubectl create configmap etcd-settings --from-literal=ETCD_QUOTA_BACKEND_BYTES=64000000
   [[ $1 != password ]] || kubectl create secret generic etcd --from-literal=etcd-root-password=$password
   [[ $1 != tls ]] || create_certificates "$files"
@@ -268,8 +272,11 @@ put_keys() {
 all_keys='"key": "AA==", "range_end": "AA==", "serializable": true'
 range_url() { echo "http://$(host_of etcd-1):2379/v3/kv/range?[1-$1]"; }
 
+# delay_flushes CLAIM MS
+delay_flushes() { echo 0 "$2" >"$state/volumes/$(kubectl get persistentvolumeclaim "$1" -o 'jsonpath={.spec.volumeName}').settings"; }
+
 slow-volume() {
-  echo 0 300 >"$state/volumes/$(kubectl get persistentvolumeclaim data-etcd-1 -o 'jsonpath={.spec.volumeName}').settings"
+  delay_flushes data-etcd-1 300
   in_background load sh -c 'echo $$ >"$0" && exec "$@"' "$state/sets/$namespace/load.pid" curl --silent --rate 5/s \
     --json '{"key": "L2FwcC9sb2Fk", "value": "eA=="}' "http://$(host_of etcd-0):2379/v3/kv/put?[1-100000]"
   sleep 10

@@ -2,6 +2,7 @@ package io.etcdprobe.lab.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.etcdprobe.testing.Require;
 import java.nio.file.Files;
 import java.nio.file.Path;
