@@ -78,13 +78,19 @@ spec:
           imagePullPolicy: IfNotPresent
           args:
             - sidecar
-            - --endpoints=https://127.0.0.1:2379
             - --cacert=/etc/kubernetes/pki/etcd/ca.crt
             - --cert=/etc/kubernetes/pki/etcd/healthcheck-client.crt
+            - --endpoints=https://127.0.0.1:2379
             - --key=/etc/kubernetes/pki/etcd/healthcheck-client.key
             - --probe-dir=/probe
             - --history=/var/lib/etcd-probe/history
             - --listen=:9579
+          env:
+            # For `kubectl exec POD -- etcd-probe check`.
+            - {name: ETCDCTL_CACERT, value: "/etc/kubernetes/pki/etcd/ca.crt"}
+            - {name: ETCDCTL_CERT, value: "/etc/kubernetes/pki/etcd/healthcheck-client.crt"}
+            - {name: ETCDCTL_ENDPOINTS, value: "https://127.0.0.1:2379"}
+            - {name: ETCDCTL_KEY, value: "/etc/kubernetes/pki/etcd/healthcheck-client.key"}
           ports:
             - {name: metrics, containerPort: 9579}
           livenessProbe:

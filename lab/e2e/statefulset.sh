@@ -27,19 +27,22 @@ serve_names() {
 
 # Runs on the node, in place of a CSI driver. Each claim gets a simulated disk of its own.
 provision_volumes() {
-  local namespace claim uid size volume device
-  mkdir -p "$state/volumes"
+  local namespace claim uid size volume device cgroup=/sys/fs/cgroup/cpu/$E2E_NODE/volumes
+  mkdir -p "$state/volumes" "$cgroup"
+  # A disk must not wait for a CPU.
+  echo 100000 >"$cgroup/cpu.shares"
   while sleep 1; do
     command kubectl get persistentvolumeclaims --all-namespaces --watch \
       -o 'jsonpath={.metadata.namespace} {.metadata.name} {.metadata.uid} {.spec.resources.requests.storage}{"\n"}' || true
   done | while read -r namespace claim uid size; do
     volume=$state/volumes/pvc-$uid
-    [[ ! -e $volume.data ]] || continue
+    [[ ! -e /var/lib/volumes/pvc-$uid ]] || continue
     touch "$volume".{fuse,settings}
     mkfs.ext4 -q -E lazy_itable_init=0 "$volume.data" "${size%i}"
     # The disk's process must not see the file system on it. Otherwise it would wait for itself when the node exits.
-    device=$(unshare --mount sh -ec '"$0" "$1.data" "$1.settings" "$1.fuse" >&2 &
+    device=$(unshare --mount sh -ec '"$0" "$1.data" "$1.settings" "$1.fuse" >&2 & echo $! >"$1.pid"
       until [ -s "$1.fuse" ]; do sleep 0.1; done; losetup --find --show "$1.fuse"' "$state/disk" "$volume")
+    cat "$volume.pid" >"$cgroup/cgroup.procs"
     mount --mkdir "$device" "/var/lib/volumes/pvc-$uid"
     losetup --detach "$device"
     command kubectl create --filename=- <<END
@@ -216,12 +219,18 @@ ctl() {
 rolled_out() { kubectl rollout status --timeout=4m statefulset/etcd; }
 
 remove_set() {
-  local files=$state/sets/$namespace
+  local files=$state/sets/$namespace volume
   [[ -d $files ]] || return 0
   [[ ! -e $files/load.pid ]] || node exec kill -- "-$(<"$files/load.pid")" || true
   kubectl delete statefulsets,jobs,services,configmaps,secrets,rolebindings --all
   kubectl delete pods --all --grace-period=1
   kubectl delete persistentvolumeclaims --all
+  for volume in $(kubectl get persistentvolumes -o "jsonpath={.items[?(@.spec.claimRef.namespace=='$namespace')].metadata.name}"); do
+    kubectl delete persistentvolume "$volume"
+    node exec umount "/var/lib/volumes/$volume"
+    node exec kill -KILL "$(<"$state/volumes/$volume.pid")"
+    rm "$state/volumes/$volume".*
+  done
   kubectl delete --raw "/api/v1/namespaces/$namespace/events" >/dev/null
   rm -r "$files"
 }
@@ -285,7 +294,7 @@ slow-volume() {
 # All members have the limit, but only etcd-1 has a client.
 cpu-limit() {
   put_keys 50 100
-  set_resources --limits=cpu=50m
+  set_resources --limits=cpu=100m
   rolled_out
   in_background load sh -c 'echo $$ >"$0"; for client in 1 2 3 4; do "$@" & done; wait' "$state/sets/$namespace/load.pid" \
     curl --silent --rate 3/s --json "{$all_keys, \"sort_target\": \"VALUE\", \"limit\": 1}" "$(range_url 100000)"
@@ -296,7 +305,7 @@ oom-kill() {
   put_keys 15 10000
   set_resources --limits=memory=192Mi
   rolled_out
-  node exec curl --silent --parallel --parallel-immediate --json "{$all_keys}" "$(range_url 20)" >/dev/null || true
+  node exec curl --silent --no-progress-meter --parallel --parallel-immediate --json "{$all_keys}" "$(range_url 20)" >/dev/null || true
   retry 120 "the OOM kill" pod_has etcd-1 "$etcd_status.lastState.terminated.reason" OOMKilled
 }
 

@@ -18,13 +18,19 @@ spec:
       imagePullPolicy: IfNotPresent
       args:
         - sidecar
-        - --endpoints=https://127.0.0.1:2379
         - --cacert=/etc/kubernetes/pki/etcd/ca.crt
         - --cert=/etc/kubernetes/pki/etcd/healthcheck-client.crt
+        - --endpoints=https://127.0.0.1:2379
         - --key=/etc/kubernetes/pki/etcd/healthcheck-client.key
         - --probe-dir=/var/lib/etcd
         - --history=/var/lib/etcd-probe/history
         - --listen=:9579
+      env:
+        # For `kubectl exec POD -- etcd-probe check`.
+        - {name: ETCDCTL_CACERT, value: "/etc/kubernetes/pki/etcd/ca.crt"}
+        - {name: ETCDCTL_CERT, value: "/etc/kubernetes/pki/etcd/healthcheck-client.crt"}
+        - {name: ETCDCTL_ENDPOINTS, value: "https://127.0.0.1:2379"}
+        - {name: ETCDCTL_KEY, value: "/etc/kubernetes/pki/etcd/healthcheck-client.key"}
       # No port is declared, because the kubelet would reject the whole pod while another pod declares the same port.
       livenessProbe:
         httpGet: {path: /-/healthy, port: 9579}

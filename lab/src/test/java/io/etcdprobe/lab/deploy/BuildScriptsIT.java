@@ -93,8 +93,7 @@ class BuildScriptsIT {
     Files.writeString(directory.resolve("etcd-probe-0.2.0-linux-aarch64.tar.gz"), "");
 
     Tool.Result result =
-        Tool.run(
-            "env", "GITHUB_REPOSITORY=a/b", "../build/krew-manifest", "" + directory, "0.2.0");
+        Tool.run("env", "GITHUB_REPOSITORY=a/b", "../build/krew-manifest", "" + directory, "0.2.0");
 
     JsonNode spec = Yaml.documents(result.output()).getFirst().path("spec");
     assertThat(spec.findValuesAsText("arch")).containsExactly("amd64", "arm64");

@@ -150,8 +150,7 @@ class ChartInstallIT {
     enforce("application", "restricted");
     StringBuilder output = new StringBuilder();
 
-    for (String file :
-        List.of(STATEFUL_SET, examples + "role.yaml", examples + "disk-job.yaml")) {
+    for (String file : List.of(STATEFUL_SET, examples + "role.yaml", examples + "disk-job.yaml")) {
       output.append(passed(kubectl("create", namespace, "--validate=strict", "-f", file)));
     }
     for (String patch : List.of("sidecar.yaml", "sidecar-password.yaml", "sidecar-tls.yaml")) {
