@@ -38,7 +38,8 @@ provision_volumes() {
     volume=$state/volumes/pvc-$uid
     [[ ! -e /var/lib/volumes/pvc-$uid ]] || continue
     touch "$volume".{fuse,settings}
-    mkfs.ext4 -q -E lazy_itable_init=0 "$volume.data" "${size%i}"
+    # Without a journal, a sync needs fewer threads of the host, which may be busy.
+    mkfs.ext4 -q -O ^has_journal -E lazy_itable_init=0 "$volume.data" "${size%i}"
     # The disk's process must not see the file system on it. Otherwise it would wait for itself when the node exits.
     device=$(unshare --mount sh -ec '"$0" "$1.data" "$1.settings" "$1.fuse" >&2 & echo $! >"$1.pid"
       until [ -s "$1.fuse" ]; do sleep 0.1; done; losetup --find --show "$1.fuse"' "$state/disk" "$volume")
@@ -180,7 +181,7 @@ $(only tls '            - {name: metrics, containerPort: 9090}')
           readinessProbe: {httpGet: {path: /health, port: $health}, periodSeconds: 3, timeoutSeconds: 5, failureThreshold: 5}
           livenessProbe: {httpGet: {path: /livez, port: $health}, periodSeconds: 30, timeoutSeconds: 5, failureThreshold: 5}
           resources:
-            requests: {cpu: 10m, memory: 64Mi}
+            requests: {cpu: 50m, memory: 64Mi}
             limits: {memory: 512Mi}
           securityContext:
             runAsUser: 1001
@@ -226,9 +227,9 @@ remove_set() {
   kubectl delete pods --all --grace-period=1
   kubectl delete persistentvolumeclaims --all
   for volume in $(kubectl get persistentvolumes -o "jsonpath={.items[?(@.spec.claimRef.namespace=='$namespace')].metadata.name}"); do
-    kubectl delete persistentvolume "$volume"
+    node exec kubectl delete persistentvolume "$volume"
     node exec umount "/var/lib/volumes/$volume"
-    node exec kill -KILL "$(<"$state/volumes/$volume.pid")"
+    node exec kill -KILL "$(<"$state/volumes/$volume.pid")" || true
     rm "$state/volumes/$volume".*
   done
   kubectl delete --raw "/api/v1/namespaces/$namespace/events" >/dev/null
