@@ -136,7 +136,7 @@ class NextStepsIT extends ThreeNodes {
         """
         touch /var/flooding
         while test -e /var/flooding && ((++n)); do
-          printf %50000s | etcdctl put /registry/events/billing/retry-$n; sleep 0.1
+          printf %20000s | etcdctl put /registry/events/billing/retry-$n; sleep 0.1
         done &>/dev/null &\
         """);
     m1.eventually("etcdctl get /registry/events/billing/retry-3 --keys-only | grep retry");

@@ -61,7 +61,8 @@ public record Headline(String title, Optional<Finding> finding) {
   /**
    * Returns the finding to act on first, which is the most severe one. At equal severity, a finding
    * about a member comes before a finding about the cluster. A cluster problem is usually the
-   * result of a member's problem.
+   * result of a member's problem. CPU steal is last among the members' findings, because it can last
+   * for weeks without harm.
    */
   private static Optional<Finding> lead(List<Finding> findings) {
     return findings.stream()
@@ -69,7 +70,13 @@ public record Headline(String title, Optional<Finding> finding) {
         .min(
             Comparator.comparing(Finding::severity)
                 .reversed()
-                .thenComparing(finding -> finding.member().equals(Finding.CLUSTER)));
+                .thenComparing(finding -> finding.member().equals(Finding.CLUSTER))
+                .thenComparing(Headline::onlySteal));
+  }
+
+  private static boolean onlySteal(Finding finding) {
+    return finding.reason() == null
+        && finding.evidence().stream().anyMatch(each -> each.key().equals("cpu_steal_ratio"));
   }
 
   private static String whyUnknown(WatchReport report) {
