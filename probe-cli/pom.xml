@@ -441,6 +441,10 @@
                       <linkTo>../lib/etcd-probe/bin/etcd-probe</linkTo>
                     </entry>
                     <entry>
+                      <name>/usr/bin/kubectl-etcd_probe</name>
+                      <linkTo>../lib/etcd-probe/bin/kubectl-etcd_probe</linkTo>
+                    </entry>
+                    <entry>
                       <name>/usr/share/doc/etcd-probe</name>
                       <collect>
                         <from>${project.build.directory}/package/usr/share/doc/etcd-probe</from>

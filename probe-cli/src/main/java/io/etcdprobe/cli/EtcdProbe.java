@@ -1,5 +1,7 @@
 package io.etcdprobe.cli;
 
+import picocli.CommandLine.Model.CommandSpec;
+import java.util.function.Consumer;
 import io.etcdprobe.cli.canstop.CanStopCommand;
 import io.etcdprobe.cli.check.CheckCommand;
 import io.etcdprobe.cli.common.CommandHelp;
@@ -55,7 +57,7 @@ public final class EtcdProbe {
 
   /** Returns a parser for all commands. */
   public static CommandLine parser() {
-    return parser(COMMANDS);
+    return parser(new EtcdProbe(), COMMANDS, _ -> {});
   }
 
   /**
@@ -63,19 +65,28 @@ public final class EtcdProbe {
    * command name, the parser omits the other commands, because reading their annotations is slow.
    */
   static CommandLine parser(String firstWord) {
-    List<Class<?>> named =
-        COMMANDS.stream()
-            .filter(type ->
-                Objects.requireNonNull(type.getAnnotation(Command.class)).name().equals(firstWord))
-            .toList();
-    return parser(named.isEmpty() || firstWord.equals("completion") ? COMMANDS : named);
+    return parser(new EtcdProbe(), firstWord.equals("completion") ? COMMANDS : named(COMMANDS, firstWord), _ -> {});
   }
 
-  private static CommandLine parser(List<Class<?>> commands) {
-    CommandLine root = new CommandLine(new EtcdProbe());
+  /** Returns a parser for the kubectl plugin, like {@link #parser(String)}. */
+  static CommandLine parser(KubectlPlugin plugin, String firstWord) {
+    return parser(plugin, named(KubectlPlugin.COMMANDS, firstWord), plugin::adapt);
+  }
+
+  private static List<Class<?>> named(List<Class<?>> commands, String word) {
+    List<Class<?>> named =
+        commands.stream()
+            .filter(type -> Objects.requireNonNull(type.getAnnotation(Command.class)).name().equals(word))
+            .toList();
+    return named.isEmpty() ? commands : named;
+  }
+
+  private static CommandLine parser(Object program, List<Class<?>> commands, Consumer<CommandSpec> adapt) {
+    CommandLine root = new CommandLine(program);
     // Wraps each command in its own CommandLine. picocli applies a command's modelTransformer only
     // in the CommandLine constructor, and the ioping command needs its modelTransformer.
     commands.forEach(type -> root.addSubcommand(new CommandLine(type)));
+    root.getSubcommands().values().forEach(command -> adapt.accept(command.getCommandSpec()));
     Help.addOptionsTo(root.getCommandSpec());
     Aliases.addTo(root.getCommandSpec());
     return root.setCaseInsensitiveEnumValuesAllowed(true)

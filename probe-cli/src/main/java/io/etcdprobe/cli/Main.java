@@ -1,5 +1,8 @@
 package io.etcdprobe.cli;
 
+import java.util.Arrays;
+import io.etcdprobe.watch.kubernetes.KubernetesException;
+import io.etcdprobe.cli.settings.KubernetesOptions;
 import io.etcdprobe.cli.common.Deadline;
 import io.etcdprobe.cli.common.ExitStatus;
 import io.etcdprobe.cli.common.OutputAudience;
@@ -96,12 +99,22 @@ public final class Main {
       List<String> words = List.of(arguments).subList(1, arguments.length);
       return new IopingCommand(raw, err).run(words);
     }
+    if (arguments.length > 0 && arguments[0].equals(KubectlPlugin.WORD)) {
+      String[] rest = Arrays.copyOfRange(arguments, 1, arguments.length);
+      try (KubernetesOptions kubernetes = new KubernetesOptions()) {
+        KubectlPlugin plugin = new KubectlPlugin(kubernetes);
+        return execute(EtcdProbe.parser(plugin, rest.length == 0 ? "" : rest[0]), rest, out, raw, err);
+      }
+    }
     if (arguments.length == 1 && List.of("--version", "-v").contains(arguments[0])) {
       // Handles a lone --version early, to avoid reading the annotations of all commands.
       out.println(Version.text());
       return ExitStatus.OK;
     }
-    CommandLine root = EtcdProbe.parser(arguments.length == 0 ? "" : arguments[0]);
+    return execute(EtcdProbe.parser(arguments.length == 0 ? "" : arguments[0]), arguments, out, raw, err);
+  }
+
+  private static int execute(CommandLine root, String[] arguments, PrintStream out, OutputStream raw, PrintStream err) {
     OutputAudience audience = OutputAudience.of(List.of(arguments));
     root.setOut(new PrintWriter(out, true, out.charset()))
         .setErr(new PrintWriter(err, true, err.charset()))
@@ -131,10 +144,14 @@ public final class Main {
             AccessOptions.warnings(command)
                 .forEach(warning -> err.println("etcd-probe: warning: " + warning));
           }
+          if (root.getCommand() instanceof KubectlPlugin plugin) {
+            plugin.select(command);
+          }
           return new CommandLine.RunLast().execute(parsed);
         })
         .setExecutionExceptionHandler((failed, failing, parsed) -> {
-          audience.fail(reason(failed, err), out, err);
+          Exception cause = root.getCommand() instanceof KubectlPlugin plugin ? plugin.cause(failed) : failed;
+          audience.fail(reason(cause, err), out, err);
           return known(failed) || !isSidecar(arguments) ? ExitStatus.UNKNOWN : ExitStatus.TRY_AGAIN;
         });
     return audience.status(root.execute(arguments));
@@ -161,7 +178,7 @@ public final class Main {
 
   /** Returns whether this is an expected error with a message for the user, rather than a bug. */
   private static boolean known(Exception failed) {
-    return failed instanceof ProbeException || failed instanceof UsageException;
+    return failed instanceof ProbeException || failed instanceof UsageException || failed instanceof KubernetesException;
   }
 
   private static String reason(Exception failed, PrintStream err) {

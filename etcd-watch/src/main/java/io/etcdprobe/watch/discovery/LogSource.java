@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.discovery;
 
+import java.util.stream.Stream;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
@@ -58,6 +59,24 @@ public sealed interface LogSource {
     public List<String> arguments(int lines) {
       // Without --all, journalctl replaces long lines with their size.
       return List.of((name() + " -q --all --no-pager -o short-iso-precise -n " + lines).split(" "));
+    }
+  }
+
+  /**
+   * The output of a container, through the API server.
+   *
+   * @param kubectl the command that prints it, without options for the format
+   */
+  record Container(String name, List<String> kubectl) implements Printed {
+
+    @Override
+    public String command() {
+      return String.join(" ", kubectl) + " --tail 50";
+    }
+
+    @Override
+    public List<String> arguments(int lines) {
+      return Stream.concat(kubectl.stream(), Stream.of("--timestamps", "--tail=" + lines)).toList();
     }
   }
 

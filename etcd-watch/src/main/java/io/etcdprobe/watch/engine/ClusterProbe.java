@@ -1,5 +1,7 @@
 package io.etcdprobe.watch.engine;
 
+import io.etcdprobe.core.watch.pod.PodJudge;
+import io.etcdprobe.watch.kubernetes.Workload;
 import io.etcdprobe.core.attribution.keys.KeyEvidence;
 import io.etcdprobe.core.canstop.ClusterAvailability;
 import io.etcdprobe.core.common.installation.Installation;
@@ -95,6 +97,8 @@ public final class ClusterProbe implements AutoCloseable {
     private @Nullable MemberSources sources;
     private @Nullable SharedLimits shared;
     private @Nullable LocalHost host;
+    private @Nullable Workload pods;
+    private Duration podLookback = Duration.ofMinutes(1);
     private boolean onNode;
     private boolean readsKeys;
     private boolean memberStopped;
@@ -124,6 +128,18 @@ public final class ClusterProbe implements AutoCloseable {
     /** Measures this machine with a host that the caller closes, and that may probe the disk. */
     public Builder host(LocalHost local) {
       host = local;
+      return this;
+    }
+
+    /** Adds the state of the members' pods to each report. The caller closes the workload. */
+    public Builder inPods(Workload workload) {
+      pods = workload;
+      return onNode(false);
+    }
+
+    /** Sets for how long a pod's OOM kill is reported after its restart. The default is a minute. */
+    public Builder reportKillsFor(Duration lookback) {
+      podLookback = lookback;
       return this;
     }
 
@@ -210,7 +226,7 @@ public final class ClusterProbe implements AutoCloseable {
     judged = latest;
     watch = new Watch(setup.clock, setup.options, setup.members, host, setup.shared);
     due = setup.clock.nanoTime();
-    if (setup.sources != null && setup.shared == null) {
+    if (setup.sources != null && setup.shared == null && setup.pods == null) {
       watch.compareNode(setup.sources, EtcdFinder.SYSTEM::stopped, setup.memberStopped);
     }
     setup.features.forEach(feature -> feature.accept(watch));
@@ -368,6 +384,13 @@ public final class ClusterProbe implements AutoCloseable {
     if (host != null) {
       report = host.machine().complete(report, watch.localMember());
     }
+    Evaluation evaluation = watch.evaluation();
+    if (setup.pods != null && evaluation != null) {
+      setup.pods.requireTunnels();
+      report =
+          new PodJudge(setup.pods.readings(), evaluation.facts().window(), setup.podLookback)
+              .complete(report);
+    }
     Installation installation = installation(report);
     report =
         report.withFindings(
@@ -406,7 +429,7 @@ public final class ClusterProbe implements AutoCloseable {
 
   /** Evaluates the cluster, and adds the free disk space of the members on this machine. */
   public WatchReport evaluateWithFreeSpace() {
-    return space.complete(evaluate());
+    return setup.pods == null ? space.complete(evaluate()) : evaluate();
   }
 
   /** Returns the latest report. Any thread may call this. */

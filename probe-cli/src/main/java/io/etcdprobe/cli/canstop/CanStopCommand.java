@@ -1,5 +1,8 @@
 package io.etcdprobe.cli.canstop;
 
+import io.etcdprobe.core.watch.pod.PodState;
+import io.etcdprobe.cli.common.UserShell;
+import io.etcdprobe.watch.kubernetes.Workload;
 import io.etcdprobe.cli.common.Choices;
 import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.common.Display;
@@ -196,6 +199,17 @@ public final class CanStopCommand extends ProbeCommand {
     }
     Settings settings = access.settings(cluster.given().get(ClusterOptions.ENDPOINTS));
     settings.requireNodeMember();
+    Workload pods = settings.pods();
+    if (pods != null && member == null && !holding.release()) {
+      throw new UsageException(
+          "name the member: " + pods.readings().pods().stream().map(PodState::member).collect(Collectors.joining(" or ")));
+    }
+    boolean onlyAsks = !moveLeader && holding.time() == null && !holding.release();
+    URI informed = pods != null && !pods.lacking().isEmpty() && onlyAsks ? pods.sidecar() : null;
+    if (informed != null) {
+      installation = settings.installation(UserShell.get());
+      return print(gate(new Reports.OfSidecar(informed.toString(), access), null).await(wait));
+    }
     boolean stopped = !holding.release() && askOthersIfStopped(settings);
     List<URI> endpoints = LocalEndpoint.first(AccessOptions.uris(settings));
     if (holding.release()) {
@@ -209,7 +223,7 @@ public final class CanStopCommand extends ProbeCommand {
     }
     // With --wait, members may still be restarting, and connection errors appear in the progress
     // lines. A stopped member's list is not checked either, because it may be out of date.
-    return print(live(settings, endpoints, wait.isZero() && !stopped));
+    return print(live(settings, endpoints, pods != null || (wait.isZero() && !stopped)));
   }
 
   private int release(Settings settings, List<URI> endpoints) throws Exception {

@@ -1,5 +1,6 @@
 package io.etcdprobe.cli.check;
 
+import io.etcdprobe.watch.kubernetes.Workload;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.etcdprobe.cli.common.ResultOutput;
@@ -129,7 +130,15 @@ final class BundleOutput {
   private void collect(Settings settings)
       throws UsageException, ProbeException, InterruptedException {
     LocalEtcd local = settings.local();
-    node(local, local != null || !settings.endpointsGiven());
+    Workload pods = settings.pods();
+    if (pods == null) {
+      node(local, local != null || !settings.endpointsGiven());
+    } else {
+      for (LogSource log : pods.logs()) {
+        collector.log(log);
+      }
+      bundle.missing("history", "it is collected only on a member's node");
+    }
     Map<String, URI> endpoints = new TreeMap<>();
     members.forEach(member -> endpoints.put(member.name(), URI.create(member.endpoint())));
     if (endpoints.isEmpty()) {

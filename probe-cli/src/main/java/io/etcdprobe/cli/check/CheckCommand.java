@@ -1,5 +1,9 @@
 package io.etcdprobe.cli.check;
 
+import java.nio.file.Files;
+import io.etcdprobe.export.text.check.PodText;
+import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.watch.kubernetes.Workload;
 import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.common.Deadline;
 import io.etcdprobe.cli.common.Display;
@@ -251,6 +255,10 @@ public final class CheckCommand extends ProbeCommand {
     if (localOnly() || monitors()) {
       settings.requireNodeMember();
     }
+    Workload pods = settings.pods();
+    if (pods != null) {
+      return checkPods(pods, settings);
+    }
     LocalEtcd etcd = settings.local();
     if (!settings.endpointsChosen() && StoppedMember.nothingRuns(settings)) {
       return etcd == null ? checkMachine() : checkStopped(etcd, settings);
@@ -268,6 +276,25 @@ public final class CheckCommand extends ProbeCommand {
       }
     }
     return checkStopped(etcd, settings);
+  }
+
+  private CheckReport checkPods(Workload pods, Settings settings) throws Exception {
+    if (format.get() == Format.npd) {
+      throw new UsageException("--format npd reports on one node. Run etcd-probe there.");
+    }
+    if (!monitors()) {
+      AccessOptions.announce(settings);
+    }
+    CheckReport report =
+        run(
+            settings,
+            PodText.place(pods.readings()),
+            looksBack() ? PastCheck.of(pods, period(), output.isBundle()) : null);
+    return PodText.addTo(report, pods.readings());
+  }
+
+  private boolean looksBack() {
+    return !monitors() && !Duration.ZERO.equals(since);
   }
 
   /** A member that exits at each start has a process for a moment, and may even open its port. */
@@ -291,9 +318,7 @@ public final class CheckCommand extends ProbeCommand {
 
   /** Starts to read the history. Returns null if only the present is checked. */
   private @Nullable PastCheck past(Settings settings) throws UsageException {
-    return monitors() || Duration.ZERO.equals(since)
-        ? null
-        : new PastCheck(history.start(), settings.local(), period(), output.isBundle());
+    return looksBack() ? new PastCheck(history.start(), settings.local(), List.of(), period(), output.isBundle()) : null;
   }
 
   private LookbackPeriod period() {
@@ -312,7 +337,7 @@ public final class CheckCommand extends ProbeCommand {
             localOnly() ? given : LocalEndpoint.first(given),
             INTERVAL,
             false,
-            UnaryOperator.identity())) {
+            builder -> builder.reportKillsFor(past == null ? Duration.ZERO : period().recent()))) {
       running = probe;
       probe.awaitVerdict(longest, () -> stop.getCount() == 0);
       // A monitoring system repeats the check, and would read the keys each time. A bundle must
@@ -381,7 +406,16 @@ public final class CheckCommand extends ProbeCommand {
         MachineCheck.recorded(history.start().await(Instant.now()).history(), tool());
     return recorded != null
         ? recorded
-        : MachineCheck.run(duration, cluster.timing().or(ElectionTiming.DEFAULT));
+        : withPlugin(MachineCheck.run(duration, cluster.timing().or(ElectionTiming.DEFAULT)));
+  }
+
+  /** Mentions the plugin to a user who probably meant a cluster, not this workstation. */
+  private static CheckReport withPlugin(CheckReport report) {
+    String home = System.getenv("HOME");
+    boolean kubeconfig =
+        System.getenv("KUBECONFIG") != null || (home != null && Files.exists(Path.of(home, ".kube/config")));
+    Step plugin = Step.run("To check the etcd of the cluster in your kubeconfig instead", "kubectl etcd-probe check");
+    return kubeconfig ? report.withNext(Step.concat(List.of(plugin), report.next())) : report;
   }
 
   private static String place(Settings settings) throws UsageException {
@@ -403,10 +437,9 @@ public final class CheckCommand extends ProbeCommand {
       if (!report.provisional() || repeat == SIDECAR_REPEATS || stop.await(1, TimeUnit.SECONDS)) {
         CheckReport present =
             new ClusterChecklist(report).report(tool(), " through the sidecar at " + address);
-        return monitors() || Duration.ZERO.equals(since)
-            ? present
+        return !looksBack() ? present
             : new PastCheck(
-                    SidecarAddress.history(address, cluster.access()), null, period(), false)
+                    SidecarAddress.history(address, cluster.access()), null, List.of(), period(), false)
                 .lookBack(present, verdict, SidecarAddress.url(address, cluster.access()));
       }
     }

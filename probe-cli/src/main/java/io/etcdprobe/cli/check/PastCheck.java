@@ -1,5 +1,6 @@
 package io.etcdprobe.cli.check;
 
+import io.etcdprobe.watch.kubernetes.Workload;
 import io.etcdprobe.cli.settings.HistoryOption;
 import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.check.PastJudge;
@@ -40,17 +41,27 @@ import org.jspecify.annotations.Nullable;
  *
  * @param history the history on this machine, which is being read
  * @param local the member on this machine, or null
+ * @param podLogs the logs of all members, if they run in pods
  * @param scrubbed whether to remove keys and credentials from the log first
  */
 record PastCheck(
     HistoryOption.Reading history,
-    @Nullable LocalEtcd local,
-    LookbackPeriod period,
+    @Nullable LocalEtcd local, List<LogSource> podLogs, LookbackPeriod period,
     boolean scrubbed) {
 
   private static final Set<String> HANGING = Set.of("hanging_seconds", "blocked_seconds");
 
   private static final Duration LOG_LIMIT = Duration.ofSeconds(3);
+
+  /** Creates a check that reads the logs and a sidecar's history through the API server. */
+  static PastCheck of(Workload pods, LookbackPeriod period, boolean scrubbed) {
+    HistoryOption.Reading history =
+        now -> {
+          History week = Objects.requireNonNullElse(pods.history(), History.empty(now));
+          return new HistoryOption.Found(new History(now, week.intervals(), week.incidents()), null);
+        };
+    return new PastCheck(history, null, pods.logs(), period, scrubbed);
+  }
 
   /** Adds the earlier problems and the members at risk to a result. */
   CheckReport lookBack(CheckReport present, ClusterProbe probe) throws InterruptedException {
@@ -77,6 +88,9 @@ record PastCheck(
       localId = member.name().equals(probe.watch().localMember()) ? member.id() : localId;
     }
 
+    if (!podLogs.isEmpty()) {
+      return judge(present, all, totals, LocalLog.ofAll(podLogs, names, scrubbed), "");
+    }
     LogSource source = local == null || !local.running() ? null : EtcdFinder.SYSTEM.log(local);
     MemberLog log =
         local == null || source == null
@@ -118,7 +132,7 @@ record PastCheck(
     String cluster = all.cluster().id();
     boolean onNode = local != null || !member.isEmpty();
     // Unrelated clusters of one member have the same ID if they use etcd's defaults.
-    boolean identified = onNode || (!cluster.isEmpty() && all.known() > 1);
+    boolean identified = onNode || !podLogs.isEmpty() || (!cluster.isEmpty() && all.known() > 1);
     PastJudge judge =
         new PastJudge(
             identified ? found.history().of(cluster) : History.empty(present.time()), period);

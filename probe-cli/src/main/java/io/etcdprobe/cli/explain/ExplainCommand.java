@@ -1,5 +1,10 @@
 package io.etcdprobe.cli.explain;
 
+import io.etcdprobe.cli.settings.KubernetesOptions;
+import io.etcdprobe.watch.explain.local.LocalLog;
+import java.util.Map;
+import io.etcdprobe.watch.kubernetes.Workload;
+import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.common.Display;
 import io.etcdprobe.cli.common.ExitStatus;
@@ -74,7 +79,7 @@ import picocli.CommandLine.Parameters;
       "etcd-probe explain --prometheus http://prometheus:9090 --from 3h"
     },
     options = {"--from", "--to", "--prometheus", "--output", "--format", "--verbose"})
-public final class ExplainCommand extends ProbeCommand {
+public final class ExplainCommand extends ProbeCommand implements KubernetesOptions.User {
 
   private static final String STANDARD_INPUT = "-";
   private static final Duration LOG_LIMIT = Duration.ofSeconds(30);
@@ -119,8 +124,14 @@ public final class ExplainCommand extends ProbeCommand {
 
   @Mixin private final Display display = new Display();
 
+  private @Nullable KubernetesOptions kubernetes;
+
   @Override
-  public Integer call() throws Exception {
+  public void use(KubernetesOptions plugin) {
+    kubernetes = plugin;
+  }
+
+  @Override public Integer call() throws Exception {
     ZoneId ofZone = zone();
     HistoryReader.Given given = given(ofZone, Instant.now());
     try (ResultOutput<Explanation> file = output.open()) {
@@ -149,8 +160,9 @@ public final class ExplainCommand extends ProbeCommand {
           Terminal.STDERR.interactive()
               ? new HistoryReader(given, progress)
               : new HistoryReader(given);
-      if (sources.isEmpty() && !prometheus.given()) {
-        readThisNode(reader);
+      if (kubernetes != null) {
+        readPods(kubernetes.workload(), reader);
+      } else if (sources.isEmpty() && !prometheus.given()) { readThisNode(reader);
       } else if (history.given()) {
         readHistory(reader);
       }
@@ -165,6 +177,9 @@ public final class ExplainCommand extends ProbeCommand {
   /** Returns a style whose steps fit this node's member, if its log is the one that was read. */
   private Style style() {
     Style style = display.style();
+    if (kubernetes != null) {
+      return style.fittedTo(kubernetes.installation(List.of()));
+    }
     if (!sources.isEmpty() || prometheus.given()) {
       return style;
     }
@@ -172,6 +187,20 @@ public final class ExplainCommand extends ProbeCommand {
     EtcdFinder.Found found = EtcdFinder.SYSTEM.ofNode();
     return style.fittedTo(
         found == null ? installations.withoutData() : installations.of(found.etcd()));
+  }
+
+  private static void readPods(Workload pods, HistoryReader reader)
+      throws ProbeException, InterruptedException {
+    List<LogSource> logs = pods.logs();
+    List<String> problems = LocalLog.feedAll(logs, false, reader);
+    if (problems.size() == logs.size()) {
+      throw new ProbeException(logs.isEmpty() ? "no pod has started, so there is no log. Run check." : problems.getFirst());
+    }
+    problems.forEach(problem -> System.err.println("etcd-probe: " + problem));
+    History recorded = pods.history();
+    if (recorded != null) {
+      reader.read(recorded, Map.of(), "the sidecar's history");
+    }
   }
 
   /** Reads the history and the log. One of them is enough. */

@@ -1,5 +1,6 @@
 package io.etcdprobe.cli.settings;
 
+import io.etcdprobe.watch.kubernetes.Workload;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.common.UserShell;
 import io.etcdprobe.fsync.ProbeException;
@@ -31,7 +32,7 @@ import picocli.CommandLine.ParseResult;
  * #settings}, {@link #sources} and {@link #checkConnection}, in that order. Each of them fails with
  * a one-line message for the user. {@link #announce} prints which local member was found.
  */
-public final class AccessOptions {
+public final class AccessOptions implements KubernetesOptions.User {
 
   /** The option that turns off the verification of server certificates. */
   public static final String INSECURE = "--insecure-skip-tls-verify";
@@ -88,6 +89,13 @@ public final class AccessOptions {
       description = "read these options from a sidecar's configuration")
   @Nullable ClusterConfig config;
 
+  private @Nullable KubernetesOptions kubernetes;
+
+  @Override
+  public void use(KubernetesOptions plugin) {
+    kubernetes = plugin;
+  }
+
   /** Returns whether an option is one of these connection options. */
   public static boolean contains(OptionSpec option) {
     String name = option.longestName();
@@ -129,7 +137,16 @@ public final class AccessOptions {
    * @throws ProbeException if no endpoints are given and the search for the local member fails,
    *     because a permission is missing or there are several members
    */
-  public Settings settings(@Nullable String endpoints) throws ProbeException, UsageException {
+  public Settings settings(@Nullable String endpoints) throws ProbeException, UsageException, InterruptedException {
+    if (kubernetes != null) {
+      // etcdctl's variables on a workstation are probably meant for another cluster.
+      Settings settings = settings(null, Map.of());
+      Access given = credentials(settings, true).access();
+      Workload pods = kubernetes.workload();
+      pods.connect(given);
+      settings.connectTo(pods, kubernetes);
+      return settings;
+    }
     Settings settings = settings(endpoints, System.getenv());
     LocalSettings.complete(settings);
     return settings;
@@ -195,16 +212,32 @@ public final class AccessOptions {
 
   /** Creates the data sources for reading from members. */
   public MemberSources sources(Settings settings) throws ProbeException, UsageException {
-    return new MemberSources(credentials(settings, true), timeout(), metricsAddresses(settings));
+    Workload pods = settings.pods();
+    if (pods == null) {
+      return new MemberSources(credentials(settings, true), timeout(), metricsAddresses(settings));
+    }
+    try {
+      return new MemberSources(Credentials.evenIfExpired(pods.access()), timeout(), pods.metricsEndpoints());
+    } catch (AccessException unusable) {
+      throw new ProbeException(String.valueOf(unusable.getMessage()), unusable);
+    }
   }
 
   /** Prepares the engine with what the settings know about this machine. */
   public static ClusterProbe.Builder probe(
       Settings settings, WatchOptions options, MemberSources sources) throws UsageException {
     LocalEtcd local = settings.local();
+    Workload pods = settings.pods();
     try {
-      return ClusterProbe.of(options, sources)
-          .memberStopped(local != null && !local.running())
+      ClusterProbe.Builder builder =
+          pods == null
+              ? ClusterProbe.of(options, sources)
+              // A member without a pod has no tunnel.
+              : ClusterProbe.of(
+                      new WatchOptions(options.endpoints(), options.interval(), options.canary(), false, options.timing()),
+                      sources)
+                  .inPods(pods);
+      return builder.memberStopped(local != null && !local.running())
           .onNode(settings.isLocal(options.endpoints().getFirst()))
           .installation(settings.installation(UserShell.get()));
     } catch (IllegalArgumentException refused) {
@@ -223,7 +256,14 @@ public final class AccessOptions {
    */
   public static void checkConnection(Settings settings, MemberSources sources)
       throws InterruptedException, ProbeException, UsageException {
-    new ConnectionCheck(settings, sources, uris(settings)).run(false);
+    Workload pods = settings.pods();
+    if (pods != null && !pods.lacking().isEmpty()) {
+      throw new ProbeException(
+          pods.lacking() + " This command needs credentials, so pass --cacert, --cert and --key, or --user.");
+    }
+    if (pods == null) {
+      new ConnectionCheck(settings, sources, uris(settings)).run(false);
+    }
   }
 
   /**
@@ -232,7 +272,9 @@ public final class AccessOptions {
    */
   public static void checkConnectionUnlessExpired(Settings settings, MemberSources sources)
       throws InterruptedException, ProbeException, UsageException {
-    new ConnectionCheck(settings, sources, uris(settings)).run(true);
+    if (settings.pods() == null) {
+      new ConnectionCheck(settings, sources, uris(settings)).run(true);
+    }
   }
 
   /**

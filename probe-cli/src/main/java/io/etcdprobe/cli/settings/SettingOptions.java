@@ -112,8 +112,8 @@ public final class SettingOptions {
         texts.put(setting, String.join(",", list.stream().map(String::valueOf).toList()));
       } else if (value != null) {
         texts.put(setting, value.toString());
-      } else {
-        ClusterConfig.of(option.command())
+      } else if (option.command() != null) { // The kubectl plugin removes some options.
+ClusterConfig.of(option.command())
             .value(setting)
             .ifPresent(text -> texts.put(setting, text));
       }

@@ -1,5 +1,7 @@
 package io.etcdprobe.cli.settings;
 
+import io.etcdprobe.export.text.check.PodText;
+import io.etcdprobe.watch.kubernetes.Workload;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.installation.Shell;
@@ -75,6 +77,8 @@ public final class Settings {
   private @Nullable Password password;
   private String passwordOrigin = "";
   private @Nullable LocalEtcd local;
+ private @Nullable Workload pods;
+ private @Nullable KubernetesOptions kubernetes;
   private FileOpener opener = FileOpener.PLAIN;
   private boolean foundTls;
   private boolean unverified;
@@ -259,7 +263,7 @@ public final class Settings {
         variables.put(EtcdctlVariables.name(setting), value.text());
       }
     }
-    return new Installations(EtcdFinder.SYSTEM, shell.connected(options, variables)).of(local);
+    return kubernetes != null ? kubernetes.installation(options) : new Installations(EtcdFinder.SYSTEM, shell.connected(options, variables)).of(local);
   }
 
   /** Returns whether the user named endpoints, by an option, a file or a variable. */
@@ -307,8 +311,7 @@ public final class Settings {
   /** Returns whether an endpoint is on this machine or belongs to the local member's container. */
   public boolean isLocal(URI endpoint) {
     ClientUrl url = ClientUrl.of(endpoint);
-    return LocalEndpoint.isLocal(url)
-        || (local != null && EtcdFinder.same(ClientUrl.of(local.endpoint()), url));
+    return (pods == null && LocalEndpoint.isLocal(url)) || (local != null && EtcdFinder.same(ClientUrl.of(local.endpoint()), url));
   }
 
   /**
@@ -316,6 +319,9 @@ public final class Settings {
    * why the search failed. Returns an empty string if no setting depends on the search.
    */
   public String discovery() {
+    if (pods != null) {
+      return PodText.credentials(pods.readings());
+    }
     return local != null && usesFoundValues() ? local.summary() : obstacle;
   }
 
@@ -332,6 +338,18 @@ public final class Settings {
   void connectTo(LocalEtcd etcd) {
     local = etcd;
     fill(ClusterOptions.ENDPOINTS, etcd.endpoint());
+  }
+
+  /** Uses the endpoints of a cluster in pods. */
+  void connectTo(Workload workload, KubernetesOptions selectedBy) {
+    pods = workload;
+    kubernetes = selectedBy;
+    connectToCluster(workload.endpoints());
+  }
+
+  /** Returns the cluster that the kubectl plugin has selected, or null outside of the plugin. */
+  public @Nullable Workload pods() {
+    return pods;
   }
 
   /**

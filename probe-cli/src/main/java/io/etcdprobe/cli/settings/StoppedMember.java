@@ -21,7 +21,7 @@ public final class StoppedMember {
   /** Returns whether this node runs no member, and nothing listens at the first endpoint. */
   public static boolean nothingRuns(Settings settings) throws UsageException {
     LocalEtcd etcd = settings.local();
-    if (etcd != null && etcd.running()) {
+    if (settings.pods() != null || (etcd != null && etcd.running())) {
       return false;
     }
     // In a container, etcd can be reachable although its process is not visible.

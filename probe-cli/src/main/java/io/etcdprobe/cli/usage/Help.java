@@ -72,19 +72,29 @@ public final class Help {
 
   /** Returns the command's examples, with their comments. */
   public static List<String> examples(CommandSpec command) {
+    if (command.parent() != null && isPlugin(command)) {
+      String call = command.qualifiedName();
+      return command.name().equals("can-stop")
+          ? List.of(call + " -n milvus statefulset/etcd etcd-1")
+          : List.of(call + " # the control plane's etcd", call + " -n milvus statefulset/etcd # an application's");
+    }
     return List.of(usage(command).examples());
   }
 
   /** Returns a command's own notes, followed by the shared notes for its connection options. */
   public static List<String> notes(CommandSpec command) {
-    List<String> notes = new ArrayList<>(List.of(command.usageMessage().footer()));
-    if (command.optionsMap().containsKey("--password")) {
+    List<String> notes = new ArrayList<>(isPlugin(command) ? List.of() : List.of(command.usageMessage().footer()));
+    if (command.optionsMap().containsKey("--password") && !isPlugin(command)) {
       notes.add(
           "As in etcdctl, you can set ETCDCTL_ENDPOINTS, ETCDCTL_CACERT, ETCDCTL_CERT, ETCDCTL_KEY,"
               + " ETCDCTL_USER and ETCDCTL_PASSWORD instead of options. etcdctl's -w,"
               + " --command-timeout and --dial-timeout work too.");
     }
     return notes;
+  }
+
+  private static boolean isPlugin(CommandSpec command) {
+    return command.optionsMap().containsKey("--kubeconfig");
   }
 
   private static CommandHelp usage(CommandSpec command) {
@@ -96,7 +106,7 @@ public final class Help {
     Map<String, IHelpSectionRenderer> sections = new LinkedHashMap<>();
     sections.put(
         "description",
-        help -> full ? help.description() : help.description().replaceFirst("(?s)\\n\\n.*", "\n"));
+        help -> description(help, full));
     sections.put("examples", _ -> alignedExamples(command));
     if (command.subcommands().isEmpty()) {
       sections.put("synopsis", help -> "\nUsage: " + help.synopsis(0));
@@ -120,6 +130,12 @@ public final class Help {
         .setHelpSectionMap(sections)
         .setHelpSectionKeys(List.copyOf(sections.keySet()))
         .getUsageMessage(Ansi.OFF);
+  }
+
+  private static String description(CommandLine.Help help, boolean full) {
+    // The rest is about what a command does on a node.
+    String rest = isPlugin(help.commandSpec()) ? "(?s)\\n.*" : "(?s)\\n\\n.*";
+    return full && !isPlugin(help.commandSpec()) ? help.description() : help.description().replaceFirst(rest, "\n");
   }
 
   private static String alignedExamples(CommandSpec command) {
@@ -147,7 +163,9 @@ public final class Help {
   private static String options(CommandLine.Help help, boolean full) {
     CommandSpec command = help.commandSpec();
     List<ArgSpec> common = new ArrayList<>(command.positionalParameters());
-    Stream.of(usage(command).options()).map(command::findOption).forEach(common::add);
+    Stream.concat(Stream.of("--namespace", "--context"), Stream.of(usage(command).options()))
+        .flatMap(name -> Stream.ofNullable(command.findOption(name)))
+        .forEach(common::add);
     Map<Boolean, List<OptionSpec>> rest =
         command.options().stream()
             .filter(option -> full && !option.hidden() && !common.contains(option))

@@ -42,7 +42,7 @@ public final class ClusterArguments {
   /**
    * Returns the connection settings. Missing values are taken from etcdctl's environment variables.
    */
-  public Settings settings() throws UsageException, ProbeException {
+  public Settings settings() throws UsageException, ProbeException, InterruptedException {
     return access.settings(cluster.given().get(ClusterOptions.ENDPOINTS));
   }
 

@@ -201,7 +201,7 @@ public record PastJudge(History history, LookbackPeriod period) {
       return Stream.of(problem);
     }
     String member = problem.totals().member();
-    if (member.equals(log.member()) && problem.kind() == CountedProblem.Kind.LATE_START) {
+    if (log.isOf(member) && problem.kind() == CountedProblem.Kind.LATE_START) {
       return Stream.empty();
     }
     if (problem.kind().blamesMember()
@@ -218,7 +218,7 @@ public record PastJudge(History history, LookbackPeriod period) {
     boolean dated =
         problem.kind() == CountedProblem.Kind.ELECTIONS
             ? read.electionsKnown() && old
-            : member.equals(log.member()) && old;
+            : log.isOf(member) && old;
     return Stream.of(dated ? problem.asNote() : problem);
   }
 
@@ -273,7 +273,7 @@ public record PastJudge(History history, LookbackPeriod period) {
     }
     // In a planned stop, a member logs the signal, and closes its connections in an orderly way.
     return culprit.cause() == Cause.MEMBER_DOWN
-        && (culprit.member().equals(log.member())
+        && (log.isOf(culprit.member())
             || incident.course().stream()
                 .noneMatch(
                     event -> event.closedCleanly() && event.peer().equals(culprit.member())));

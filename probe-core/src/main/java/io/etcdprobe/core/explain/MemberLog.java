@@ -28,6 +28,13 @@ public record MemberLog(
   /** How long a log may go on after the error that ended the process, as it shuts down. */
   private static final long SHUTDOWN_NANOS = Duration.ofSeconds(60).toNanos();
 
+  /** Returns whether a member wrote this log, or one of several that were read together. */
+  public boolean isOf(String name) {
+    List<MemberCoverage> writers = explanation == null ? List.of() : explanation.members();
+    return name.equals(member)
+        || (writers.size() > 1 && writers.stream().anyMatch(each -> each.member().equals(name)));
+  }
+
   /** Returns the incidents, oldest first. */
   public List<Incident> incidents() {
     return explanation == null ? List.of() : explanation.incidents();

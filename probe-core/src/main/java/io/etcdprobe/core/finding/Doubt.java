@@ -17,6 +17,8 @@ public record Doubt(Kind kind, String member, @Nullable Finding suspected) {
   public enum Kind implements Keyed {
     /** The only endpoints are proxies or load balancers, which hide the members. */
     PROXY,
+    /** Responses through a port-forward are late or missing, and the tunnel may be the cause. */
+    TUNNEL,
     /** Requests to the member fail, and no finding says why. */
     NO_RESPONSE,
     /** The member responds, but test requests through it fail. */
@@ -34,7 +36,7 @@ public record Doubt(Kind kind, String member, @Nullable Finding suspected) {
 
     /** Returns whether measuring for longer is certain to resolve the doubt. */
     public boolean temporary() {
-      return this != PROXY && this != NO_RESPONSE && this != TESTS_FAIL;
+      return this != PROXY && this != TUNNEL && this != NO_RESPONSE && this != TESTS_FAIL;
     }
   }
 

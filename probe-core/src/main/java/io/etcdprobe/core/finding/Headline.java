@@ -87,6 +87,7 @@ public record Headline(String title, Optional<Finding> finding) {
     String member = doubt.member();
     return switch (doubt.kind()) {
       case PROXY -> "The endpoint is a proxy, which hides the members";
+      case TUNNEL -> "Responses from " + member + " are late or missing, possibly because of the port-forward";
       case NO_RESPONSE ->
           report.respondingCount() == 0 ? "No member is responding" : member + " is not responding";
       case TESTS_FAIL -> failedTests(report.of(member));

@@ -192,6 +192,11 @@ public record WatchReport(
     return with(members, unwatched, same, doubts, status, peers);
   }
 
+  /** Returns a copy with other findings and doubts, and the status that follows from them. */
+  public WatchReport judgedAgain(List<Finding> other, List<Doubt> open) {
+    return with(members, unwatched, other, open, Status.OK, peers);
+  }
+
   /** Returns a copy with other reports on the same members. */
   public WatchReport withMembers(List<MemberReport> same) {
     return with(same, unwatched, findings, doubts, status, peers);

@@ -42,6 +42,7 @@ import org.jspecify.annotations.Nullable;
  *     {@code password}.
  * @param opener opens the CA, certificate and key files
  * @param verifiesServer false to accept any server certificate
+ * @param names finds the members' addresses
  */
 public record Access(
     @Nullable Path trustedCa,
@@ -52,7 +53,7 @@ public record Access(
     @Nullable String password,
     @Nullable Path passwordFile,
     FileOpener opener,
-    boolean verifiesServer) {
+    boolean verifiesServer, NameService names) {
 
   /** The default settings, which use no client certificate and no user, and trust the JDK's CAs. */
   public static final Access PLAIN = new Access(null, null, null, null, null, null);
@@ -82,7 +83,7 @@ public record Access(
       @Nullable String password,
       @Nullable Path passwordFile,
       FileOpener opener) {
-    this(trustedCa, certificate, key, serverName, user, password, passwordFile, opener, true);
+    this(trustedCa, certificate, key, serverName, user, password, passwordFile, opener, true, NameService.SYSTEM);
   }
 
   /** Creates settings with a fixed password instead of a password file. */
@@ -101,13 +102,13 @@ public record Access(
    * etcd, so that they do not receive the etcd password.
    */
   public Access certificates() {
-    return new Access(trustedCa, certificate, key, null, null, null, null, opener, verifiesServer);
+    return new Access(trustedCa, certificate, key, null, null, null, null, opener, verifiesServer, names);
   }
 
   /** Returns a copy that accepts any server certificate. */
   public Access unverified() {
     return new Access(
-        trustedCa, certificate, key, serverName, user, password, passwordFile, opener, false);
+        trustedCa, certificate, key, serverName, user, password, passwordFile, opener, false, names);
   }
 
   void requirePairs() throws AccessException {

@@ -55,12 +55,11 @@ public final class GrpcNameResolver extends NameResolver.Factory {
 
   private StatusOr<List<EquivalentAddressGroup>> addresses() {
     try {
-      List<InetAddress> addresses =
-          url.numeric() ? List.of(InetAddress.ofLiteral(url.host())) : names.addresses(url.host());
-      count = Math.max(1, addresses.size());
+      List<InetSocketAddress> addresses = names.route(url);
+count = Math.max(1, addresses.size());
       return StatusOr.fromValue(
           addresses.stream()
-              .map(address -> new InetSocketAddress(address, url.port()))
+              
               .map(EquivalentAddressGroup::new)
               .toList());
     } catch (UnknownHostException | RuntimeException failed) {

@@ -1,6 +1,6 @@
 package io.etcdprobe.watch.client.access;
 
-import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,8 +18,8 @@ public final class HostResolver {
 
   private final ClientUrl url;
   private final NameService names;
-  private volatile @Nullable InetAddress answered;
-  private @Nullable CompletableFuture<List<InetAddress>> pendingLookup;
+  private volatile @Nullable InetSocketAddress answered;
+  private @Nullable CompletableFuture<List<InetSocketAddress>> pendingLookup;
 
   public HostResolver(ClientUrl url, NameService names) {
     this.url = url;
@@ -33,28 +33,28 @@ public final class HostResolver {
    * @throws UnknownHostException if the host has no address
    * @throws TimeoutException if the lookup takes too long
    */
-  public List<InetAddress> addresses(long nanosLeft)
+  public List<InetSocketAddress> addresses(long nanosLeft)
       throws UnknownHostException, TimeoutException, InterruptedException {
-    if (url.numeric()) {
-      return List.of(InetAddress.ofLiteral(url.host()));
+    if (!names.blocks(url)) {
+      return names.route(url);
     }
-    List<InetAddress> addresses = resolved(nanosLeft);
-    InetAddress known = answered;
+    List<InetSocketAddress> addresses = resolved(nanosLeft);
+    InetSocketAddress known = answered;
     if (known == null || !addresses.contains(known)) {
       return addresses;
     }
-    List<InetAddress> ordered = new ArrayList<>(addresses);
+    List<InetSocketAddress> ordered = new ArrayList<>(addresses);
     ordered.remove(known);
     ordered.addFirst(known);
     return ordered;
   }
 
   /** Records that this address accepted a connection, so that it is tried first next time. */
-  public void answered(InetAddress address) {
+  public void answered(InetSocketAddress address) {
     answered = address;
   }
 
-  private List<InetAddress> resolved(long nanosLeft)
+  private List<InetSocketAddress> resolved(long nanosLeft)
       throws UnknownHostException, TimeoutException, InterruptedException {
     try {
       return lookUp().get(nanosLeft, TimeUnit.NANOSECONDS);
@@ -66,11 +66,11 @@ public final class HostResolver {
     }
   }
 
-  private synchronized CompletableFuture<List<InetAddress>> lookUp() {
-    CompletableFuture<List<InetAddress>> lookUp = pendingLookup;
+  private synchronized CompletableFuture<List<InetSocketAddress>> lookUp() {
+    CompletableFuture<List<InetSocketAddress>> lookUp = pendingLookup;
     if (lookUp == null || lookUp.isDone()) {
       lookUp = new CompletableFuture<>();
-      CompletableFuture<List<InetAddress>> lookup = lookUp;
+      CompletableFuture<List<InetSocketAddress>> lookup = lookUp;
       // Use a platform thread. On a virtual thread, a slow system lookup would block all other
       // virtual threads.
       Thread.ofPlatform().daemon().name("etcd-probe-name").start(() -> resolve(lookup));
@@ -79,9 +79,9 @@ public final class HostResolver {
     return lookUp;
   }
 
-  private void resolve(CompletableFuture<List<InetAddress>> lookup) {
+  private void resolve(CompletableFuture<List<InetSocketAddress>> lookup) {
     try {
-      lookup.complete(names.addresses(url.host()));
+      lookup.complete(names.route(url));
     } catch (UnknownHostException | RuntimeException | Error failed) {
       lookup.completeExceptionally(failed);
     }

@@ -1,5 +1,8 @@
 package io.etcdprobe.watch.client.access;
 
+import java.net.InetSocketAddress;
+import org.jspecify.annotations.Nullable;
+import io.etcdprobe.core.member.ReadError;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
@@ -20,4 +23,25 @@ public interface NameService {
    * @throws UnknownHostException if the host has no address
    */
   List<InetAddress> addresses(String host) throws UnknownHostException;
+
+  /**
+   * Returns where to connect for a URL. With a tunnel, that is another address and port.
+   *
+   * @return at least one address, in the order in which they should be tried
+   * @throws UnknownHostException if the host has no address
+   */
+  default List<InetSocketAddress> route(ClientUrl url) throws UnknownHostException {
+    return (url.numeric() ? List.of(InetAddress.ofLiteral(url.host())) : addresses(url.host()))
+        .stream().map(address -> new InetSocketAddress(address, url.port())).toList();
+  }
+
+  /** Returns whether {@link #route} can block for this URL. */
+  default boolean blocks(ClientUrl url) {
+    return !url.numeric();
+  }
+
+  /** Returns why no request may be sent to a URL, or null if it may. */
+  default @Nullable ReadError refusal(ClientUrl url) {
+    return null;
+  }
 }

@@ -114,7 +114,7 @@ public final class KeyWatch {
     this.url = ClientUrl.of(endpoint);
     this.credentials = credentials;
     this.timeout = timeout;
-    this.channels = new ChannelFactory(url, credentials, timeout, threads, NameService.SYSTEM);
+    this.channels = new ChannelFactory(url, credentials, timeout, threads, credentials.access().names());
     this.login = new AuthToken(credentials);
     this.bytes = bytes;
   }

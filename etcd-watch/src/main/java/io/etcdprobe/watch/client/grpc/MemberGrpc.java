@@ -86,7 +86,7 @@ public final class MemberGrpc implements AutoCloseable {
    *     the user.
    */
   public MemberGrpc(URI endpoint, Credentials credentials, Duration timeout, GrpcThreads threads) {
-    this(endpoint, credentials, timeout, threads, NameService.SYSTEM);
+    this(endpoint, credentials, timeout, threads, credentials.access().names());
   }
 
   MemberGrpc(

@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.client.http;
 
+import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.member.Certificate;
 import io.etcdprobe.core.member.ReadError.Kind;
@@ -56,11 +57,15 @@ public final class CertificateReader {
       throw new SourceException(Kind.OTHER, OneLine.of(location) + ": " + unusable);
     }
     ClientUrl url = ClientUrl.of(location);
+    NameService names = credentials.access().names();
+    ReadError refusal = names.refusal(url);
+    if (refusal != null) {
+      throw new SourceException(refusal.kind(), location + ": " + refusal.reason());
+    }
     Recorder recorder = new Recorder();
     String failure = "it sent no certificate";
     try {
-      for (InetAddress address :
-          new HostResolver(url, NameService.SYSTEM).addresses(timeout.toNanos())) {
+      for (InetSocketAddress address : new HostResolver(url, names).addresses(timeout.toNanos())) {
         try {
           handshake(url, address, recorder);
         } catch (IOException failed) {
@@ -76,10 +81,10 @@ public final class CertificateReader {
     throw new SourceException(Kind.TLS, location + ": " + failure);
   }
 
-  private void handshake(ClientUrl url, InetAddress address, Recorder recorder) throws IOException {
+  private void handshake(ClientUrl url, InetSocketAddress address, Recorder recorder) throws IOException {
     try (Socket socket = new Socket()) {
       int millis = Math.clamp(timeout.toMillis(), 1, Integer.MAX_VALUE);
-      socket.connect(new InetSocketAddress(address, url.port()), millis);
+      socket.connect(address, millis);
       socket.setSoTimeout(millis);
       try (SSLSocket tls =
           (SSLSocket)

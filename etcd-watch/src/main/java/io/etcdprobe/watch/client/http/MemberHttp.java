@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.client.http;
 
+import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.HealthReading;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.member.MetricsReading;
@@ -59,6 +60,7 @@ public final class MemberHttp implements AutoCloseable {
 
   /** Additional header lines for every request, each ending with CRLF. */
   private final String headers;
+ private final @Nullable ReadError refusal;
 
   private final Connections connections = new Connections();
   private final DebugVarsParser variables = new DebugVarsParser();
@@ -108,6 +110,7 @@ public final class MemberHttp implements AutoCloseable {
     this.host = new HostResolver(this.endpoint, names);
     this.timeout = timeout;
     this.headers = headers;
+ this.refusal = names.refusal(this.endpoint);
   }
 
   /**
@@ -153,6 +156,11 @@ public final class MemberHttp implements AutoCloseable {
           OptionalLong seconds = answer.serverSeconds();
           return seconds.isPresent() ? raft.at(seconds.getAsLong()) : raft;
         });
+  }
+
+  /** Returns why no request may be sent to this address, or null if it may. */
+  public @Nullable ReadError refusal() {
+    return refusal;
   }
 
   /** Returns the command line that {@link #raftStatus} last saw, or an empty list. */
@@ -215,8 +223,10 @@ public final class MemberHttp implements AutoCloseable {
 
   /** Requests a path and parses the response, regardless of its status code. */
   <T> T get(String path, Reading<T> reading) throws SourceException, InterruptedException {
-    try {
-      return answer(path, reading, System.nanoTime() + timeout.toNanos());
+    if (refusal != null) {
+      throw new SourceException(refusal.kind(), refusal.reason());
+    }
+    try { return answer(path, reading, System.nanoTime() + timeout.toNanos());
     } catch (SourceException fault) {
       throw fault.at(endpoint + path);
     } catch (IOException closed) {
@@ -299,7 +309,7 @@ public final class MemberHttp implements AutoCloseable {
   /** Tries the host's IP addresses in order, and returns the first connection that succeeds. */
   private Connection connected(@Nullable SSLContext identity, long deadline)
       throws SourceException, InterruptedException, IOException {
-    List<InetAddress> addresses = addresses(deadline);
+    List<InetSocketAddress> addresses = addresses(deadline);
     SourceException fault = null;
     for (int i = 0; i < addresses.size(); i++) {
       long now = System.nanoTime();
@@ -325,10 +335,10 @@ public final class MemberHttp implements AutoCloseable {
    * respond. So a timeout counts as "host unreachable" only if {@code nanos} is at least half of
    * {@code fullShare}.
    */
-  private void connect(Connection connection, InetAddress address, long nanos, long fullShare)
+  private void connect(Connection connection, InetSocketAddress address, long nanos, long fullShare)
       throws SourceException, InterruptedException {
     try {
-      connection.connect(new InetSocketAddress(address, endpoint.port()), nanos);
+      connection.connect(address, nanos);
     } catch (IOException failure) {
       connections.close(connection);
       if (Thread.interrupted()) {
@@ -344,7 +354,7 @@ public final class MemberHttp implements AutoCloseable {
     host.answered(address);
   }
 
-  private List<InetAddress> addresses(long deadline) throws SourceException, InterruptedException {
+  private List<InetSocketAddress> addresses(long deadline) throws SourceException, InterruptedException {
     try {
       return host.addresses(deadline - System.nanoTime());
     } catch (TimeoutException noAddress) {

@@ -1,5 +1,8 @@
 package io.etcdprobe.watch.explain.local;
 
+import java.util.ArrayList;
+import java.util.Optional;
+import java.time.ZoneOffset;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.MemberLog;
@@ -30,6 +33,8 @@ public record LocalLog(
     @Nullable ElectionTiming timing,
     boolean scrubbed) {
 
+  private static final Duration REMOTE_LIMIT = Duration.ofSeconds(15);
+
   /**
    * Reads the log. A log that is missing, unreadable or hangs causes no exception.
    *
@@ -45,6 +50,43 @@ public record LocalLog(
     LogTail tail = LogTail.read(source, limit);
     tail.keepLastProcess();
     return explain(tail, zone);
+  }
+
+  /**
+   * Reads the logs of several members, which together show more than each one does.
+   *
+   * @param names the names of the members, by ID
+   */
+  public static MemberLog ofAll(List<LogSource> sources, Map<String, String> names, boolean scrubbed)
+      throws InterruptedException {
+    HistoryReader reader =
+        new HistoryReader(new HistoryReader.Given(ZoneOffset.UTC, Long.MIN_VALUE, Long.MAX_VALUE, null));
+    List<String> problems = feedAll(sources, scrubbed, reader);
+    reader.identify("", names);
+    return new MemberLog(
+        "",
+        problems.size() == sources.size() ? null : reader.explain(""),
+        problems.isEmpty() ? null : problems.getFirst(),
+        "");
+  }
+
+  /**
+   * Passes several logs to a reader, one at a time to limit the memory.
+   *
+   * @return why some could not be read, in one line each
+   */
+  public static List<String> feedAll(List<LogSource> sources, boolean scrubbed, HistoryReader reader)
+      throws InterruptedException {
+    List<String> problems = new ArrayList<>();
+    for (LogSource source : sources) {
+      LogTail tail = LogTail.read(source, REMOTE_LIMIT);
+      Optional.ofNullable(tail.problem()).ifPresent(problems::add);
+      if (scrubbed) {
+        tail.scrub();
+      }
+      tail.feed(reader);
+    }
+    return problems;
   }
 
   private MemberLog explain(LogTail tail, ZoneId zone) {

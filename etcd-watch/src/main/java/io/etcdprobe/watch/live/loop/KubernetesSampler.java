@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.live.loop;
 
+import java.net.InetSocketAddress;
 import io.etcdprobe.core.member.ApiServerKeys;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.member.ReadError;
@@ -172,7 +173,7 @@ final class KubernetesSampler implements AutoCloseable {
     }
     List<InetAddress> addresses;
     try {
-      addresses = new HostResolver(url, names).addresses(LOOKUP_TIMEOUT_NANOS);
+      addresses = new HostResolver(url, names).addresses(LOOKUP_TIMEOUT_NANOS).stream().map(InetSocketAddress::getAddress).toList();
     } catch (UnknownHostException | TimeoutException unresolved) {
       addresses = known == null ? List.of() : known.addresses();
     }

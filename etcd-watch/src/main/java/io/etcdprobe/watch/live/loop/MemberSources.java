@@ -134,7 +134,7 @@ public final class MemberSources implements AutoCloseable {
     return new RemoteSource(
         System::nanoTime,
         new MemberGrpc(endpoint, credentials, timeout, transport.threads()),
-        new MemberHttp(this::tls, endpoint, timeout),
+        http(endpoint),
         httpAddress == null ? null : http(httpAddress),
         () -> metricsEndpoints.machine().start(endpoint),
         this::http,
@@ -212,7 +212,7 @@ public final class MemberSources implements AutoCloseable {
   }
 
   private MemberHttp http(URI address) {
-    return new MemberHttp(this::tls, address, timeout);
+    return new MemberHttp(this::tls, address, timeout, credentials.access().names());
   }
 
   private SSLContext tls() {

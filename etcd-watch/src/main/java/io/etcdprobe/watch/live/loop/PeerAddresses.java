@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.live.loop;
 
+import java.net.InetSocketAddress;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.watch.sidecar.PeerConnection;
 import io.etcdprobe.core.watch.sidecar.PeerReading;
@@ -96,8 +97,8 @@ final class PeerAddresses {
     for (String text : member.peerUrls()) {
       try {
         ClientUrl url = ClientUrl.of(text);
-        for (InetAddress address : new HostResolver(url, names).addresses(LOOKUP_TIMEOUT_NANOS)) {
-          hostPorts.add(new HostPort(plain(address), url.port()));
+        for (InetSocketAddress address : new HostResolver(url, names).addresses(LOOKUP_TIMEOUT_NANOS)) {
+          hostPorts.add(new HostPort(plain(address.getAddress()), url.port()));
         }
       } catch (IllegalArgumentException | UnknownHostException | TimeoutException unknown) {
         // Skip this URL, because the member's other URLs may still resolve.

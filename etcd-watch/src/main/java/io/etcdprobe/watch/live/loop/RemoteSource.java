@@ -134,7 +134,7 @@ final class RemoteSource implements MemberSource {
    * probably wrong. A failure is then reported as a wrong port, not as a problem of the member.
    */
   private <T> ReadResult<T> overGrpc(Supplier<ReadResult<T>> request) {
-    ReadError own = credentials.loadError();
+    ReadError own = client.refusal() != null ? client.refusal() : credentials.loadError();
     if (own != null) {
       long now = clock.nanoTime();
       return ReadResult.failed(now, now, own);

@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.client.access;
 
+import java.net.InetSocketAddress;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -23,23 +24,26 @@ class HostResolverTest {
   private static final InetAddress ONE = InetAddress.ofLiteral("10.0.0.1");
   private static final InetAddress TWO = InetAddress.ofLiteral("2001:db8::2");
 
-  @Test
-  void returnsLastConnectedAddressFirst() throws Exception {
+  private static InetSocketAddress at(InetAddress address) {
+    return new InetSocketAddress(address, 2379);
+  }
+
+  @Test void returnsLastConnectedAddressFirst() throws Exception {
     HostResolver host =
         new HostResolver(ClientUrl.of("http://etcd_2:2379"), name -> List.of(ONE, TWO));
-    assertThat(host.addresses(LONG)).containsExactly(ONE, TWO);
+    assertThat(host.addresses(LONG)).containsExactly(at(ONE), at(TWO));
 
-    host.answered(TWO);
+    host.answered(at(TWO));
 
-    assertThat(host.addresses(LONG)).containsExactly(TWO, ONE);
+    assertThat(host.addresses(LONG)).containsExactly(at(TWO), at(ONE));
   }
 
   @Test
   void stopsUsingAnAddressAfterItIsRemovedFromDns() throws Exception {
     HostResolver host = new HostResolver(ClientUrl.of("http://etcd_2:2379"), name -> List.of(ONE));
-    host.answered(TWO);
+    host.answered(at(TWO));
 
-    assertThat(host.addresses(LONG)).containsExactly(ONE);
+    assertThat(host.addresses(LONG)).containsExactly(at(ONE));
   }
 
   @Test
@@ -51,7 +55,7 @@ class HostResolverTest {
               throw new AssertionError("unexpected DNS lookup of " + name);
             });
 
-    assertThat(host.addresses(LONG)).containsExactly(TWO);
+    assertThat(host.addresses(LONG)).containsExactly(at(TWO));
   }
 
   @Test

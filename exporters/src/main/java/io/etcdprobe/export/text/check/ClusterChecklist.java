@@ -261,7 +261,7 @@ public record ClusterChecklist(WatchReport watch) {
       case DATABASE -> database();
       case CERTIFICATES -> certificates();
       case SETTINGS -> settings();
-      case FILESYSTEM, CLOCK, EARLIER, RISK, HISTORY, LOG ->
+      case FILESYSTEM, CLOCK, PODS, ACCESS, EARLIER, RISK, HISTORY, LOG ->
           throw new IllegalArgumentException(topic + " is not measured by a watch");
     };
   }

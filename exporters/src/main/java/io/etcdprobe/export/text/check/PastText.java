@@ -490,7 +490,7 @@ public record PastText(CheckReport present) {
 
   private static boolean blames(LoggedProblem problem, @Nullable MemberLog log) {
     return log != null
-        && problem.worst().culprit().filter(each -> each.member().equals(log.member())).isPresent();
+        && problem.worst().culprit().filter(each -> log.isOf(each.member())).isPresent();
   }
 
   private static List<Step> next(LoggedProblem problem, @Nullable MemberLog log) {

@@ -23,17 +23,25 @@ record EtcdctlCall(Installation here) {
         .filter(word -> word.startsWith(Step.ENDPOINTS))
         .forEach(word -> variables.put(ENDPOINTS, word.substring(Step.ENDPOINTS.length())));
     Step call;
-    if (!here.etcdctl().isEmpty()) {
-      call = onNode(step.text(), variables);
+    if (here.shell().user() == Shell.User.KUBECTL) {
+      // A snapshot would stay in the container.
+      return here.etcdctl().isEmpty() || arguments.contains("snapshot")
+          ? inWords(step, arguments)
+          : new KubectlCall(here).etcdctl(step.text(), new TreeMap<>(here.shell().etcdctl()), arguments);
+    } else if (!here.etcdctl().isEmpty()) { call = onNode(step.text(), variables);
     } else if (canEnter() && !arguments.contains("snapshot")) {
       // A snapshot would stay in the container.
       call = inContainer(step.text(), variables);
     } else {
-      return Step.of(
-          "%s (etcdctl %s). To get etcdctl, follow \"Before you start\" in %s."
-              .formatted(step.text(), String.join(" ", arguments), Shell.RUNBOOK));
-    }
+      return inWords(step, arguments);
+}
     return call.withCommand(Stream.concat(call.command().stream(), arguments.stream()).toList());
+  }
+
+  private static Step inWords(Step step, List<String> arguments) {
+    return Step.of(
+        "%s (etcdctl %s). To get etcdctl, follow \"Before you start\" in %s."
+            .formatted(step.text(), String.join(" ", arguments), Shell.RUNBOOK));
   }
 
   private Step onNode(String text, Map<String, String> variables) {

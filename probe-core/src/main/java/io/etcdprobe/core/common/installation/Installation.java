@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param log the command that prints the member's log; empty if unknown
  * @param flags the file that has the member's settings; null if unknown
  * @param dataDirectory the member's data directory; empty if unknown
- * @param etcdctl how to call etcdctl outside of a container; empty if this machine has none
+ * @param etcdctl how to call etcdctl outside of a container; empty if this machine has none. For the kubectl plugin, it is the pod to call it in
  * @param measured whether the steps come from measuring the member just now
  */
 public record Installation(
@@ -54,6 +54,17 @@ public record Installation(
     return new Installation(kind, "", service, List.of(), null, "", etcdctl, false, shell);
   }
 
+  /**
+   * Returns the installation that a user of the kubectl plugin sees.
+   *
+   * @param statefulSet the StatefulSet as namespace/name; empty for the control plane's etcd
+   * @param pod a pod in which etcd runs, for etcdctl; empty if there is none
+   */
+  public static Installation throughKubectl(String statefulSet, String pod, Shell shell) {
+    InstallationKind kind = statefulSet.isEmpty() ? InstallationKind.KUBEADM : InstallationKind.POD;
+    return new Installation(kind, "", statefulSet, List.of(), null, "", pod, false, shell);
+  }
+
   /** Returns the steps that renew a member's certificates, if they show who issued them. */
   public static List<Step> renewal(InstallationKind kind, @Nullable String node) {
     Step renew = Step.of("Renew the certificates").words(kind.renew()).on(node);
@@ -77,8 +88,10 @@ public record Installation(
    * @param urls the members' URLs or addresses, which show whether they are pods
    */
   public Installation measuring(@Nullable String name, List<String> urls) {
-    if (!member.isEmpty()) {
-      String known = Objects.requireNonNullElse(name, member);
+    if (shell.user() == Shell.User.KUBECTL) {
+      return this;
+    }
+    if (!member.isEmpty()) { String known = Objects.requireNonNullElse(name, member);
       return new Installation(
           kind, known, service, log, flags, dataDirectory, etcdctl, shell.privileged(), shell);
     }
@@ -95,8 +108,7 @@ public record Installation(
     List<Step> fitted = new ArrayList<>();
     for (Step step : steps) {
       for (Step each : lookUp(step)) {
-        shell
-            .fit(locate(each))
+        (shell.user() == Shell.User.KUBECTL ? new KubectlCall(this).fit(each) : shell.fit(locate(each)))
             .filter(next -> fitted.stream().noneMatch(earlier -> repeats(next, earlier)))
             .ifPresent(fitted::add);
       }
@@ -146,6 +158,10 @@ public record Installation(
   private boolean isInPod(Step step) {
     return kind == InstallationKind.POD
         && String.valueOf(step.node()).startsWith(statefulSet() + "-");
+  }
+
+  String namespace() {
+    return service.substring(0, Math.max(service.indexOf('/'), 0));
   }
 
   String statefulSet() {
@@ -207,12 +223,12 @@ public record Installation(
 
   /** Returns a command of the table, with this installation's names. */
   List<String> fill(String template, String name) {
-    int slash = service.indexOf('/');
+    
     Step command = Step.of("");
     for (String word : template.split(" ", -1)) {
       String filled =
-          word.replace("NAMESPACE", service.substring(0, Math.max(slash, 0)))
-              .replace("SERVICE", service.substring(slash + 1))
+          word.replace("NAMESPACE", namespace())
+              .replace("SERVICE", statefulSet())
               .replace("MEMBER", name);
       command = filled.equals(word) ? command.words(word) : command.value(filled);
     }

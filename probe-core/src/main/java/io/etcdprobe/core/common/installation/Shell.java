@@ -37,6 +37,8 @@ public record Shell(
     SUDO,
     /** A user without privileges. */
     ORDINARY,
+    /** A user of the kubectl plugin, who is not on a member's node. */
+    KUBECTL,
     /** A service, whose steps are read later and on another machine. */
     SERVICE
   }
@@ -53,7 +55,7 @@ public record Shell(
 
   private static final String SUDO = "sudo";
   private static final Set<String> SEPARATORS = Set.of("|", "&&", ";");
-  private static final Set<String> CONNECTING =
+  static final Set<String> CONNECTING =
       Set.of("check", "watch", "top", "can-stop", "defrag");
 
   /** Matches a last sentence that only introduces a command. */
@@ -71,7 +73,7 @@ public record Shell(
 
   /** Returns whether the user reads the steps on the machine where etcd-probe ran. */
   boolean present() {
-    return user != User.SERVICE;
+    return user != User.SERVICE && user != User.KUBECTL;
   }
 
   /** Returns whether etcd-probe saw all that root can see, in front of the user. */
@@ -129,7 +131,7 @@ public record Shell(
     return commands;
   }
 
-  private static Optional<Step> withoutCommand(Step step) {
+  static Optional<Step> withoutCommand(Step step) {
     Matcher introduction = INTRODUCTION.matcher(step.text());
     String text = introduction.find() ? introduction.replaceFirst("") : step.text() + ".";
     return text.isEmpty() ? Optional.empty() : Optional.of(Step.of(text));

@@ -1,0 +1,146 @@
+package io.etcdprobe.watch.kubernetes;
+
+import java.util.ArrayList;
+import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.io.IOException;
+import java.io.InputStream;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import java.util.List;
+import java.util.regex.Matcher;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.etcdprobe.core.common.text.OneLine;
+import java.util.regex.Pattern;
+import java.nio.charset.StandardCharsets;
+import java.util.stream.Stream;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+/**
+ * Runs kubectl, which knows the user's kubeconfig and its credential plugins.
+ *
+ * @param program the program and the options that select the cluster
+ */
+public record Kubectl(List<String> program) {
+
+  /** How long a call may take. kubectl's own timeout applies to each of its retries. */
+  static final Duration TIMEOUT = Duration.ofSeconds(20);
+
+  /**
+   * Ends a command when its standard input closes. That also happens if our process is killed, so
+   * no kubectl is ever left behind.
+   */
+  private static final String TIED_TO_US =
+      "exec 3<&0; { read -r _ <&3; kill $$; } >/dev/null 2>&1 & exec \"$@\" </dev/null 3<&-";
+
+  private static final int NOT_FOUND = 127;
+
+  private static final Pattern FORBIDDEN =
+      Pattern.compile(
+          "cannot (\\w+) resource \"([^\"]+)\"(?:.* in the namespace \"([^\"]+)\")?");
+
+  private static final Pattern API_SERVER_DOWN =
+      Pattern.compile(
+          "connection to the server .* was refused|Unable to connect to the server: (dial|EOF|net/http|context|read)"
+              + "|\\((ServiceUnavailable|InternalError|Timeout)\\)|etcdserver: ");
+
+  private static final String ON_A_NODE =
+      ". If it is down, run this on a control-plane node: sudo etcd-probe check";
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  /**
+   * Returns a command line.
+   *
+   * @param namespace the namespace; empty for that of the context
+   */
+  List<String> command(String namespace, String... arguments) {
+    List<String> command = new ArrayList<>(program);
+    if (!namespace.isEmpty()) {
+      command.add("--namespace=" + namespace);
+    }
+    command.addAll(List.of(arguments));
+    return command;
+  }
+
+  /** Starts a command that ends with this process at the latest. */
+  Process start(String namespace, String... arguments) {
+    List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", TIED_TO_US, "sh"));
+    command.addAll(command(namespace, arguments));
+    try {
+      return new ProcessBuilder(command).start();
+    } catch (IOException failed) {
+      throw new KubernetesException("cannot run kubectl: " + failed.getMessage());
+    }
+  }
+
+  /**
+   * Returns the output of {@code kubectl get}.
+   *
+   * @throws KubernetesException if it fails or takes more than 20s
+   */
+  JsonNode get(String namespace, String... arguments) throws InterruptedException {
+    Process process =
+        start(
+            namespace,
+            Stream.concat(Stream.of("get", "--output=json"), Stream.of(arguments)).toArray(String[]::new));
+    try {
+      Future<String> out = read(process.getInputStream());
+      Future<String> err = read(process.getErrorStream());
+      String json = out.get(TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
+      if (process.waitFor() != 0) {
+        throw failure(process.exitValue(), err.get(TIMEOUT.toNanos(), TimeUnit.NANOSECONDS));
+      }
+      return JSON.readTree(json);
+    } catch (TimeoutException hangs) {
+      throw timedOut();
+    } catch (ExecutionException | JsonProcessingException unreadable) {
+      // The parser's message could quote a Secret.
+      throw new KubernetesException("cannot read the output of kubectl get " + arguments[0]);
+    } finally {
+      process.destroy();
+    }
+  }
+
+  private static Future<String> read(InputStream stream) {
+    FutureTask<String> task =
+        new FutureTask<>(() -> new String(stream.readAllBytes(), StandardCharsets.UTF_8));
+    Thread.ofPlatform().daemon().name("kubectl").start(task);
+    return task;
+  }
+
+  static KubernetesException timedOut() {
+    return new KubernetesException("the API server did not respond within 20s" + ON_A_NODE);
+  }
+
+  /** Returns whether kubectl's error output names a missing permission. */
+  static boolean forbidden(String errors) {
+    return FORBIDDEN.matcher(errors).find();
+  }
+
+  /** Explains kubectl's error output. */
+  static KubernetesException failure(int status, String errors) {
+    String last = errors.strip().lines().reduce("", (_, line) -> line);
+    Matcher forbidden = FORBIDDEN.matcher(errors);
+    if (status == NOT_FOUND) {
+      return new KubernetesException("kubectl is not installed. Add it to PATH.");
+    }
+    if (forbidden.find()) {
+      return new KubernetesException(
+          "you lack the permission to %s %s%s. See the role in examples/kubernetes/statefulset."
+              .formatted(
+                  forbidden.group(1),
+                  forbidden.group(2),
+                  forbidden.group(3) == null ? "" : " in namespace " + forbidden.group(3)));
+    }
+    if (last.contains("localhost:8080")) {
+      return new KubernetesException("found no kubeconfig. Pass --kubeconfig, or set KUBECONFIG.");
+    }
+    return new KubernetesException(
+        API_SERVER_DOWN.matcher(last).find()
+            ? "cannot reach the API server" + ON_A_NODE
+            : "kubectl failed: " + OneLine.cut(last.replaceFirst("^error: ", ""), 200));
+  }
+}

@@ -1,0 +1,115 @@
+package io.etcdprobe.watch.kubernetes;
+
+import java.util.OptionalInt;
+import io.etcdprobe.watch.client.access.Access;
+import io.etcdprobe.watch.client.access.AccessException;
+import java.util.concurrent.ConcurrentHashMap;
+import io.etcdprobe.watch.client.access.Credentials;
+import java.time.Duration;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import io.etcdprobe.watch.client.http.SidecarHttp;
+import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
+import io.etcdprobe.watch.client.parse.SourceException;
+import java.util.stream.Stream;
+import io.etcdprobe.lab.fault.Target;
+import java.util.TreeMap;
+import java.net.URI;
+import io.etcdprobe.core.watch.history.History;
+/** Asks our sidecars, in the members' pods or on the control plane's nodes. */
+final class PodSidecars {
+
+  private static final String NAME = "etcd-probe";
+  private static final String CHART = "--selector=app.kubernetes.io/name=" + NAME;
+  private static final int DEFAULT_PORT = 9579;
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+  private final Tunnels tunnels;
+
+  /** The pods of the chart, which are not those of the members. */
+  private final List<JsonNode> onNodes;
+
+  private final Map<String, SidecarVerdict> verdicts = new ConcurrentHashMap<>();
+
+  PodSidecars(PodSet set, Tunnels tunnels) throws InterruptedException {
+    this.tunnels = tunnels;
+    onNodes = set.name().isEmpty() ? ofChart(set) : List.of();
+  }
+
+  private static List<JsonNode> ofChart(PodSet set) throws InterruptedException {
+    for (String scope : List.of("--all-namespaces", "--namespace=" + set.namespace())) {
+      try {
+        return set.kubectl().get("", "pods", CHART, scope).path("items").valueStream().toList();
+      } catch (KubernetesException notAllowed) {
+        // The result says that no sidecar was used.
+      }
+    }
+    return List.of();
+  }
+
+  /** Returns the port of a member's running sidecar, or null if it has none. */
+  Tunnels.@Nullable Target target(EtcdPod member) {
+    return Stream.concat(
+            Stream.of(member.json()),
+            onNodes.stream()
+                .filter(pod -> pod.at("/spec/hostNetwork").asBoolean())
+                .filter(pod -> pod.at("/spec/nodeName").asText().equals(member.node())))
+        .flatMap(pod -> Stream.ofNullable(port(pod)))
+        .findFirst()
+        .orElse(null);
+  }
+
+  private static Tunnels.@Nullable Target port(JsonNode pod) {
+    for (String kind : List.of("container", "initContainer")) {
+      if (EtcdPod.named(pod.at("/status/" + kind + "Statuses"), NAME).path("state").has("running")) {
+        JsonNode ports = EtcdPod.named(pod.at("/spec/" + kind + "s"), NAME).path("ports");
+        return new Tunnels.Target(
+            pod.at("/metadata/namespace").asText(),
+            pod.at("/metadata/name").asText(),
+            pod.at("/metadata/uid").asText(),
+            ports.at("/0/containerPort").asInt(DEFAULT_PORT));
+      }
+    }
+    return null;
+  }
+
+  /** Returns the local URL of a member's sidecar, or null if it has none that can be reached. */
+  @Nullable URI url(EtcdPod member) throws InterruptedException {
+    Tunnels.Target target = target(member);
+    OptionalInt port = target == null ? OptionalInt.empty() : tunnels.open(target);
+    return port.isEmpty() ? null : URI.create("http://127.0.0.1:" + port.getAsInt());
+  }
+
+  /** Asks a member's sidecar for its report. One that needs TLS or a password is not used. */
+  void ask(EtcdPod member) throws InterruptedException {
+    URI url = url(member);
+    try {
+      if (url != null) {
+        verdicts.put(
+            member.name(),
+            SidecarHttp.lastVerdict(Credentials.of(Access.PLAIN), url, TIMEOUT, SidecarHttp.MAX_REPORT_AGE, false));
+        return;
+      }
+    } catch (SourceException | AccessException silent) {
+      // The result names the sidecars that were used.
+    }
+    verdicts.remove(member.name());
+  }
+
+  /** Returns the latest reports, by the name of the member's pod. */
+  Map<String, SidecarVerdict> verdicts() {
+    return new TreeMap<>(verdicts);
+  }
+
+  /** Returns the history of a member's sidecar, or null if it is not available. */
+  @Nullable History history(EtcdPod member) throws InterruptedException {
+    URI url = url(member);
+    try {
+      return url == null ? null : SidecarHttp.history(Credentials.of(Access.PLAIN), url, TIMEOUT);
+    } catch (SourceException | AccessException silent) {
+      return null;
+    }
+  }
+}

@@ -1,0 +1,104 @@
+package io.etcdprobe.cli.settings;
+
+import picocli.CommandLine.Option;
+import java.util.ArrayList;
+import io.etcdprobe.core.common.installation.Installation;
+import io.etcdprobe.watch.kubernetes.Kubectl;
+import java.util.List;
+import java.util.regex.Matcher;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import io.etcdprobe.core.common.text.Step;
+import java.util.stream.Stream;
+import io.etcdprobe.cli.common.UsageException;
+import io.etcdprobe.cli.common.UserShell;
+import io.etcdprobe.watch.kubernetes.Workload;
+
+/** The options of the kubectl plugin, which select a cluster in pods instead of endpoints. */
+public final class KubernetesOptions implements AutoCloseable {
+
+  /** A command or a group of options that needs to know the plugin's options. */
+  public interface User {
+
+    /** Is called before the command line is parsed, and only in the plugin. */
+    void use(KubernetesOptions kubernetes);
+  }
+
+  private static final Pattern TARGET =
+      Pattern.compile("(?:(?:sts|statefulsets?(?:\\.apps)?)/)?([a-z0-9][a-z0-9.-]*)");
+
+  @Option(
+      names = {"-n", "--namespace"},
+      paramLabel = "NAME",
+      description = "namespace of etcd's StatefulSet")
+  private String namespace = "";
+
+  @Option(names = "--context", paramLabel = "NAME", description = "context in the kubeconfig")
+  private @Nullable String context;
+
+  @Option(names = "--kubeconfig", paramLabel = "FILE", description = "path of the kubeconfig")
+  private @Nullable String kubeconfig;
+
+  private String target = "";
+  private @Nullable Workload workload;
+
+  /** Selects a StatefulSet, as {@code statefulset/NAME} or by its name alone. */
+  public void select(String text) {
+    target = text;
+  }
+
+  /** Returns the selected cluster. The first call asks the API server. */
+  public Workload workload() throws UsageException, InterruptedException {
+    if (workload == null) {
+      Matcher name = TARGET.matcher(target);
+      if (!target.isEmpty() && !name.matches()) {
+        throw new UsageException("'" + target + "' is not a StatefulSet. Pass statefulset/NAME, or only -n NAMESPACE.");
+      }
+      List<String> program = new ArrayList<>(List.of("kubectl"));
+      program.addAll(cluster());
+      workload = Workload.find(new Kubectl(program), namespace, target.isEmpty() ? "" : name.group(1));
+    }
+    return workload;
+  }
+
+  private List<String> cluster() {
+    List<String> words = new ArrayList<>();
+    Optional.ofNullable(kubeconfig).ifPresent(file -> words.addAll(List.of("--kubeconfig", file)));
+    Optional.ofNullable(context).ifPresent(name -> words.addAll(List.of("--context", name)));
+    return words;
+  }
+
+  /**
+   * Returns the installation whose steps select the same cluster. Call {@link #workload} first.
+   *
+   * @param credentials the options for the user's own credentials
+   */
+  public Installation installation(List<String> credentials) {
+    Workload found = Objects.requireNonNull(workload);
+    Step options = Step.of("");
+    for (String word : cluster()) {
+      options = word.matches("--(kubeconfig|context)") ? options.words(word) : options.value(word);
+    }
+    if (!found.statefulSet().isEmpty()) {
+      options = options.words("-n").value(found.namespace()).value("sts/" + found.statefulSet());
+    }
+    return found.installation(
+        UserShell.get(), Stream.concat(options.command().stream(), credentials.stream()).toList());
+  }
+
+  /** Throws if the tunnels have broken, which then explains why a command failed. */
+  public void requireTunnels() {
+    if (workload != null) {
+      workload.requireTunnels();
+    }
+  }
+
+  @Override
+  public void close() {
+    if (workload != null) {
+      workload.close();
+    }
+  }
+}

@@ -1,0 +1,90 @@
+package io.etcdprobe.core.common.installation;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import io.etcdprobe.core.common.text.Step;
+import java.util.stream.Stream;
+
+/**
+ * Turns steps into commands for someone who has only kubectl. The shell's options are those of the
+ * plugin: kubectl's own, then the namespace and the target, then the credentials.
+ */
+record KubectlCall(Installation here) {
+
+  private static final String KUBECTL = "kubectl";
+  private static final Set<String> CLUSTER_OPTIONS = Set.of("--context", "--kubeconfig");
+
+  /** Returns the step as it runs there. Returns empty if nothing useful is left of it. */
+  Optional<Step> fit(Step given) {
+    Step step = given.withText(given.text().replace(" " + Shell.RUNBOOK, " " + here.shell().runbook()));
+    List<String> words = step.command().stream().dropWhile("sudo"::equals).toList();
+    if (words.isEmpty()) {
+      return Optional.of(step);
+    }
+    if (words.getFirst().equals(KUBECTL)) {
+      return Optional.of(step.withCommand(inCluster(words)).on(null));
+    }
+    boolean ours =
+        words.size() > 1
+            && words.getFirst().equals(Shell.PROGRAM)
+            && (Shell.CONNECTING.contains(words.get(1)) || words.get(1).equals("explain"));
+    if (ours && step.action() != Step.Action.CHECK) {
+      return Optional.of(plugin(step, words));
+    }
+    // The control plane's nodes can be logged in to, but those of an application often cannot.
+    if (here.kind() == InstallationKind.KUBEADM) {
+      return Optional.of(step.node() == null ? step.on("a control-plane node") : step);
+    }
+    return Shell.withoutCommand(step);
+  }
+
+  private Step plugin(Step step, List<String> words) {
+    Step call = Step.run(step.text(), KUBECTL).as(step.action());
+    List<String> command = new ArrayList<>(call.command());
+    command.addAll(words);
+    // explain reads logs, and has no credentials.
+    here.shell().options().stream()
+        .takeWhile(word -> !words.contains("explain") || !word.matches("--(cacert|cert|server-name|user)"))
+        .forEach(command::add);
+    call = call.withCommand(command);
+    String node = step.node();
+    boolean lacksMember = words.get(1).equals("can-stop") && words.stream().skip(2).allMatch(word -> word.startsWith("-"));
+    return lacksMember ? call.value(node == null || node.contains(" ") ? "MEMBER" : node) : call;
+  }
+
+  /** Adds the user's --context and --kubeconfig, so that the command reaches the same cluster. */
+  private List<String> inCluster(List<String> words) {
+    List<String> options = here.shell().options();
+    List<String> command = new ArrayList<>(words);
+    for (int i = 0; i + 1 < options.size(); i++) {
+      if (CLUSTER_OPTIONS.contains(options.get(i)) && !command.contains(options.get(i))) {
+        command.addAll(1, options.subList(i, i + 2));
+      }
+    }
+    return command;
+  }
+
+  /**
+   * Returns a step that runs etcdctl in a member's container.
+   *
+   * @param variables how etcdctl connects there. It asks for the password of a user
+   */
+  Step etcdctl(String text, Map<String, String> variables, List<String> arguments) {
+    Step call =
+        Step.run(text, "kubectl exec")
+            .words(variables.containsKey("ETCDCTL_USER") ? "-it --namespace" : "--namespace")
+            .value(here.kind() == InstallationKind.POD ? here.namespace() : "kube-system")
+            .value(here.etcdctl())
+            .words("-- etcdctl");
+    for (Map.Entry<String, String> variable : variables.entrySet()) {
+      call =
+          call.words(variable.getKey().replace("ETCDCTL_", "--").toLowerCase(Locale.ROOT))
+              .value(variable.getValue());
+    }
+    return call.withCommand(Stream.concat(call.command().stream(), arguments.stream()).toList());
+  }
+}

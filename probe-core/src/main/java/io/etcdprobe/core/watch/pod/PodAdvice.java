@@ -1,0 +1,139 @@
+package io.etcdprobe.core.watch.pod;
+
+import java.util.ArrayList;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
+import java.util.List;
+import io.etcdprobe.core.common.stall.StallReason;
+import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.common.stall.WaitReason;
+
+/**
+ * Builds the steps that change a member's pod. A new template restarts all members, which ends the
+ * quorum while one is down. So a limit is first raised in place, on the one pod.
+ */
+record PodAdvice(PodReadings readings, PodState pod) {
+
+  private static final long MEBIBYTE = 1 << 20;
+
+  /** etcd needs about 100 MiB without any data, and two to four CPUs (its hardware guide). */
+  private static final long LEAST_MEMORY = 512 * MEBIBYTE;
+
+  private static final double LEAST_CPUS = 1;
+
+  static String mebibytes(long bytes) {
+    return Math.ceilDiv(bytes, MEBIBYTE) + "Mi";
+  }
+
+  static String millicores(double cpus) {
+    return Math.round(cpus * 1000) + "m";
+  }
+
+  /** Replaces the advice for a stall, which is written for someone on the node. */
+  Finding fit(Finding finding) {
+    if (readings.statefulSet().isEmpty()) {
+      return finding;
+    }
+    StallReason reason = finding.reason();
+    if (reason != null && reason.kind() == WaitReason.CPU_LIMIT) {
+      return finding.withAdvice(moreCpu());
+    }
+    if (reason != null && reason.kind() == WaitReason.MEMORY_LIMIT) {
+      return finding.withAdvice(moreMemory());
+    }
+    if (finding.cause() == Cause.UNRESPONSIVE) {
+      return finding.withAdvice(
+          Step.concat(List.of(Step.readLog("See what it logs", finding.member())), sidecar("what etcd waits for")));
+    }
+    if ((finding.cause() != Cause.DISK_SLOW && finding.cause() != Cause.DISK_STALL)
+        || !finding.contributors().isEmpty()) {
+      return finding;
+    }
+    PodState.Volume volume = pod.volume();
+    String storage = volume == null ? "" : volume.storageClass();
+    List<Step> steps = new ArrayList<>();
+    finding.advice().stream().filter(step -> step.action() == Step.Action.MOVE_LEADER).forEach(steps::add);
+    steps.add(
+        Step.of(
+            "Check the volume%s for throttling, or use a faster storage class%s."
+                .formatted(
+                    volume == null || volume.claim().isEmpty() ? "" : " of " + volume.claim(),
+                    storage.isEmpty() ? "" : " than " + storage)));
+    steps.addAll(sidecar("why the disk is slow"));
+    steps.add(
+        kubectl("To see what else runs on its node", "get pods --all-namespaces --field-selector")
+            .value("spec.nodeName=" + pod.node()));
+    return finding.withAdvice(steps);
+  }
+
+  private List<Step> sidecar(String question) {
+    return readings.sidecars().containsKey(pod.name())
+        ? List.of()
+        : List.of(Step.of("Only etcd-probe's sidecar can show " + question + "."));
+  }
+
+  /** Returns the step that shows why a pod does not run. */
+  List<Step> describe() {
+    return List.of(
+        pod.phase() == PodState.Phase.MISSING
+            ? inNamespace("See why it is not created", "describe statefulset", readings.statefulSet())
+            : inNamespace("See its events", "describe pod", pod.name()));
+  }
+
+  List<Step> moreCpu() {
+    return raise("cpu", "CPU", millicores(Math.max(LEAST_CPUS, 2 * pod.limits().cpus())));
+  }
+
+  List<Step> moreMemory() {
+    long limit = pod.limits().memoryBytes();
+    return limit == 0
+        ? List.of(
+            Step.of("The node ran out of memory, so give etcd a memory request."),
+            inNamespace("To see its requests", "describe pod", pod.name()))
+        : raise("memory", "memory", mebibytes(Math.max(LEAST_MEMORY, 2 * limit)));
+  }
+
+  private List<Step> raise(String resource, String title, String value) {
+    if (readings.statefulSet().isEmpty()) {
+      return List.of(
+          Step.of("Remove the %s limit from etcd's manifest on %s.".formatted(title, pod.node())));
+    }
+    String amount = "{\"%s\":\"%s\"}".formatted(resource, value);
+    String patch =
+        "{\"spec\":{\"containers\":[{\"name\":\"%s\",\"resources\":{\"limits\":%s%s}}]}}"
+            .formatted(
+                pod.container(), amount, pod.limits().guaranteed() ? ",\"requests\":" + amount : "");
+    return List.of(
+        inNamespace("Raise its " + title + " limit (needs Kubernetes 1.33)", "patch pod", pod.name())
+            .words("--subresource resize --patch")
+            .value(patch),
+        Step.of("When all members are up, raise it in the chart or StatefulSet too."));
+  }
+
+  /** Returns the steps for the error that ends each start. */
+  List<Step> afterExit(PodReadings.LoggedExit exit) {
+    PodState.Volume volume = pod.volume();
+    if (exit.cause() != Cause.MEMBER_REMOVED || volume == null || volume.claim().isEmpty()) {
+      return exit.advice();
+    }
+    return List.of(
+        Step.etcdctl("If it should be a member, add it again", "member add")
+            .value(pod.member())
+            .words("--peer-urls")
+            .value(pod.peerUrl().isEmpty() ? "PEER_URL" : pod.peerUrl()),
+        inNamespace(
+                "Then delete its old data. It joins if it starts with"
+                    + " ETCD_INITIAL_CLUSTER_STATE=existing",
+                "delete --wait=false",
+                "pvc/" + volume.claim())
+            .value("pod/" + pod.name()));
+  }
+
+  private Step inNamespace(String text, String verb, String name) {
+    return kubectl(text, verb + " --namespace").value(readings.namespace()).value(name);
+  }
+
+  private static Step kubectl(String text, String arguments) {
+    return Step.run(text, "kubectl " + arguments);
+  }
+}

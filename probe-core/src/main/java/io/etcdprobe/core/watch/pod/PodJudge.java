@@ -1,0 +1,334 @@
+package io.etcdprobe.core.watch.pod;
+
+import java.util.ArrayList;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import java.util.Comparator;
+import io.etcdprobe.core.finding.Doubt;
+import java.time.Duration;
+import io.etcdprobe.core.member.EtcdMetric;
+import io.etcdprobe.core.finding.Evidence;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.member.HealthReading;
+import io.etcdprobe.core.common.latency.LatencyText;
+import java.util.List;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import io.etcdprobe.core.member.MetricsReading;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.util.Optional;
+import io.etcdprobe.core.watch.fact.PeerReachability;
+import java.util.function.Predicate;
+import io.etcdprobe.core.member.ReadResult;
+import java.util.Set;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
+import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.text.Step;
+import java.util.stream.Stream;
+import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.core.common.latency.ValueText;
+import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.watch.pod.PodState.Phase;
+import io.etcdprobe.core.watch.pod.PodState.Volume;
+import io.etcdprobe.core.watch.pod.PodReadings.LoggedExit;
+/**
+ * Completes a report that was measured through port-forwards with the state of the pods and with
+ * their sidecars' findings (decision 0066).
+ *
+ * <p>A tunnel can delay or lose any response. So a finding that rests on our own timing counts only
+ * if something inside the cluster confirms it. Otherwise it is a doubt.
+ *
+ * @param window the members' recent responses
+ * @param lookback for how long an OOM kill is reported after the member has come back
+ */
+public record PodJudge(PodReadings readings, ClusterWindow window, Duration lookback) {
+
+  /** The evidence that comes from the time that our requests took. */
+  private static final Set<String> TIMED =
+      Set.of(
+          "pause_seconds",
+          "silent_seconds",
+          "unreached_seconds",
+          "unanswered_seconds",
+          "median_lateness_seconds",
+          "median_linearizable_read_seconds");
+
+  /**
+   * The share of its CPU limit above which a process counts as throttled. The quota applies to each
+   * 100ms, so a process with bursts is throttled well before its average reaches the limit.
+   */
+  private static final double AT_LIMIT = 0.8;
+
+  /** How long after an exit a member that does not respond is still taken to be restarting. */
+  private static final Duration RESTARTING = Duration.ofMinutes(2);
+
+  private static final String SOURCE = "pod status";
+
+  /** Returns the completed report. */
+  public WatchReport complete(WatchReport measured) {
+    // Without credentials, we see less than a sidecar does.
+    WatchReport report =
+        readings.lacking().isEmpty()
+            ? measured
+            : readings.sidecars().values().stream()
+                .map(SidecarVerdict::watch)
+                .max(Comparator.comparingInt(WatchReport::respondingCount))
+                .orElse(measured);
+    boolean tunneled = report.equals(measured);
+    List<Finding> findings = new ArrayList<>(report.findings());
+    List<Doubt> doubts = new ArrayList<>(report.doubts());
+    for (PodState pod : readings.pods()) {
+      MemberWindow member = member(pod);
+      String name = member == null ? pod.member() : member.name();
+      List<Finding> own = take(findings, each -> each.member().equals(name));
+      List<Doubt> open = take(doubts, each -> each.member().equals(name));
+      if (down(pod, member, own)) {
+        findings.add(absent(pod, name, own, report));
+        continue;
+      }
+      if (!useSidecar(pod, own) && member != null) {
+        throttled(pod, member, own);
+      }
+      if (tunneled && member != null) {
+        discountTunnel(pod, member, own, open);
+      }
+      killedRecently(pod, name).ifPresent(own::add);
+      own.forEach(each -> findings.add(new PodAdvice(readings, pod).fit(each)));
+      doubts.addAll(open);
+    }
+    findings.addAll(placement());
+    findings.sort(Comparator.comparing(Finding::severity).reversed());
+    return report.judgedAgain(findings, doubts);
+  }
+
+  private static <T> List<T> take(List<T> from, Predicate<T> wanted) {
+    List<T> taken = new ArrayList<>(from.stream().filter(wanted).toList());
+    from.removeIf(wanted);
+    return taken;
+  }
+
+  private @Nullable MemberWindow member(PodState pod) {
+    return window.members().stream()
+        .filter(member -> member.endpoint().equals(pod.endpoint()))
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** The API server learns of a start a few seconds late, so a response overrules it. */
+  private boolean down(PodState pod, @Nullable MemberWindow member, List<Finding> own) {
+    if (member != null && responds(member)) {
+      return false;
+    }
+    PodState.Exit exit = pod.exit();
+    return !pod.phase().runs()
+        || (exit != null && age(exit).compareTo(RESTARTING) < 0 && (member == null || failed(member)))
+        || (pod.phase() == Phase.NOT_READY
+            && own.stream().anyMatch(each -> each.cause() == Cause.MEMBER_DOWN));
+  }
+
+  private static boolean responds(MemberWindow member) {
+    return !member.raft().isEmpty() && member.raft().getLast().ok();
+  }
+
+  private static boolean failed(MemberWindow member) {
+    return !member.raft().isEmpty() && !member.raft().getLast().ok();
+  }
+
+  private Duration age(PodState.Exit exit) {
+    return Duration.between(exit.time(), window.now());
+  }
+
+  /** Returns the finding for a member that is down, with the reason that Kubernetes knows. */
+  private Finding absent(PodState pod, String name, List<Finding> own, WatchReport report) {
+    Optional<Finding> seen = own.stream().max(Comparator.comparing(Finding::severity));
+    int voters = report.cluster().size() > 0 ? report.cluster().size() : readings.pods().size();
+    long running = readings.pods().stream().filter(each -> each.phase().runs()).count();
+    boolean critical =
+        running <= voters / 2
+            || seen.filter(each -> each.severity() == Severity.CRITICAL).isPresent();
+    PodAdvice advice = new PodAdvice(readings, pod);
+    PodState.Exit exit = pod.exit();
+    LoggedExit logged = readings.exits().get(pod.name());
+    Cause cause = Cause.MEMBER_DOWN;
+    String text;
+    List<Step> steps = advice.describe();
+    if (pod.phase() == Phase.MISSING) {
+      text = "its pod does not exist";
+    } else if (pod.phase() == Phase.PENDING) {
+      text = "its pod is pending" + (pod.reason().isEmpty() ? "" : " (" + pod.reason() + ")");
+    } else if (exit == null || (pod.phase().runs() && age(exit).compareTo(RESTARTING) >= 0)) {
+      text = "its pod is not ready, and it does not respond";
+    } else if (exit.outOfMemory()) {
+      cause = Cause.OUT_OF_MEMORY;
+      text = killed(pod, exit);
+      steps = advice.moreMemory();
+    } else if (logged != null) {
+      cause = logged.cause();
+      text = "etcd " + logged.text() + restarts(pod);
+      steps = advice.afterExit(logged);
+    } else {
+      text = "etcd exited with status " + exit.status() + " " + ago(exit) + restarts(pod);
+      steps = List.of(Step.readLog("Find out why", name));
+    }
+    Finding finding =
+        new Finding(
+            name,
+            cause,
+            critical ? Severity.CRITICAL : Severity.WARNING,
+            seen.map(Finding::since).orElse(window.now()),
+            text,
+            List.of(new Evidence("restarts", pod.restarts(), SOURCE)),
+            steps);
+    return seen.map(Finding::impact).map(finding::withImpact).orElse(finding);
+  }
+
+  private Optional<Finding> killedRecently(PodState pod, String name) {
+    return Optional.ofNullable(pod.exit())
+        .filter(exit -> exit.outOfMemory() && age(exit).compareTo(lookback) < 0)
+        .map(exit ->
+            new Finding(
+                name,
+                Cause.OUT_OF_MEMORY,
+                Severity.WARNING,
+                exit.time(),
+                killed(pod, exit) + ". It runs again",
+                List.of(new Evidence("restarts", pod.restarts(), SOURCE)),
+                new PodAdvice(readings, pod).moreMemory()));
+  }
+
+  private String killed(PodState pod, PodState.Exit exit) {
+    long limit = pod.limits().memoryBytes();
+    return "OOM-killed %s, with %s%s"
+        .formatted(
+            ago(exit),
+            limit == 0 ? "no memory limit" : "a memory limit of " + PodAdvice.mebibytes(limit),
+            restarts(pod));
+  }
+
+  private String ago(PodState.Exit exit) {
+    return LatencyText.span(age(exit).isNegative() ? Duration.ZERO : age(exit)) + " ago";
+  }
+
+  private static String restarts(PodState pod) {
+    return pod.restarts() > 1 ? " (" + pod.restarts() + " restarts)" : "";
+  }
+
+  /**
+   * Adds the findings of a member's sidecar, which measures on the node. They replace ours.
+   *
+   * @return whether the sidecar knows the reason for a stall
+   */
+  private boolean useSidecar(PodState pod, List<Finding> own) {
+    SidecarVerdict sidecar = readings.sidecars().get(pod.name());
+    List<Finding> measured = sidecar == null ? List.of() : sidecar.local().findings();
+    boolean explained = measured.stream().anyMatch(each -> each.reason() != null);
+    own.removeIf(ours ->
+        (explained && ours.cause().stalls())
+            || measured.stream().anyMatch(each -> each.cause() == ours.cause()));
+    own.addAll(measured);
+    return explained;
+  }
+
+  /** Replaces a member's stalls, which include the wait for a CPU, if it uses up its CPU limit. */
+  private void throttled(PodState pod, MemberWindow member, List<Finding> own) {
+    List<ReadResult<MetricsReading>> pages =
+        Lookback.within(member.metrics(), window.nowNanos(), Thresholds.WINDOW_NANOS).stream()
+            .filter(ReadResult::ok)
+            .toList();
+    double limit = pod.limits().cpus();
+    long nanos = pages.isEmpty() ? 0 : pages.getLast().endNanos() - pages.getFirst().endNanos();
+    if (limit == 0 || nanos < Thresholds.LASTING_NANOS) {
+      return;
+    }
+    double cpus =
+        Objects.requireNonNull(pages.getLast().answer())
+                .growth(EtcdMetric.CPU_SECONDS, Objects.requireNonNull(pages.getFirst().answer()))
+            / (nanos / 1e9);
+    if (!(cpus >= AT_LIMIT * limit)) {
+      return;
+    }
+    List<Finding> effects = take(own, each -> each.cause().stalls() || timed(each));
+    Optional<Finding> worst = effects.stream().max(Comparator.comparing(Finding::severity));
+    Finding finding =
+        new Finding(
+            member.name(),
+            Cause.CPU_STARVED,
+            Finding.worst(effects) == Status.CRITICAL ? Severity.CRITICAL : Severity.WARNING,
+            worst.map(Finding::since).orElse(window.now()),
+            "etcd uses %s of its CPU limit of %s"
+                .formatted(ValueText.percent(Math.min(1, cpus / limit)), PodAdvice.millicores(limit)),
+            List.of(
+                new Evidence("etcd_cpus", cpus, EtcdMetric.CPU_SECONDS),
+                new Evidence("cpu_limit", limit, SOURCE)),
+            new PodAdvice(readings, pod).moreCpu());
+    own.add(worst.map(Finding::impact).map(finding::withImpact).orElse(finding));
+  }
+
+  /** Turns what only our own timing shows into a doubt, unless a sidecar knows better. */
+  private void discountTunnel(
+      PodState pod, MemberWindow member, List<Finding> own, List<Doubt> open) {
+    SidecarVerdict sidecar = readings.sidecars().get(pod.name());
+    List<Finding> witnessed = sidecar == null ? List.of() : sidecar.local().findings();
+    List<HealthReading> health =
+        member.health().stream().flatMap(each -> Stream.ofNullable(each.answer())).toList();
+    // To answer /health, a member makes a linearizable read, so that replaces our test requests.
+    if (!readings.lacking().isEmpty() && !health.isEmpty() && health.getLast().healthy()) {
+      open.removeIf(doubt -> doubt.kind() == Doubt.Kind.TESTS_FAIL);
+    }
+    if (pod.phase() != Phase.READY
+        || PeerReachability.of(member, window) == PeerReachability.UNREACHED) {
+      return;
+    }
+    List<Finding> dropped = take(own, each -> timed(each) && !witnessed.contains(each));
+    List<Doubt> unsure =
+        take(
+            open,
+            doubt ->
+                doubt.kind() == Doubt.Kind.NO_RESPONSE
+                    || (doubt.suspected() != null && timed(doubt.suspected())));
+    boolean late = Finding.worst(dropped) != Status.OK || !unsure.isEmpty() || failed(member);
+    if (late && (sidecar == null || sidecar.local().status() == Status.UNKNOWN)) {
+      open.add(new Doubt(Doubt.Kind.TUNNEL, member.name()));
+    }
+  }
+
+  /** Returns whether a finding rests on our timing. The member itself counts late heartbeats. */
+  private static boolean timed(Finding finding) {
+    return finding.evidence().stream().anyMatch(each -> TIMED.contains(each.key()))
+        && finding.evidence().stream()
+            .noneMatch(each -> each.key().equals("late_heartbeats") && each.value() > 0);
+  }
+
+  private List<Finding> placement() {
+    List<Finding> findings = new ArrayList<>();
+    List<PodState> pods = readings.pods();
+    if (pods.stream().flatMap(pod -> Stream.ofNullable(pod.volume())).anyMatch(Volume::ephemeral)) {
+      findings.add(
+          ofCluster(
+              Cause.EPHEMERAL_DATA,
+              Severity.WARNING,
+              "the data is on an emptyDir or in the container, so deleting a pod deletes its data"));
+    }
+    List<PodState> together = PodReadings.onOneNode(pods);
+    if (!together.isEmpty()) {
+      findings.add(
+          ofCluster(
+              Cause.SHARED_NODE,
+              readings.singleNode() ? Severity.INFO : Severity.WARNING,
+              "%d of %d members run on %s, %s"
+                  .formatted(
+                      together.size(),
+                      pods.size(),
+                      together.getFirst().node(),
+                      readings.singleNode() ? "the only node" : "so the quorum fails with that node")));
+    }
+    return findings;
+  }
+
+  private Finding ofCluster(Cause cause, Severity severity, String text) {
+    return new Finding(
+        Finding.CLUSTER, cause, severity, window.now(), text, List.of(), cause.advice(Finding.CLUSTER));
+  }
+}

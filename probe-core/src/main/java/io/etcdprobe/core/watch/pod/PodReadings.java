@@ -1,0 +1,51 @@
+package io.etcdprobe.core.watch.pod;
+
+import io.etcdprobe.core.finding.Cause;
+import java.util.stream.Collectors;
+import java.util.List;
+import java.util.Map;
+import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
+import io.etcdprobe.core.common.text.Step;
+
+/**
+ * All that was read about a cluster through Kubernetes, apart from the members' own responses.
+ *
+ * @param namespace the namespace of the pods
+ * @param statefulSet the name of their StatefulSet; empty for the control plane's static pods
+ * @param pods the pods, by name
+ * @param exits what the log of each pod's last process says about its exit, by pod name
+ * @param sidecars the current report of each pod's sidecar, by pod name
+ * @param singleNode whether the Kubernetes cluster is known to have only one node
+ * @param secrets the names of the Secrets that the credentials come from
+ * @param lacking why there are no credentials although etcd needs them; empty otherwise
+ */
+public record PodReadings(
+    String namespace,
+    String statefulSet,
+    List<PodState> pods,
+    Map<String, LoggedExit> exits,
+    Map<String, SidecarVerdict> sidecars,
+    boolean singleNode,
+    List<String> secrets,
+    String lacking) {
+
+  /**
+   * The reason for an exit.
+   *
+   * @param text what etcd logged, as a clause without a subject
+   * @param advice the steps for that error, or none if it has no known cause
+   */
+  public record LoggedExit(Cause cause, String text, List<Step> advice) {}
+
+  /** Returns the pods of a node that runs a majority of several members, or else none. */
+  public static List<PodState> onOneNode(List<PodState> pods) {
+    return pods.stream()
+        .filter(pod -> !pod.node().isEmpty())
+        .collect(Collectors.groupingBy(PodState::node))
+        .values()
+        .stream()
+        .filter(same -> same.size() > 1 && same.size() > pods.size() / 2)
+        .findFirst()
+        .orElse(List.of());
+  }
+}
