@@ -11,6 +11,7 @@ import io.etcdprobe.cli.settings.AccessOptions;
 import io.etcdprobe.cli.usage.Help;
 import io.etcdprobe.cli.usage.Mistakes;
 import io.etcdprobe.fsync.ProbeException;
+import io.etcdprobe.fsync.posix.Posix;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -50,6 +51,10 @@ public final class Main {
     OutputStream raw = new FileOutputStream(FileDescriptor.out);
     int status;
     try {
+      // These commands must exit even if the node's disk hangs.
+      if (arguments.length > 0 && List.of("check", "can-stop").contains(arguments[0])) {
+        Posix.stopAccessTimeUpdates();
+      }
       status = run(arguments, System.out, raw, System.err);
     } catch (Error broken) {
       // Catches Error because the JVM would otherwise exit with status 1. For etcd-probe, status 1

@@ -318,7 +318,8 @@ public final class EtcdProcess {
           return contents(in);
         }
       }
-      return Files.isRegularFile(inRoot(path)) ? contents(inRoot(path)) : null;
+      // A read through the process's own mounts could update the access time.
+      return Files.isRegularFile(inRoot(path)) ? contents(ourPath(path)) : null;
     } catch (InvalidPathException | IOException unreadable) {
       return null;
     }

@@ -72,6 +72,11 @@ final class LibC {
   /** Available since glibc 2.27. */
   static final Function MEMFD_CREATE = new Function("memfd_create", 319, 279);
 
+  static final Function UNSHARE = new Function("unshare");
+
+  /** Available since glibc 2.36 and Linux 5.12. */
+  static final Function MOUNT_SETATTR = new Function("mount_setattr", 442, 442);
+
   static final Function ADJTIMEX = new Function("adjtimex");
 
   static final Function MMAP = new Function("mmap");

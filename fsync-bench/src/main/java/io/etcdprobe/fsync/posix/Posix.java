@@ -27,7 +27,40 @@ public final class Posix {
   /** The size of struct timex on 64-bit Linux. */
   private static final int TIMEX_BYTES = 208;
 
+  private static final int PR_GET_SECCOMP = 21;
+  private static final int CLONE_NEWNS = 0x20000;
+  private static final int AT_RECURSIVE = 0x8000;
+  private static final long MOUNT_ATTR_NOATIME = 0x10;
+  private static final long MOUNT_ATTR_ATIME_MASK = 0x70;
+
   private Posix() {}
+
+  /**
+   * Stops reads from updating access times, in the calling thread and in all threads and processes
+   * that it starts later. Such an update waits for the journal, so a hanging disk blocks even a
+   * cached read, and the process cannot exit. O_NOATIME would not cover symbolic links or other
+   * programs.
+   *
+   * <p>The thread gets its own copy of the mounts, with noatime. The node's mounts do not change,
+   * and {@code /proc/self} still shows them. The copy can keep a volume in use, so call this only
+   * in a short command. It has no effect without CAP_SYS_ADMIN, under seccomp, or before Linux
+   * 5.12.
+   */
+  public static void stopAccessTimeUpdates() {
+    MemorySegment state = LibC.newState();
+    // A seccomp filter, such as systemd's SystemCallFilter, may kill the process for these calls.
+    if ((int) LibC.PRCTL.call(state, PR_GET_SECCOMP) != 0
+        || (int) LibC.UNSHARE.call(state, CLONE_NEWNS) != 0) {
+      return;
+    }
+    try (Arena arena = Arena.ofConfined()) {
+      // struct mount_attr: attr_set, attr_clr, propagation and userns_fd.
+      MemorySegment change =
+          arena.allocateFrom(JAVA_LONG, MOUNT_ATTR_NOATIME, MOUNT_ATTR_ATIME_MASK, 0, 0);
+      long root = arena.allocateFrom("/").address();
+      LibC.MOUNT_SETATTR.call(state, -1, root, AT_RECURSIVE, change.address(), change.byteSize());
+    }
+  }
 
   /**
    * Returns whether a time service keeps the system clock synchronized, as {@code timedatectl}
