@@ -117,7 +117,6 @@ class DashboardIT {
             "etcd_probe_disk_last_sample_timestamp_seconds",
             "etcd_probe_last_report_timestamp_seconds",
             "etcd_probe_self_gc_collections_total",
-            "etcd_probe_self_history_failing",
             "etcd_probe_timing_assumed");
   }
 
