@@ -1,6 +1,8 @@
 package io.etcdprobe.cli.settings;
 
+import io.etcdprobe.cli.common.UserShell;
 import io.etcdprobe.core.common.installation.ClientPort;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.member.Certificate;
 import io.etcdprobe.core.member.CertificateChain;
 import io.etcdprobe.core.member.MemberInfo;
@@ -131,8 +133,16 @@ final class ConnectionCheck {
       replies = query(given);
     }
     if (replies.stream().noneMatch(Reply::reached)) {
-      if (allowExpired && certificateExpired(replies)) {
-        return;
+      if (certificateExpired(replies)) {
+        if (allowExpired) {
+          return;
+        }
+        Step check = Step.run("To see which one, and how to renew it", "sudo etcd-probe check");
+        throw new ProbeException(
+            StepText.line(
+                "cannot connect to %s, because a certificate has expired"
+                    .formatted(replies.getFirst().url().authority()),
+                settings.installation(UserShell.get()).fit(List.of(check))));
       }
       throw new ProbeException(
           explain(replies.getFirst())

@@ -13,6 +13,8 @@ import io.etcdprobe.testing.Waits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,15 +49,23 @@ class ExpiredCertificatesIT {
   @Concurrent
   @Test
   void reportsAllExpiredCertificatesAlthoughNoConnectionIsPossible() throws Exception {
-    Result result = check("server", "healthcheck-client", "../apiserver-etcd-client");
+    // The commands are printed only where kubeadm is installed.
+    Files.createSymbolicLink(pki.resolve("kubeadm"), Path.of("/bin/true"));
+    List<String> path = List.of("env", "PATH=" + pki + ":" + System.getenv("PATH"));
+    Result result;
+    try (EtcdMember member = start("server", "healthcheck-client", "../apiserver-etcd-client")) {
+      result = ProbeProcess.start(pki, path, "check", "--endpoints=" + member.url(), "-v").await();
+    }
 
     assertThat(result.status()).as(result.err()).isEqualTo(2);
     assertThat(result.text())
         .contains(
             "its server certificate, its health check certificate and the API server's client"
                 + " certificate expired",
-            // The commands are printed only where kubeadm is installed.
-            "Renew the certificates",
+            "kubeadm certs renew etcd-server &&",
+            "kubeadm certs renew etcd-peer &&",
+            "kubeadm certs renew etcd-healthcheck-client &&",
+            "kubeadm certs renew apiserver-etcd-client",
             "restart the API server");
   }
 
@@ -74,7 +84,46 @@ class ExpiredCertificatesIT {
     assertThat(result.text()).contains(expected);
   }
 
-  private Result check(String... expired) throws Exception {
+  @Concurrent
+  @Test
+  void canStopAndTopPointToCheck() throws Exception {
+    try (EtcdMember member = start("server", "healthcheck-client", "../apiserver-etcd-client")) {
+      for (String command : List.of("can-stop", "top")) {
+        Result result = ProbeProcess.inside(command, "--endpoints=" + member.url());
+
+        assertThat(result.status()).as(result.err()).isEqualTo(3);
+        assertThat(result.errLines())
+            .singleElement()
+            .asString()
+            .contains("certificate has expired", "etcd-probe check --endpoints " + member.url());
+      }
+    }
+  }
+
+  /** Updating an access time waits for the journal, so a hanging disk would block the exit. */
+  @Concurrent
+  @Test
+  void readsTheNodesFilesWithoutUpdatingAccessTimes() throws Exception {
+    Require.root();
+    Path file = pki.resolve("apiserver-etcd-client.crt");
+    FileTime old = FileTime.from(Instant.EPOCH);
+    try (EtcdMember member = start("../apiserver-etcd-client")) {
+      Files.setAttribute(file, "lastAccessTime", old);
+
+      Result result = ProbeProcess.run(pki, "check", "--endpoints=" + member.url(), "-v");
+
+      assertThat(result.text()).contains("the API server's client certificate expired");
+      assertThat(Files.getAttribute(file, "lastAccessTime")).isEqualTo(old);
+    }
+  }
+
+  private Result check(String expired) throws Exception {
+    try (EtcdMember member = start(expired)) {
+      return ProbeProcess.inside("check", "--endpoints=" + member.url(), "-v");
+    }
+  }
+
+  private EtcdMember start(String... expired) throws Exception {
     Require.programs("openssl");
     EtcdBuild.onPath().require();
     Path etcd = Files.createDirectory(pki.resolve("etcd"));
@@ -85,7 +134,7 @@ class ExpiredCertificatesIT {
     issue("server", "m1", old);
     issue("healthcheck-client", "kube-etcd-healthcheck-client", old);
     issue("../apiserver-etcd-client", "kube-apiserver-etcd-client", old);
-    try (EtcdMember member =
+    EtcdMember member =
         EtcdMember.launchTls(
             EtcdBuild.onPath(),
             pki,
@@ -93,10 +142,14 @@ class ExpiredCertificatesIT {
             "--key-file=" + etcd.resolve("server.key"),
             "--trusted-ca-file=" + etcd.resolve("ca.crt"),
             "--client-cert-auth",
-            "--log-level=info")) {
+            "--log-level=info");
+    try {
       Waits.await("the member serves")
           .until(() -> Files.readString(member.log()).contains("ready to serve client requests"));
-      return ProbeProcess.inside("check", "--endpoints=" + member.url(), "-v");
+      return member;
+    } catch (RuntimeException notServing) {
+      member.close();
+      throw notServing;
     }
   }
 
