@@ -124,6 +124,23 @@ class ExcerptsTest {
     assertThat(Answer.of(line + "\n").replace('\n', ' ')).isEqualTo(answer);
   }
 
+  @Test
+  void reportsAFailedStartFirstAndTheFullDatabaseThatPrecededIt() {
+    String log =
+        """
+        {"level":"warn","ts":"2026-12-01T06:30:01.1Z","caller":"etcdserver/apply.go:737","msg":"alarm raised","alarm":"NOSPACE","from":"8e9e05c52164694d"}
+        {"level":"info","ts":"2026-12-01T06:30:03.1Z","caller":"osutil/interrupt_unix.go:64","msg":"received signal; shutting down","signal":"terminated"}
+        {"level":"info","ts":"2026-12-01T06:30:04.1Z","caller":"etcdmain/etcd.go:73","msg":"Running: ","args":["etcd"]}
+        {"level":"warn","ts":"2026-12-01T06:30:04.2Z","caller":"etcdmain/etcd.go:75","msg":"failed to verify flags","error":"invalid value \\"8Gi\\" for ETCD_QUOTA_BACKEND_BYTES: parse error"}
+        """;
+
+    assertThat(Answer.of(log)).isEqualTo("EXPLAINED\nm1: configuration");
+    assertThat(Answer.explained(log).incidents().getFirst().suspects())
+        .filteredOn(suspect -> suspect.confidence() != null)
+        .extracting(suspect -> suspect.cause().key())
+        .containsExactly("configuration", "quota");
+  }
+
   /** k0s wraps etcd's output in its own log lines. */
   @ParameterizedTest
   @CsvSource(

@@ -110,6 +110,10 @@ final class CauseScorer {
   private static final class Case {
     private double odds;
     private final Set<Event> evidence = new LinkedHashSet<>();
+
+    private boolean died() {
+      return evidence.stream().anyMatch(event -> event.is(EventType.DIED));
+    }
   }
 
   private final IncidentEvidence incident;
@@ -136,6 +140,7 @@ final class CauseScorer {
     wholeClusterDown();
     rankStatedErrorsFirst();
     rankStallBeforeDeadFollower();
+    rankFatalErrorBeforeQuota();
   }
 
   /**
@@ -483,6 +488,14 @@ final class CauseScorer {
     }
   }
 
+  /** Ranks a fatal error above a full database, because the member must run to be repaired. */
+  private void rankFatalErrorBeforeQuota() {
+    Case quota = cases.get(new Explanation(Finding.CLUSTER, Cause.QUOTA));
+    if (quota != null && cases.values().stream().anyMatch(Case::died)) {
+      quota.odds = Math.min(STRONG, quota.odds);
+    }
+  }
+
   private boolean deadFollower(Explanation key) {
     return EXIT_CAUSES.contains(key.cause) && incident.absentFollowers().contains(key.member);
   }
@@ -533,6 +546,9 @@ final class CauseScorer {
                   || other.getKey().cause == Cause.REVISION_WENT_BACK
                   || explanation.cause == Cause.REVISION_WENT_BACK
                   || (DISK.contains(other.getKey().cause) && DISK.contains(explanation.cause))
+                  // A full database does not make etcd exit.
+                  || (other.getKey().cause == Cause.QUOTA && itself.died())
+                  || (explanation.cause == Cause.QUOTA && other.getValue().died())
                   || deadAndSlow(other.getKey(), explanation)
                   || deadAndSlow(explanation, other.getKey()))
               && other.getValue().odds >= STRONG
