@@ -1,13 +1,17 @@
 package io.etcdprobe.export.text.check;
 
+import static java.util.Objects.requireNonNull;
+
 import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.check.CheckReport.Item;
 import io.etcdprobe.core.check.Topic;
+import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.watch.space.DatabaseSpace;
 import io.etcdprobe.export.text.Page;
 import io.etcdprobe.export.text.Style;
 import io.etcdprobe.export.text.TextWidth;
@@ -17,6 +21,7 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,6 +95,7 @@ public final class CheckText {
     int topicColumns =
         report.items().stream().mapToInt(item -> item.topic().title().length()).max().orElse(0);
     List<String> merged = new ArrayList<>();
+    String space = "";
     for (Item item : report.items()) {
       if (item.status() == Status.OK && !layout.listsOk()) {
         merged.add(item.topic().title());
@@ -97,11 +103,12 @@ public final class CheckText {
       }
       String topic = "  " + TextWidth.padded(item.topic().title(), topicColumns);
       int columns = 2 + statusColumns + topic.length();
-      page.beside(
-          status(item.status(), statusColumns, page) + topic,
-          columns,
-          2,
-          shortened(item.text(), page.style().width() - columns - 2, layout.linesPerItem()));
+      String text =
+          shortened(item.text(), page.style().width() - columns - 2, layout.linesPerItem());
+      page.beside(status(item.status(), statusColumns, page) + topic, columns, 2, text);
+      if (item.topic() == Topic.DATABASE && !text.equals(item.text())) {
+        space = space(report);
+      }
     }
     if (!merged.isEmpty()) {
       page.beside(
@@ -117,6 +124,7 @@ public final class CheckText {
       return;
     }
     page.blank();
+    page.footer("Space", space);
     page.footer("Suspect", suspect(report));
     page.footer("Impact", report.impact());
     page.footer("Next", report.next());
@@ -139,6 +147,22 @@ public final class CheckText {
         .filter(finding -> finding.severity() != Severity.INFO)
         .flatMap(finding -> Optional.ofNullable(finding.culprit()).flatMap(Culprit::name).stream())
         .findFirst()
+        .orElse("");
+  }
+
+  /** Says what fills the database, if the keys were counted, because its row was shortened. */
+  private static String space(CheckReport report) {
+    return Optional.ofNullable(report.watch()).stream()
+        .flatMap(watch -> watch.findings().stream())
+        .flatMap(finding -> Stream.ofNullable(DatabaseSpace.of(finding.evidence())))
+        .filter(space -> space.liveBytes() != null)
+        .findFirst()
+        .map(space ->
+            "About %s of live data, %s of history and %s free."
+                .formatted(
+                    ValueText.bytes((double) requireNonNull(space.liveBytes())),
+                    ValueText.bytes((double) requireNonNull(space.historyBytes())),
+                    ValueText.bytes((double) space.freeBytes())))
         .orElse("");
   }
 

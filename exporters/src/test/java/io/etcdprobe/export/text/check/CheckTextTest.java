@@ -292,6 +292,33 @@ class CheckTextTest {
     assertThat(render(report, new Style(false, true, 80, true))).contains(" end");
   }
 
+  @Test
+  void showsWhatFillsTheDatabaseIfItsRowIsShortened() {
+    List<Evidence> sizes =
+        List.of(
+            new Evidence("db_bytes", 900e6, ""),
+            new Evidence("db_in_use_bytes", 700e6, ""),
+            new Evidence("db_live_bytes", 400e6, ""));
+    Finding finding =
+        new Finding(
+            "m1",
+            Cause.QUOTA,
+            Severity.WARNING,
+            WatchReports.NOW,
+            "word ".repeat(200),
+            sizes,
+            List.of(Step.of("Compact.")));
+
+    String text =
+        render(
+            cluster(
+                WatchReports.report("m1", List.of(WatchReports.member("m1")), List.of(finding))),
+            SCREEN);
+
+    Golden.assertFitsScreen(text);
+    assertThat(text).contains("About 400 MB of live data, 300 MB of history and 200 MB free.");
+  }
+
   private static CheckReport cluster(WatchReport watch) {
     return new ClusterChecklist(watch).report(TOOL, " at 10.0.0.1:2379");
   }

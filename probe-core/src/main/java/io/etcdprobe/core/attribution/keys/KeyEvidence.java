@@ -141,7 +141,7 @@ public final class KeyEvidence {
                     ValueText.bytes(history),
                     ValueText.bytes((double) sizes.freeBytes())),
             List.of(
-                new Evidence("db_live_bytes", live, "KV.Range"),
+                new Evidence(DatabaseSpace.LIVE_KEY, live, "KV.Range"),
                 new Evidence("db_history_bytes", history, "KV.Range")))
         .withAdvice(advice(finding).steps(stored));
   }

@@ -25,6 +25,9 @@ public record DatabaseSpace(
     @Nullable Long historyBytes,
     @Nullable Long quotaBytes) {
 
+  /** The key of the evidence with {@link #liveBytes()}. */
+  public static final String LIVE_KEY = "db_live_bytes";
+
   /** Returns the sizes from a member's metrics, or null if they are missing. */
   public static @Nullable DatabaseSpace of(MetricsReading metrics) {
     return of(
@@ -41,10 +44,14 @@ public record DatabaseSpace(
 
   /** Returns the sizes from the evidence of a finding, or null if they are missing. */
   public static @Nullable DatabaseSpace of(List<Evidence> evidence) {
-    return of(
-        value(evidence, "db_bytes"),
-        value(evidence, "db_in_use_bytes"),
-        value(evidence, "quota_bytes"));
+    DatabaseSpace sizes =
+        of(
+            value(evidence, "db_bytes"),
+            value(evidence, "db_in_use_bytes"),
+            value(evidence, "quota_bytes"));
+    return sizes != null && evidence.stream().anyMatch(each -> each.key().equals(LIVE_KEY))
+        ? sizes.withLive((long) value(evidence, LIVE_KEY))
+        : sizes;
   }
 
   private static @Nullable DatabaseSpace of(double bytes, double inUse, double quota) {
@@ -79,7 +86,10 @@ public record DatabaseSpace(
 
   /** Returns a copy that tells live data from history, given a count of all keys. */
   public DatabaseSpace with(StoredData stored) {
-    long live = liveBytes(stored);
+    return withLive(liveBytes(stored));
+  }
+
+  private DatabaseSpace withLive(long live) {
     return new DatabaseSpace(bytes, freeBytes, live, inUseBytes() - live, quotaBytes);
   }
 }
