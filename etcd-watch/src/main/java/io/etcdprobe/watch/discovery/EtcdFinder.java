@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.discovery;
 
+import io.etcdprobe.core.common.installation.InstallationKind;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.member.CertificateChain;
 import io.etcdprobe.core.watch.window.NodeReading;
@@ -654,12 +655,23 @@ public final class EtcdFinder {
   }
 
   private boolean isInstalled(Layout layout) {
-    return Files.exists(path(layout.marker()));
+    // A static pod may keep its certificates elsewhere, or have none.
+    return Files.exists(path(layout.marker()))
+        || (layout.kind() == InstallationKind.KUBEADM && Files.exists(path(settingsFile(layout))));
+  }
+
+  /** Returns the file with a layout's settings. A stopped static pod's manifest may be moved. */
+  String settingsFile(Layout layout) {
+    return layout.kind() == InstallationKind.KUBEADM
+            && !Files.exists(path(layout.settingsFile()))
+            && Files.exists(path(Layout.STOPPED_MANIFEST))
+        ? Layout.STOPPED_MANIFEST
+        : layout.settingsFile();
   }
 
   StartSettings settings(Layout layout) {
     Map<String, String> values = new HashMap<>(layout.defaults());
-    String text = Objects.requireNonNullElse(text(layout.settingsFile()), "");
+    String text = Objects.requireNonNullElse(text(settingsFile(layout)), "");
     if (layout.settingsFile().endsWith("/config")) {
       values.putAll(Objects.requireNonNullElse(LocalMembers.keys(text), Map.of()));
     }

@@ -36,8 +36,6 @@ public final class Installations {
   private static final List<String> UNIT_DIRECTORIES =
       List.of("/etc/systemd/system/", "/usr/lib/systemd/system/", "/lib/systemd/system/");
 
-  private static final String STOPPED_MANIFEST = "/etc/kubernetes/etcd.yaml";
-
   private final EtcdFinder finder;
   private final Shell shell;
 
@@ -58,10 +56,14 @@ public final class Installations {
     EtcdProcess process = etcd.running() ? LocalMembers.serving(etcd.endpoint()) : null;
     StartSettings running = process == null ? null : LocalMembers.settings(process);
     Layout layout = Layout.named(etcd.distribution());
-    String name = (running == null ? finder.flags(etcd) : running).value("name");
+    StartSettings flags = running == null ? finder.flags(etcd) : running;
+    String name = flags.value("name");
+    String retention = flags.value("auto-compaction-retention");
     LogSource log = etcd.running() ? finder.log(etcd) : etcd.log();
     return of(
-        layout, process, Objects.requireNonNullElse(name, "default"), log, etcd.dataDirectory());
+            layout, process, Objects.requireNonNullElse(name, "default"), log, etcd.dataDirectory())
+        .with(
+            Installation.Trait.AUTO_COMPACTS, retention != null && retention.matches(".*[1-9].*"));
   }
 
   /** Returns the installation of a member that has never stored anything, if there is one. */
@@ -108,12 +110,8 @@ public final class Installations {
   }
 
   private @Nullable FlagFile flagFile(Layout layout, @Nullable EtcdProcess process, String unit) {
-    String path = layout.settingsFile();
+    String path = finder.settingsFile(layout);
     if (layout.kind() == InstallationKind.KUBEADM) {
-      path =
-          finder.text(path) == null && finder.text(STOPPED_MANIFEST) != null
-              ? STOPPED_MANIFEST
-              : path;
       return new FlagFile(
           path,
           FlagFile.Syntax.MANIFEST,

@@ -33,6 +33,9 @@ record Layout(
   /** The directory in which the kubelet stores pod logs, with one subdirectory per pod. */
   static final String POD_LOGS = "/var/log/pods";
 
+  /** Where the runbook moves kubeadm's manifest to stop the member. */
+  static final String STOPPED_MANIFEST = "/etc/kubernetes/etcd.yaml";
+
   private static final LogSource UNIT_LOG = new LogSource.Journal("-u etcd");
 
   /** The fallback layout for any other installation. It matches every process, so it comes last. */

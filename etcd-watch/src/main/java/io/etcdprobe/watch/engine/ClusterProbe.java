@@ -386,12 +386,16 @@ public final class ClusterProbe implements AutoCloseable {
   }
 
   private Installation installation(WatchReport report) {
-    return setup.installation.measuring(
-        host == null || setup.memberStopped ? null : watch.localMember(),
-        Optional.ofNullable(report.availability()).stream()
-            .flatMap(cluster -> cluster.members().stream())
-            .flatMap(member -> Stream.concat(Stream.of(member.name()), member.urls().stream()))
-            .toList());
+    return setup
+        .installation
+        .measuring(
+            host == null || setup.memberStopped ? null : watch.localMember(),
+            Optional.ofNullable(report.availability()).stream()
+                .flatMap(cluster -> cluster.members().stream())
+                .flatMap(member -> Stream.concat(Stream.of(member.name()), member.urls().stream()))
+                .toList())
+        .with(
+            Installation.Trait.SINGLE_MEMBER, report.known() == 1 && report.cluster().size() == 1);
   }
 
   /**

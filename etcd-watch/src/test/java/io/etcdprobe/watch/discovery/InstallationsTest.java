@@ -1,16 +1,21 @@
 package io.etcdprobe.watch.discovery;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.installation.Installation;
+import io.etcdprobe.core.common.installation.InstallationKind;
 import io.etcdprobe.core.common.installation.Shell;
 import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.finding.Remedies;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class InstallationsTest {
 
@@ -28,5 +33,45 @@ class InstallationsTest {
             List.of(Step.changeFlags("Fix it", "default", List.of("--quota-backend-bytes=1"))));
 
     assertThat(steps.getFirst().command()).contains("sed", "/etc/etcd.vars");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"manifests/etcd.yaml, systemctl", "etcd.yaml, mv"})
+  void recognizesAStoppedStaticPodWithoutCertificates(String file, String start, @TempDir Path root)
+      throws IOException {
+    Installation installation = staticPod(root, file, "--snapshot-count=10000");
+
+    assertThat(installation.kind()).isEqualTo(InstallationKind.KUBEADM);
+    assertThat(installation.fit(List.of(Step.start("Start it.", "m1"))).getFirst().command())
+        .contains(start);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, true", "0s, true", "8h, false", "1000, false"})
+  void turnsOnAutoCompactionOnlyIfItIsOff(String retention, boolean edits, @TempDir Path root)
+      throws IOException {
+    Installation installation =
+        staticPod(root, "manifests/etcd.yaml", "--auto-compaction-retention=" + retention);
+
+    assertThat(
+            installation.fit(List.of(Remedies.autoCompact())).getFirst().command().contains("sed"))
+        .isEqualTo(edits);
+  }
+
+  private static Installation staticPod(Path root, String file, String flag) throws IOException {
+    Files.createDirectories(root.resolve("data/member"));
+    Files.createDirectories(root.resolve("etc/kubernetes/manifests"));
+    Files.writeString(
+        root.resolve("etc/kubernetes/" + file),
+        """
+            - etcd
+            - --name=m1
+            - --data-dir=/data
+            - --listen-client-urls=http://127.0.0.1:1
+            - %s
+        """
+            .formatted(flag));
+    EtcdFinder finder = new EtcdFinder(root);
+    return new Installations(finder, Shell.UNKNOWN).of(requireNonNull(finder.ofNode()).etcd());
   }
 }

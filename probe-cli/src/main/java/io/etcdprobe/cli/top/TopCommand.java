@@ -19,7 +19,9 @@ import io.etcdprobe.cli.settings.SettingOptions;
 import io.etcdprobe.cli.settings.Settings;
 import io.etcdprobe.core.attribution.keys.StoredReport;
 import io.etcdprobe.core.attribution.keys.TopReport;
+import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.json.Tool;
+import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.export.json.DocumentType;
@@ -29,6 +31,7 @@ import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.client.grpc.KeyWatch;
 import io.etcdprobe.watch.engine.CarrierWatchdog;
 import io.etcdprobe.watch.live.load.TopReader;
+import io.etcdprobe.watch.live.loop.MemberSource;
 import io.etcdprobe.watch.live.loop.MemberSources;
 import java.io.IOException;
 import java.net.URI;
@@ -162,8 +165,14 @@ public final class TopCommand extends ProbeCommand {
     if (counted == null) {
       throw new ProbeException(reason(result));
     }
-    StoredReport report =
-        counted.withNext(settings.installation(UserShell.get()).fit(counted.next()));
+    Installation installation = settings.installation(UserShell.get());
+    try (MemberSource source = sources.source(URI.create(counted.endpoint()))) {
+      List<MemberInfo> members = source.members().answer();
+      installation =
+          installation.with(
+              Installation.Trait.SINGLE_MEMBER, members != null && members.size() == 1);
+    }
+    StoredReport report = counted.withNext(installation.fit(counted.next()));
     format.print(
         out -> out.print(new StoredText(report).text(display.style())),
         out -> DocumentType.STORED.write(report, out));

@@ -31,6 +31,12 @@ public final class Remedies {
         List.of("--auto-compaction-mode=periodic", "--auto-compaction-retention=1h"));
   }
 
+  /** Returns the step that turns on auto-compaction if etcd does not have it yet. */
+  public static Step autoCompact() {
+    return compactHourly("If etcd has no auto-compaction yet, turn it on" + Step.IN_TURN)
+        .as(Step.Action.AUTO_COMPACT);
+  }
+
   private static List<Step> at(WaitDetail detail, StallReason reason) {
     return switch (reason.kind()) {
       case IO_LIMIT, CPU_LIMIT, MEMORY_LIMIT ->

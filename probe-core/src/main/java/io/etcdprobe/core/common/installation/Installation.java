@@ -2,8 +2,10 @@ package io.etcdprobe.core.common.installation;
 
 import io.etcdprobe.core.common.text.Step;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param dataDirectory the member's data directory; empty if unknown
  * @param etcdctl how to call etcdctl outside of a container; empty if this machine has none
  * @param measured whether the steps come from measuring the member just now
+ * @param traits what else is known about the member and its cluster
  */
 public record Installation(
     InstallationKind kind,
@@ -29,7 +32,16 @@ public record Installation(
     String dataDirectory,
     String etcdctl,
     boolean measured,
-    Shell shell) {
+    Shell shell,
+    Set<Trait> traits) {
+
+  /** A fact that makes a step or a part of it unnecessary. */
+  public enum Trait {
+    /** The member has auto-compaction turned on. */
+    AUTO_COMPACTS,
+    /** The cluster has only one member. */
+    SINGLE_MEMBER
+  }
 
   /** An installation about which nothing is known. */
   public static final Installation UNKNOWN = without(Shell.UNKNOWN);
@@ -42,6 +54,31 @@ public record Installation(
 
   public Installation {
     log = List.copyOf(log);
+    traits = Set.copyOf(traits);
+  }
+
+  /** Creates an installation without traits. */
+  public Installation(
+      InstallationKind kind,
+      String member,
+      String service,
+      List<String> log,
+      @Nullable FlagFile flags,
+      String dataDirectory,
+      String etcdctl,
+      boolean measured,
+      Shell shell) {
+    this(kind, member, service, log, flags, dataDirectory, etcdctl, measured, shell, Set.of());
+  }
+
+  /** Returns a copy with a trait added if it applies. */
+  public Installation with(Trait trait, boolean applies) {
+    Set<Trait> all = new HashSet<>(traits);
+    if (applies) {
+      all.add(trait);
+    }
+    return new Installation(
+        kind, member, service, log, flags, dataDirectory, etcdctl, measured, shell, all);
   }
 
   /** Returns the installation of a machine that has no member. */
@@ -80,7 +117,16 @@ public record Installation(
     if (!member.isEmpty()) {
       String known = Objects.requireNonNullElse(name, member);
       return new Installation(
-          kind, known, service, log, flags, dataDirectory, etcdctl, shell.privileged(), shell);
+          kind,
+          known,
+          service,
+          log,
+          flags,
+          dataDirectory,
+          etcdctl,
+          shell.privileged(),
+          shell,
+          traits);
     }
     return urls.stream()
         .map(POD::matcher)
@@ -94,7 +140,7 @@ public record Installation(
   public List<Step> fit(List<Step> steps) {
     List<Step> fitted = new ArrayList<>();
     for (Step step : steps) {
-      for (Step each : lookUp(step)) {
+      for (Step each : lookUp(forClusterSize(step))) {
         shell
             .fit(locate(each))
             .filter(next -> fitted.stream().noneMatch(earlier -> repeats(next, earlier)))
@@ -104,6 +150,15 @@ public record Installation(
     return fitted.isEmpty() && !steps.isEmpty() && !log.isEmpty()
         ? shell.fit(new Step("Read etcd's log", log)).stream().toList()
         : List.copyOf(fitted);
+  }
+
+  private Step forClusterSize(Step step) {
+    if (!traits.contains(Trait.SINGLE_MEMBER) || !Step.EACH_MEMBER.equals(step.node())) {
+      return step;
+    }
+    String only = kind == InstallationKind.POD ? statefulSet() + "-0" : member;
+    return step.withText(step.text().replace(Step.IN_TURN, ""))
+        .on(only.isEmpty() ? "the member's node" : only);
   }
 
   private static boolean repeats(Step step, Step earlier) {
@@ -122,6 +177,10 @@ public record Installation(
       case ETCDCTL -> List.of(new EtcdctlCall(this).fit(step));
       case READ_LOG -> List.of(readLog(step));
       case CHANGE_FLAGS -> new FlagChange(this, step).steps();
+      case AUTO_COMPACT ->
+          traits.contains(Trait.AUTO_COMPACTS)
+              ? List.of(Step.of("If the history grows back, lower --auto-compaction-retention."))
+              : new FlagChange(this, step).steps();
       case START -> List.of(start(step));
       case RENEW_CERTIFICATES -> renew(step);
     };

@@ -36,6 +36,8 @@ public record Step(
     READ_LOG,
     /** Restarts a member with other flags. Until it is adapted, the command is those flags. */
     CHANGE_FLAGS,
+    /** Works like {@link #CHANGE_FLAGS}, unless the member already has auto-compaction. */
+    AUTO_COMPACT,
     /** Starts a member that is down. */
     START,
     /** Renews a member's certificates. */
@@ -44,6 +46,9 @@ public record Step(
 
   /** The {@link #node} of a step that is repeated on all nodes. */
   public static final String EACH_MEMBER = "each member";
+
+  /** Ends the text of a step for {@link #EACH_MEMBER} that must not run on all nodes at once. */
+  public static final String IN_TURN = ", one member at a time";
 
   /** The only words that a shell may interpret. All other words are literal. */
   public static final Set<String> OPERATORS = Set.of("|", "&&", ";", "</dev/null", "2>/dev/null");

@@ -154,9 +154,7 @@ public record SpaceAdvice(
       steps.add(Step.run("If that frees too little, get a better estimate", LONGER));
     }
     if (!growing && stored.kubernetesPrefix() == null) {
-      steps.add(
-          Remedies.compactHourly(
-              "If etcd has no auto-compaction yet, turn it on, one member at a time"));
+      steps.add(Remedies.autoCompact());
     } else if (!growing) {
       steps.add(
           Step.run(
@@ -203,7 +201,7 @@ public record SpaceAdvice(
       return Step.of("etcd recommends no larger quota, so move data to another cluster.");
     }
     return Step.changeFlags(
-        opening + " the quota, one member at a time",
+        opening + " the quota" + Step.IN_TURN,
         Step.EACH_MEMBER,
         List.of(
             "--quota-backend-bytes=" + (quota == 0 ? MAX_QUOTA : Math.min(2 * quota, MAX_QUOTA))));

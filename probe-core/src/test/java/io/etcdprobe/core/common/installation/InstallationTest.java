@@ -13,6 +13,7 @@ import io.etcdprobe.core.common.installation.Shell.User;
 import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Remedies;
 import io.etcdprobe.testing.Steps;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,6 +66,18 @@ class InstallationTest {
     assertThat(fit(shell(User.SERVICE), steps[0]))
         .isEqualTo("Look (on m1): `sudo etcd-probe check`");
     assertThat(fit(shell(User.SUDO), steps[0])).isEqualTo("Read etcd's log: `sudo log`");
+  }
+
+  @Test
+  void namesNoOtherMembersInAClusterOfOne() {
+    Installation single =
+        installed(SYSTEMD, null, "", shell(User.ROOT)).with(Installation.Trait.SINGLE_MEMBER, true);
+
+    assertThat(
+            Steps.flat(
+                single.fit(List.of(Step.check("Look", EACH_MEMBER), Remedies.autoCompact()))))
+        .startsWith("If etcd has no auto-compaction yet, turn it on")
+        .doesNotContain("member", "(on ");
   }
 
   @Test
