@@ -16,7 +16,9 @@ import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.member.StatusReading;
+import io.etcdprobe.core.watch.space.StoredData;
 import io.etcdprobe.watch.client.grpc.MemberDatabase;
+import io.etcdprobe.watch.client.grpc.StoredKeys;
 import io.etcdprobe.watch.engine.ClusterProbe;
 import io.etcdprobe.watch.live.loop.Canary;
 import io.etcdprobe.watch.live.loop.MemberSource;
@@ -24,6 +26,8 @@ import io.etcdprobe.watch.live.loop.MemberSources;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +56,8 @@ final class DatabaseReader implements AutoCloseable {
 
   private static final Set<InstallationKind> KUBERNETES =
       Set.of(InstallationKind.KUBEADM, InstallationKind.K3S, InstallationKind.RKE2);
+
+  private static final Duration COUNT_KEYS = Duration.ofSeconds(3);
 
   private final ClusterProbe probe;
   private final MemberSources sources;
@@ -124,6 +130,21 @@ final class DatabaseReader implements AutoCloseable {
         failure == null && voter != null && voter.hasHistory(Canary.DEFAULT_KEY, revision),
         // The keys of the API servers expire during NOSPACE.
         report.cluster().apiServers() != null || KUBERNETES.contains(probe.installation().kind()));
+  }
+
+  /** Estimates the space of the current keys on a follower. Returns null if that fails. */
+  @Nullable Long liveBytes(Databases cluster) throws InterruptedException {
+    Databases.Member member =
+        Collections.min(
+            cluster.members(),
+            Comparator.comparing(Databases.Member::learner)
+                .thenComparing(Databases.Member::leader));
+    try (StoredKeys keys = sources.storedKeys(endpoint(member.id()))) {
+      StoredData stored =
+          keys.count("", COUNT_KEYS, COUNT_KEYS.multipliedBy(5), () -> stop.getCount() == 0)
+              .answer();
+      return stored == null || !stored.grouped() ? null : (Long) stored.pageBytes();
+    }
   }
 
   /** Asks the first endpoint directly, to learn why the engine has no member list. */

@@ -150,7 +150,8 @@ public final class DefragCommand extends ProbeCommand {
                   : refusal.reason())
               + ".");
     }
-    DefragReport plan = DefragPlanner.plan(found, compact);
+    Long live = DefragPlanner.needsLiveBytes(found, compact) ? databases.liveBytes(found) : null;
+    DefragReport plan = DefragPlanner.plan(found, compact, live);
     return stop.getCount() == 0 ? plan.ended(Outcome.INTERRUPTED, null, null) : plan;
   }
 

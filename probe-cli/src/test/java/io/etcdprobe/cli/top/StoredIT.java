@@ -94,7 +94,7 @@ class StoredIT {
       assertThat(full.at("/database/live_bytes").asLong()).isGreaterThan(8_000_000);
       assertThat(full.at("/stored/read_keys")).isEqualTo(full.at("/stored/keys"));
       assertThat(run(member, "top", "--stored"))
-          .startsWith("Most stored: events/shop/* (")
+          .startsWith("Largest prefix: events/shop/* (")
           .containsSubsequence(" del ", "--prefix /registry/events/shop/ ", "defrag --compact");
 
       member.ctl("del", "--prefix", "/registry/events/shop/");
@@ -126,7 +126,10 @@ class StoredIT {
 
       assertThat(finding(member, "alarm"))
           .contains("of live data (100% in /jobs/done/*)", "--quota-backend-bytes")
-          .doesNotContain("\"del\"", "--compact", "--stored");
+          .doesNotContain("\"del\"", "--compact", "--stored", "each member");
+      assertThat(run(member, "top", "--stored"))
+          .contains("--quota-backend-bytes")
+          .doesNotContain("each member");
     }
   }
 

@@ -41,8 +41,9 @@ public final class DefragPlanner {
    * Returns the plan. Its outcome is {@link Outcome#PLANNED} if there is work that can start.
    *
    * @param compact whether the history may be discarded
+   * @param liveBytes the estimated space of the current keys, or null if it is unknown
    */
-  public static DefragReport plan(Databases cluster, boolean compact) {
+  public static DefragReport plan(Databases cluster, boolean compact, @Nullable Long liveBytes) {
     Compaction compaction =
         !compact ? Compaction.OFF : cluster.history() ? Compaction.PLANNED : Compaction.UNNEEDED;
     DefragReport start =
@@ -53,12 +54,32 @@ public final class DefragPlanner {
             null,
             compaction,
             compaction == Compaction.PLANNED ? cluster.revision() : null,
-            cluster.history() && !compact,
+            !compact && worthCompacting(cluster, liveBytes == null ? 0 : liveBytes),
+            liveBytes,
             Nospace.NONE,
             cluster.kubernetes(),
             null,
             List.of());
     return update(start, cluster);
+  }
+
+  /** Returns whether the plan depends on the size of the current keys. */
+  public static boolean needsLiveBytes(Databases cluster, boolean compact) {
+    return compact ? cluster.history() : worthCompacting(cluster, 0);
+  }
+
+  private static boolean worthCompacting(Databases cluster, long liveBytes) {
+    return cluster.history()
+        && cluster.members().stream()
+            .anyMatch(each -> worthAPause(inUse(each, cluster), liveBytes, quota(each, cluster)));
+  }
+
+  /** Returns the smallest size in use. All members hold the same data, so the others are stale. */
+  private static long inUse(Databases.Member member, Databases cluster) {
+    return cluster.members().stream()
+        .filter(each -> !each.learner() && each.inUseBytes() > 0)
+        .mapToLong(Databases.Member::inUseBytes)
+        .reduce(member.bytes(), Math::min);
   }
 
   /**
@@ -114,12 +135,10 @@ public final class DefragPlanner {
     if (before != null && before.action() == Action.DONE) {
       return before.resized(member.bytes());
     }
-    // All members hold the same data. So the smallest value is the one that is not stale.
-    long after =
-        cluster.members().stream()
-            .filter(each -> !each.learner() && each.inUseBytes() > 0)
-            .mapToLong(Databases.Member::inUseBytes)
-            .reduce(member.bytes(), Math::min);
+    long after = inUse(member, cluster);
+    if (previous.compaction() == Compaction.PLANNED && previous.liveBytes() != null) {
+      after = Math.min(after, previous.liveBytes());
+    }
     double quota = quota(member, cluster);
     boolean allowed =
         previous.members().isEmpty() || (before != null && before.action() == Action.PLANNED);

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param compaction off (without --compact), unneeded (there is no history), planned, unfinished or
  *     done
  * @param revision the oldest revision that the compaction keeps; null without a compaction
- * @param history whether old revisions are stored that --compact would discard
+ * @param history whether --compact would discard enough old revisions to be worth a pause
+ * @param liveBytes the estimated space of the current keys; null if they were not counted
  * @param nospace the state of the NOSPACE alarm: none, raised or disarmed
  * @param kubernetes whether Kubernetes is known to use the cluster
  * @param movedTo the member that the leadership was moved to; null if it was not moved
@@ -32,6 +33,7 @@ public record DefragReport(
     Compaction compaction,
     @Nullable Long revision,
     boolean history,
+    @Nullable Long liveBytes,
     Nospace nospace,
     boolean kubernetes,
     @Nullable String movedTo,
@@ -112,7 +114,18 @@ public record DefragReport(
   /** Returns a copy that ends with the given outcome. */
   public DefragReport ended(Outcome end, @Nullable String at, @Nullable String why) {
     return new DefragReport(
-        status, end, at, why, compaction, revision, history, nospace, kubernetes, movedTo, members);
+        status,
+        end,
+        at,
+        why,
+        compaction,
+        revision,
+        history,
+        liveBytes,
+        nospace,
+        kubernetes,
+        movedTo,
+        members);
   }
 
   /** Returns a copy with the given state of the compaction. */
@@ -142,6 +155,17 @@ public record DefragReport(
   DefragReport with(
       Compaction state, Nospace alarm, @Nullable String leader, List<DefragMember> all) {
     return new DefragReport(
-        status, outcome, member, reason, state, revision, history, alarm, kubernetes, leader, all);
+        status,
+        outcome,
+        member,
+        reason,
+        state,
+        revision,
+        history,
+        liveBytes,
+        alarm,
+        kubernetes,
+        leader,
+        all);
   }
 }

@@ -36,7 +36,7 @@ class DefragPlannerTest {
   }
 
   private static DefragReport plan(Databases.Member... members) {
-    return DefragPlanner.plan(cluster(List.of(), true, members), false);
+    return DefragPlanner.plan(cluster(List.of(), true, members), false, null);
   }
 
   private static List<String> planned(DefragReport plan) {
@@ -79,8 +79,8 @@ class DefragPlannerTest {
   void leavesTheAlarmUntilTheUserAllowsACompaction() {
     Databases full = cluster(NOSPACE, true, member("m1", 1999, 1999), member("m2", 2001, 2001));
 
-    DefragReport without = DefragPlanner.plan(full, false);
-    DefragReport compacting = DefragPlanner.plan(full, true);
+    DefragReport without = DefragPlanner.plan(full, false, null);
+    DefragReport compacting = DefragPlanner.plan(full, true, null);
 
     assertThat(without.outcome()).isEqualTo(Outcome.FINISHED);
     assertThat(without.status()).isEqualTo(Status.CRITICAL);
@@ -89,11 +89,35 @@ class DefragPlannerTest {
     assertThat(planned(compacting)).containsExactly("m2", "m1");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "1, , false",
+    "1000, 990, false",
+    "1000, 300, true",
+    "1000, , true",
+    "1990, 1989, false"
+  })
+  void suggestsACompactionOnlyForMuchHistory(long inUse, Long live, boolean suggested) {
+    Databases cluster = cluster(List.of(), true, member("m1", inUse, inUse));
+
+    assertThat(DefragPlanner.plan(cluster, false, live == null ? null : live * MB).history())
+        .isEqualTo(suggested);
+  }
+
+  @Test
+  void expectsOnlyTheLiveDataToRemainAfterACompaction() {
+    DefragReport plan =
+        DefragPlanner.plan(cluster(List.of(), true, member("m1", 1900, 1800)), true, 50 * MB);
+
+    assertThat(plan.members().getFirst().afterBytes()).isEqualTo(50 * MB);
+    assertThat(plan.members().getFirst().riskyPause()).isFalse();
+  }
+
   @Test
   void defragmentsDuringTheAlarmIfAllSizesMayBeStale() {
     Databases full = cluster(NOSPACE, false, member("m1", 2001, 2001));
 
-    assertThat(planned(DefragPlanner.plan(full, false))).containsExactly("m1");
+    assertThat(planned(DefragPlanner.plan(full, false, null))).containsExactly("m1");
   }
 
   @Test
@@ -101,8 +125,8 @@ class DefragPlannerTest {
     Databases.Member voter = member("m1", 300, 300);
     Databases.Member learner = with(member("m2", 2001, 300), "learner", true);
 
-    assertThat(DefragPlanner.plan(cluster(NOSPACE, false, voter), false).disarms()).isTrue();
-    assertThat(DefragPlanner.plan(cluster(NOSPACE, false, voter, learner), false).disarms())
+    assertThat(DefragPlanner.plan(cluster(NOSPACE, false, voter), false, null).disarms()).isTrue();
+    assertThat(DefragPlanner.plan(cluster(NOSPACE, false, voter, learner), false, null).disarms())
         .isFalse();
   }
 
@@ -110,7 +134,8 @@ class DefragPlannerTest {
   void doesNothingDuringACorruptAlarm() {
     List<Alarm> both = List.of(NOSPACE.getFirst(), new Alarm("m1", Alarm.CORRUPT));
 
-    assertThat(DefragPlanner.plan(cluster(both, true, member("m1", 900, 300)), true).outcome())
+    assertThat(
+            DefragPlanner.plan(cluster(both, true, member("m1", 900, 300)), true, null).outcome())
         .isEqualTo(Outcome.CORRUPT);
   }
 
@@ -133,7 +158,7 @@ class DefragPlannerTest {
             // This member's database must have been much smaller then.
             with(member("m2", 900, 300), "earlierPauseNanos", SECOND / 100));
 
-    DefragReport plan = DefragPlanner.plan(cluster, false);
+    DefragReport plan = DefragPlanner.plan(cluster, false, null);
     DefragMember first = plan.members().getFirst();
     DefragReport later =
         DefragPlanner.update(plan.replaced(first.done(300 * MB, 9 * SECOND)), cluster);

@@ -23,6 +23,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 
 /** Formats the plan, the progress and the result of {@code defrag}. */
 public final class DefragText {
@@ -54,8 +55,13 @@ public final class DefragText {
     }
     if (report.outcome() == Outcome.PLANNED || report.outcome() == Outcome.UNCONFIRMED) {
       planDetails(report, page);
-    } else {
+    } else if (style.verbose()
+        || report.outcome() != Outcome.FINISHED
+        || changes(report).isEmpty()) {
       table(report, page);
+    } else {
+      // The plan's table is still on the screen, and the headline has the sizes.
+      page.blank();
     }
     page.footer("Next", next(report));
     return text.toString().stripTrailing() + "\n";
@@ -108,7 +114,7 @@ public final class DefragText {
     if (report.status() == Status.OK) {
       return report.nospace() == Nospace.DISARMED
           ? "Writes work again. " + changes
-          : changes.isEmpty() ? "Nothing to do, because no member would gain much." : changes;
+          : changes.isEmpty() ? "Nothing to do, because no file would shrink much." : changes;
     }
     return (report.nospace() == Nospace.RAISED
             ? "NOSPACE still blocks writes, because "
@@ -143,8 +149,15 @@ public final class DefragText {
     if (report.movedTo() != null) {
       done.add("moved the leadership to " + report.movedTo());
     }
-    if (!report.with(Action.DONE).isEmpty()) {
-      done.add("defragmented " + Plural.of(report.with(Action.DONE).size(), "member"));
+    List<DefragMember> members = report.with(Action.DONE);
+    if (!members.isEmpty()) {
+      done.add(
+          "defragmented %s (%s to %s, longest pause %s)"
+              .formatted(
+                  Plural.of(members.size(), "member"),
+                  bytes(largest(members, DefragMember::beforeBytes)),
+                  bytes(largest(members, DefragMember::afterBytes)),
+                  ValueText.nanos((double) largest(members, DefragMember::pauseNanos))));
     }
     if (report.nospace() == Nospace.DISARMED) {
       done.add("disarmed NOSPACE");
@@ -186,46 +199,44 @@ public final class DefragText {
     List<DefragMember> planned = plan.with(Action.PLANNED);
     List<String> impact = new ArrayList<>();
     if (plan.compaction() == Compaction.PLANNED) {
-      impact.add("Revisions before " + plan.revision() + " are lost. Current keys stay.");
+      impact.add("Revisions before " + plan.revision() + " are discarded. Current keys are kept.");
     }
     if (!planned.isEmpty()) {
       impact.add(
           plan.members().size() - plan.with(Action.LEARNER).size() == 1
-              ? "This is the only voting member, so etcd stops serving during the pause."
-              : "Each member in turn serves no requests during its pause.");
+              ? "This is the only voting member, so etcd serves no requests during the pause."
+              : "A paused member serves no requests.");
       if (plan.kubernetes()) {
-        impact.add("An API server that uses only that member pauses too.");
+        impact.add("Neither does an API server that uses only it.");
       }
     }
     if (planned.stream().anyMatch(DefragMember::riskyPause)) {
-      impact.add(
-          "A pause this long can make requests time out, and can cost a Kubernetes controller"
-              + " its lease.");
+      impact.add("Requests can time out, and Kubernetes controllers can lose their leases.");
     }
     page.footer("Impact", String.join(" ", impact));
-    page.footer("Note", String.join(" ", notes(plan)));
+    page.footer("Note", String.join(" ", notes(plan, page.style().verbose())));
   }
 
-  private static List<String> notes(DefragReport plan) {
+  private static List<String> notes(DefragReport plan, boolean verbose) {
     List<String> notes = new ArrayList<>();
     List<DefragMember> planned = plan.with(Action.PLANNED);
-    if (plan.compaction() == Compaction.PLANNED) {
-      notes.add("The compaction can make sizes and pauses much smaller.");
+    if (historyUnknown(plan)) {
+      notes.add("The keys could not be counted, so sizes and pauses may be much smaller.");
     } else if (plan.members().stream().anyMatch(DefragMember::nearlyFull)) {
-      notes.add("Afterwards, " + full(plan, "would still use about") + ".");
+      notes.add("Afterward, " + full(plan, "would still use about") + ".");
     }
-    if (!planned.isEmpty()) {
+    if (verbose && !planned.isEmpty()) {
       notes.add(
           planned.stream().allMatch(each -> each.pauseSource() == PauseSource.EARLIER)
-              ? "~ marks estimates. Pauses are those of earlier defragmentations."
-              : "~ marks estimates. Pauses assume a copy rate of %s/s."
+              ? "Pauses are estimated from earlier defragmentations."
+              : "Pauses assume a copy rate of %s/s."
                   .formatted(ValueText.bytes(DefragPlanner.ASSUMED_RATE)));
     }
     List<DefragMember> unchecked =
         planned.stream().filter(each -> each.freeDiskBytes() == null).toList();
     if (!unchecked.isEmpty()) {
       notes.add(
-          "Free disk space was not checked on %s. A member needs up to %s."
+          "Free disk space was not checked on %s (%s needed)."
               .formatted(names(unchecked), bytes(unchecked.getFirst().afterBytes())));
     }
     List<DefragMember> assumed = where(plan, DefragMember::quotaAssumed);
@@ -280,10 +291,14 @@ public final class DefragText {
   private static String gain(DefragReport plan, DefragMember member) {
     return "frees ~"
         + freed(member)
-        + (plan.compaction() == Compaction.PLANNED ? " and the history" : "")
+        + (historyUnknown(plan) ? " and the history" : "")
         + (member.leader() && plan.members().size() - plan.with(Action.LEARNER).size() > 1
             ? ", leader"
             : "");
+  }
+
+  private static boolean historyUnknown(DefragReport plan) {
+    return plan.compaction() == Compaction.PLANNED && plan.liveBytes() == null;
   }
 
   private static String freed(DefragMember member) {
@@ -294,14 +309,14 @@ public final class DefragText {
     return switch (report.outcome()) {
       case PLANNED ->
           report.status() == Status.OK
-              ? List.of(Step.of("To go ahead, remove --dry-run."))
+              ? List.of(Step.of("To run this plan, remove --dry-run."))
               : makeRoom(report);
-      case UNCONFIRMED -> List.of(Step.of("To go ahead, add --yes."));
+      case UNCONFIRMED -> List.of(Step.of("To run this plan, add --yes."));
       case FINISHED -> report.status() == Status.OK ? prevention(report) : makeRoom(report);
       case DECLINED -> List.of();
       case BUSY -> List.of(Step.of("Let it finish, and do not restart it."), AGAIN);
       case CORRUPT -> List.of(Step.run("Find the member that differs", "sudo etcd-probe check"));
-      case DISK_FULL -> List.of(Step.of("Free some space on " + report.member() + "."), AGAIN);
+      case DISK_FULL -> List.of(Step.of("Free some disk space on " + report.member() + "."), AGAIN);
       case UNREACHABLE, UNSAFE, FAILED -> List.of(CHECK, AGAIN);
       case INTERRUPTED, TIMED_OUT ->
           List.of(
@@ -309,7 +324,7 @@ public final class DefragText {
                   (report.with(Action.UNFINISHED).isEmpty()
                           ? ""
                           : "Do not restart " + names(report.with(Action.UNFINISHED)) + ". ")
-                      + "Running this command again is safe, and does the rest."));
+                      + "To finish, run this command again."));
     };
   }
 
@@ -335,14 +350,14 @@ public final class DefragText {
         : List.of(
             Step.run(
                 "Current keys fill the database. See which ones", "sudo etcd-probe top --stored"),
-            Step.of("Delete some or raise --quota-backend-bytes."),
+            Step.of("Delete some keys, or raise --quota-backend-bytes."),
             AGAIN);
   }
 
   private static List<Step> prevention(DefragReport report) {
     List<Step> steps = new ArrayList<>();
     if (report.history()) {
-      steps.add(Step.of("Old revisions count as in use. To discard them, add --compact."));
+      steps.add(Step.of("To free more, discard the old revisions with --compact."));
     }
     if (changes(report).isEmpty()) {
       return steps;
@@ -353,8 +368,7 @@ public final class DefragText {
               ? Step.run(
                   "Kubernetes compacts every 5 minutes. If the history grows back, find the writer",
                   "sudo etcd-probe top")
-              : Remedies.compactHourly(
-                  "If etcd has no auto-compaction yet, turn it on, one member at a time"));
+              : Remedies.autoCompact());
     }
     steps.add(
         Step.run("To keep the files small, run this from a timer", "sudo etcd-probe defrag --yes"));
@@ -404,6 +418,10 @@ public final class DefragText {
 
   private static List<DefragMember> where(DefragReport report, Predicate<DefragMember> wanted) {
     return report.members().stream().filter(wanted).toList();
+  }
+
+  private static long largest(List<DefragMember> members, ToLongFunction<DefragMember> value) {
+    return members.stream().mapToLong(value).max().orElseThrow();
   }
 
   private static String names(List<DefragMember> members) {

@@ -47,7 +47,7 @@ public record StoredText(StoredReport report) {
     }
     if (stored.estimated()) {
       page.text(
-          "~ is an estimate from %d of %d keys. A longer --duration reads more."
+          "~ is an estimate from %d of %d keys. To read more, raise --duration."
               .formatted(stored.readKeys(), stored.keys()));
     }
     if (!report.next().isEmpty()) {
@@ -62,7 +62,7 @@ public record StoredText(StoredReport report) {
     DatabaseSpace database = report.database();
     String scope = report.prefix().isEmpty() ? "" : " under " + report.prefix();
     if (!stored.grouped()) {
-      return "The count ended too early to tell what is stored most";
+      return "Too few keys were counted to find the largest prefix";
     }
     if (database != null && database.liveBytes() != null && database.historyBytes() != null) {
       if (database.freeBytes() > Math.max(database.liveBytes(), database.historyBytes())) {
@@ -75,7 +75,7 @@ public record StoredText(StoredReport report) {
     return stored
         .largest()
         .map(group ->
-            "Most stored: %s (%s%s of the live data%s)"
+            "Largest prefix: %s (%s%s of the live data%s)"
                 .formatted(
                     group.name(),
                     mark(stored.estimated()),
@@ -87,7 +87,7 @@ public record StoredText(StoredReport report) {
   private void database(Page page, DatabaseSpace database) {
     Long quota = database.quotaBytes();
     page.text(
-        "The file at %s has %s%s."
+        "The database file at %s is %s%s."
             .formatted(
                 TopText.host(report.endpoint()),
                 Quantity.bytes(database.bytes()),
