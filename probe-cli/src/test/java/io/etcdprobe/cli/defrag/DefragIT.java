@@ -82,12 +82,13 @@ class DefragIT {
       assertThat(fixed.status()).as(fixed.out()).isZero();
       assertThat(fixed.text())
           .contains("Writes work again", "moved the leadership", "--auto-compaction-retention");
+      // This comes before the writes, which leave free pages if they are committed one by one.
+      assertThat(start(cluster, "--yes").await().out()).startsWith("OK  Nothing to do");
       for (EtcdMember member : cluster.members()) {
         member.put("after", new byte[100_000]);
       }
       assertThat(m1.ctl("alarm", "list")).isBlank();
       assertThat(m1.ctl("get", "kept")).contains("value");
-      assertThat(start(cluster, "--yes").await().out()).startsWith("OK  Nothing to do");
     }
   }
 
@@ -153,7 +154,7 @@ class DefragIT {
     try (EtcdCluster cluster = new EtcdCluster(data, 1)) {
       fill(cluster, _ -> "rewritten");
       try (Tmux terminal = new Tmux(data, "defrag", "--compact", "--endpoints", cluster.url(0))) {
-        assertThat(terminal.awaitText("Continue? [y/N]")).contains("This is the only voting");
+        assertThat(terminal.awaitText("Continue? [y/N]")).contains("only voting member");
 
         terminal.press("y");
         terminal.press("Enter");
