@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.pod;
 
+import io.etcdprobe.core.finding.Impact;
 import java.util.ArrayList;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.watch.window.ClusterWindow;
@@ -64,6 +65,9 @@ public record PodJudge(PodReadings readings, ClusterWindow window, Duration look
   /** How long after an exit a member that does not respond is still taken to be restarting. */
   private static final Duration RESTARTING = Duration.ofMinutes(2);
 
+  private static final Set<Impact.Effect> DELAYS =
+      Set.of(Impact.Effect.MEMBER_DELAYS, Impact.Effect.LEADER_DELAYS, Impact.Effect.CLUSTER_DELAYS);
+
   private static final String SOURCE = "pod status";
 
   /** Returns the completed report. */
@@ -95,7 +99,7 @@ public record PodJudge(PodReadings readings, ClusterWindow window, Duration look
         discountTunnel(pod, member, own, open);
       }
       killedRecently(pod, name).ifPresent(own::add);
-      own.forEach(each -> findings.add(new PodAdvice(readings, pod).fit(each)));
+      own.forEach(each -> findings.add(new PodAdvice(readings, pod).fit(tunneled ? withoutOurLatency(each) : each)));
       doubts.addAll(open);
     }
     findings.addAll(placement());
@@ -292,6 +296,15 @@ public record PodJudge(PodReadings readings, ClusterWindow window, Duration look
     if (late && (sidecar == null || sidecar.local().status() == Status.UNKNOWN)) {
       open.add(new Doubt(Doubt.Kind.TUNNEL, member.name()));
     }
+  }
+
+  /** Leaves out how long our test writes took, because that includes the tunnel. */
+  private static Finding withoutOurLatency(Finding finding) {
+    Impact impact = finding.impact();
+    return impact == null || !DELAYS.contains(impact.effect())
+        ? finding
+        : finding.withImpact(
+            new Impact(impact.effect(), 0, impact.apiServer(), impact.kubernetes(), impact.requestTimeoutNanos(), impact.patroni()));
   }
 
   /** Returns whether a finding rests on our timing. The member itself counts late heartbeats. */
