@@ -109,8 +109,7 @@ client() {
   local user=${E2E_USER:-nobody}
   if [[ -n ${E2E_PROBE:-} ]]; then
     user=root
-    mkdir -p "$client_home/development"
-    printf '#!/bin/sh\nexec %s "$@"\n' "$E2E_PROBE" | install /dev/stdin "$client_home/development/kubectl-etcd_probe"
+    printf '#!/bin/sh\nexec %s kubectl "$@"\n' "$E2E_PROBE" | install -D /dev/stdin "$client_home/custom/kubectl-etcd_probe"
   fi
   nsenter --net="/proc/$(<"$state/pid")/root/run/netns/m9" unshare --mount --uts --pid --mount-proc --kill-child sh -ec '
     hostname workstation
@@ -120,7 +119,7 @@ client() {
     mount --bind /dev/null /etc/resolv.conf
     cd /home
     exec catatonit -- setpriv --clear-groups --regid=nogroup --reuid "$@"' "$client_home" $user \
-    env -i HOME=/home LANG=C.UTF-8 TERM="${TERM:-dumb}" PATH="${E2E_PROBE:+/home/development:}/home/bin:/home/etcd-probe/bin:$PATH" "$@"
+    env -i HOME=/home LANG=C.UTF-8 TERM="${TERM:-dumb}" PATH="${E2E_PROBE:+/home/custom:}/home/bin:/home/etcd-probe/bin:$PATH" "$@"
 }
 
 # The variables, ports and mounts have the names that Bitnami's chart uses. Its scripts are not in the image.
