@@ -29,8 +29,8 @@ import picocli.CommandLine.Model.PositionalParamSpec;
     exitCodeList = {"0:OK", "1:WARNING", "2:CRITICAL", "3:UNKNOWN: no result, or a usage error"})
 @CommandHelp(
     examples = {
-      "kubectl etcd-probe check # the control plane's etcd",
-      "kubectl etcd-probe check -n milvus statefulset/etcd # an application's",
+      "kubectl etcd-probe check # the control plane",
+      "kubectl etcd-probe check -n milvus statefulset/etcd # an application",
       "kubectl etcd-probe can-stop -n milvus etcd-1"
     })
 final class KubectlPlugin {

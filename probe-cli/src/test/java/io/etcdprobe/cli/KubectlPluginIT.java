@@ -78,6 +78,9 @@ class KubectlPluginIT {
         new ProcessBuilder(
             "sh", "-c", "printf %s \"$1\" | install /dev/stdin \"$0\"", scratch + "/kubectl", KUBECTL));
     statefulSets("etcd");
+    for (int i = 0; i < 3; i++) {
+      write("etcd-" + i + ".port", "1");
+    }
     write("persistentvolumeclaims", "{\"items\": []}");
   }
 
@@ -258,7 +261,8 @@ class KubectlPluginIT {
             .mapToObj(i -> pod.formatted(i, CONTAINER.formatted("m" + (i + 1), variables), states.get(i))));
     return ProbeProcess.start(
         scratch,
-        List.of("env", "PATH=" + scratch + ":" + System.getenv("PATH")),
+        // Signals go to the first child.
+ List.of("sh", "-c", "\"$@\"; exit", "sh", "env", "PATH=" + scratch + ":" + System.getenv("PATH")),
         Stream.concat(Stream.of("kubectl"), Stream.of(arguments)).toArray(String[]::new));
   }
 

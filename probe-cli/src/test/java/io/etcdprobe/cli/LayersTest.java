@@ -92,8 +92,7 @@ class LayersTest {
         "fsync",
         "watch.client",
         "watch.compress",
-        "watch.discovery",
-        "export",
+        "watch.discovery", "watch.kubernetes", "core.watch.pod", "export",
         "cli");
 
     // The lists come from List.of, so they are immutable.

@@ -76,7 +76,7 @@ public final class Help {
       String call = command.qualifiedName();
       return command.name().equals("can-stop")
           ? List.of(call + " -n milvus statefulset/etcd etcd-1")
-          : List.of(call + " # the control plane's etcd", call + " -n milvus statefulset/etcd # an application's");
+          : List.of(call + " # the control plane", call + " -n milvus statefulset/etcd # an application");
     }
     return List.of(usage(command).examples());
   }

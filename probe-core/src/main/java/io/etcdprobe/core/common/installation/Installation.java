@@ -229,7 +229,7 @@ public record Installation(
 
   private List<Step> check(Step step) {
     if (isInPod(step)) {
-      return List.of(readLog(step));
+      return List.of(readLog(step.withText("Read the log of " + step.node())));
     }
     if (measured && Step.EACH_MEMBER.equals(step.node())) {
       return List.of(step.on("each other member"));

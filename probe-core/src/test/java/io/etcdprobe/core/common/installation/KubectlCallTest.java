@@ -1,0 +1,56 @@
+package io.etcdprobe.core.common.installation;
+
+import io.etcdprobe.core.common.text.HostCommand;
+import java.util.List;
+import java.util.Map;
+import io.etcdprobe.core.common.text.Step;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+class KubectlCallTest {
+
+  private static List<String> commands(String statefulSet, Step... steps) {
+    Shell shell =
+        new Shell(
+            Shell.User.KUBECTL,
+            _ -> true,
+            Shell.PROGRAM,
+            Shell.RUNBOOK,
+            List.of("--context", "prod", "-n", "shop", "--cacert", "ca.crt"),
+            Map.of("ETCDCTL_USER", "root"));
+    Installation pods = Installation.throughKubectl(statefulSet, "etcd-2", shell);
+    List<Step> fitted = pods.fit(List.of(steps));
+    assertThat(pods.fit(fitted)).as("fitted again").isEqualTo(fitted);
+    return fitted.stream()
+        .map(step -> String.join(" ", step.command()) + (step.node() == null ? "" : " on " + step.node()))
+        .toList();
+  }
+
+  @Test
+  void runsOurCommandsThroughThePluginOnTheSameCluster() {
+    assertThat(
+            commands(
+                "shop/etcd",
+                Step.run("Defragment", "sudo etcd-probe defrag --compact"),
+                Step.run("Ask", "sudo etcd-probe can-stop").on("etcd-1"),
+                Step.run("See why", "sudo etcd-probe explain -v")))
+        .containsExactly(
+            "kubectl etcd-probe defrag --compact --context prod -n shop --cacert ca.crt",
+            "kubectl etcd-probe can-stop --context prod -n shop --cacert ca.crt etcd-1",
+            "kubectl etcd-probe explain -v --context prod -n shop");
+  }
+
+  @Test
+  void runsEtcdctlInAPodThatIsUpAndLetsItAskForThePassword() {
+    assertThat(commands("shop/etcd", Step.etcdctl("List them", "member list")))
+        .containsExactly("kubectl --context prod exec -it --namespace shop etcd-2 -- etcdctl --user root member list");
+  }
+
+  @Test
+  void namesNodeCommandsOnlyForTheControlPlane() {
+    Step space = Step.run("Free space. To see the volumes", HostCommand.FREE_SPACE).on("etcd-1");
+
+    assertThat(commands("shop/etcd", space)).containsExactly("");
+    assertThat(commands("", space, Step.check("Measure it", "cp-1")))
+        .containsExactly("df -h on etcd-1", "sudo etcd-probe check on cp-1");
+  }
+}

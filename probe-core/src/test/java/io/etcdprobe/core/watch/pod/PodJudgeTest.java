@@ -1,0 +1,201 @@
+package io.etcdprobe.core.watch.pod;
+
+import java.util.ArrayList;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import java.util.stream.Collectors;
+import org.junit.jupiter.params.provider.CsvSource;
+import io.etcdprobe.core.finding.Doubt;
+import java.time.Duration;
+import io.etcdprobe.core.member.EtcdMetric;
+import io.etcdprobe.core.finding.Evidence;
+import io.etcdprobe.core.finding.Finding;
+import java.util.HashMap;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.etcdprobe.core.member.ReadError;
+import io.etcdprobe.testing.RecordBuilder;
+import io.etcdprobe.core.watch.judge.Samples;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
+import io.etcdprobe.core.common.stall.StallReason;
+import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.text.Step;
+import org.junit.jupiter.api.Test;
+import java.util.function.UnaryOperator;
+import io.etcdprobe.core.common.stall.WaitReason;
+import io.etcdprobe.core.finding.WatchReport;
+import static org.assertj.core.api.Assertions.assertThat;
+import io.etcdprobe.core.watch.pod.PodState.Phase;
+import io.etcdprobe.core.watch.pod.PodState.Volume;
+import io.etcdprobe.core.watch.pod.PodState.Limits;
+class PodJudgeTest {
+
+  private static final Volume CLAIM = new Volume(false, "data-m2", "gp2");
+  private static final Limits LIMITS = new Limits(0.1, 192 << 20, false);
+
+  private final Samples m2 = Samples.follower("m2");
+  private final Map<String, SidecarVerdict> sidecars = new HashMap<>();
+  private final Map<String, PodReadings.LoggedExit> exits = new HashMap<>();
+  private UnaryOperator<RecordBuilder<PodState>> m2Pod = pod -> pod;
+  private boolean singleNode;
+
+  private ClusterWindow window() {
+    return Samples.cluster(Samples.leader().healthy(30), m2, Samples.follower("m3").healthy(30));
+  }
+
+  private static WatchReport report(Finding... findings) {
+    return WatchReport.unknown(Instant.EPOCH).judgedAgain(List.of(findings), List.of());
+  }
+
+  private static Finding finding(Cause cause, String evidence) {
+    return new Finding(
+        "m2", cause, Severity.WARNING, Instant.EPOCH, "", List.of(new Evidence(evidence, 1, "")), cause.advice("m2"));
+  }
+
+  private WatchReport judge(Finding... measured) {
+    ClusterWindow window = window();
+    List<PodState> pods = new ArrayList<>();
+    for (MemberWindow member : window.members()) {
+      String name = member.name();
+      PodState pod =
+          new PodState(name, name, member.endpoint(), "http://" + name + ":2380", "node-" + name, "etcd", Phase.READY, "", 0, null, LIMITS, CLAIM);
+      pods.add(name.equals("m2") ? m2Pod.apply(RecordBuilder.from(pod)).build() : pod);
+    }
+    PodReadings readings = new PodReadings("shop", "etcd", pods, exits, sidecars, singleNode, List.of(), "");
+    return new PodJudge(readings, window, Duration.ofHours(1)).complete(report(measured));
+  }
+
+  private static Finding only(WatchReport report) {
+    assertThat(report.findings()).hasSize(1);
+    return report.findings().getFirst();
+  }
+
+  private static String commands(Finding finding) {
+    return finding.advice().stream().map(step -> String.join(" ", step.command())).collect(Collectors.joining("\n"));
+  }
+
+  @Test
+  void addsNothingToAHealthySet() {
+    m2.healthy(30);
+
+    assertThat(judge().status()).isEqualTo(Status.OK);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"UNRESPONSIVE,pause_seconds", "MEMBER_DOWN,silent_seconds", "NETWORK_SLOW,median_linearizable_read_seconds"})
+  void neitherBlamesNorClearsAReadyMemberForTimeThatMayBeTheTunnels(Cause cause, String evidence) {
+    m2.healthy(30);
+
+    WatchReport report = judge(finding(cause, evidence));
+
+    assertThat(report.findings()).isEmpty();
+    assertThat(report.doubts()).containsExactly(new Doubt(Doubt.Kind.TUNNEL, "m2"));
+    assertThat(report.status()).isEqualTo(Status.UNKNOWN);
+  }
+
+  @Test
+  void keepsALateMemberWhoseReadinessProbeFailsToo() {
+    m2.healthy(30);
+    m2Pod = pod -> pod.with("phase", Phase.NOT_READY);
+
+    assertThat(only(judge(finding(Cause.UNRESPONSIVE, "pause_seconds"))).cause()).isEqualTo(Cause.UNRESPONSIVE);
+  }
+
+  @Test
+  void namesTheClaimAndClassOfASlowVolume() {
+    m2.healthy(30);
+
+    assertThat(only(judge(finding(Cause.DISK_SLOW, "p99_fsync_seconds"))).advice())
+        .extracting(Step::text)
+        .anyMatch(text -> text.contains("data-m2") && text.contains("gp2"))
+        .anyMatch(text -> text.contains("sidecar"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0.095,CPU_STARVED", "0.03,DISK_SLOW"})
+  void blamesSlowFsyncsOnTheCpuLimitOnlyIfItIsUsedUp(double cpus, Cause expected) {
+    for (int second = 0; second < 30; second++) {
+      m2.value(EtcdMetric.CPU_SECONDS, second * cpus).healthy(1);
+    }
+
+    assertThat(only(judge(finding(Cause.DISK_SLOW, "p99_fsync_seconds"))).cause()).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"PT10M,WARNING", "PT2H,OK"})
+  void reportsAnOomKillAfterTheRestartForAsLongAsAsked(Duration ago, Status expected) {
+    m2.healthy(30);
+    m2Pod = pod -> pod.with("exit", new PodState.Exit(true, 137, window().now().minus(ago)));
+
+    assertThat(judge().status()).isEqualTo(expected);
+  }
+
+  @Test
+  void keepsTheQosClassOfAGuaranteedPodWhenItRaisesALimit() {
+    m2.healthy(30);
+    m2Pod = pod -> pod.with("exit", new PodState.Exit(true, 137, window().now())).with("limits", new Limits(1, 1 << 30, true));
+
+    assertThat(commands(only(judge())))
+        .contains("\"limits\":{\"memory\":\"2048Mi\"},\"requests\":{\"memory\":\"2048Mi\"}");
+  }
+
+  @Test
+  void quotesTheSchedulerForAPendingPod() {
+    m2.silent(ReadError.Kind.REFUSED, 30);
+    m2Pod = pod -> pod.with("phase", Phase.PENDING).with("reason", "1 Insufficient cpu");
+
+    Finding down = only(judge(finding(Cause.MEMBER_DOWN, "silent_seconds")));
+
+    assertThat(down.text()).isEqualTo("its pod is pending (1 Insufficient cpu)");
+    assertThat(commands(down)).isEqualTo("kubectl describe pod --namespace shop m2");
+  }
+
+  @Test
+  void addsARemovedMemberAgainBeforeItDeletesTheOldData() {
+    m2.silent(ReadError.Kind.REFUSED, 30);
+    m2Pod = pod -> pod.with("phase", Phase.EXITED).with("exit", new PodState.Exit(false, 1, window().now()));
+    exits.put("m2", new PodReadings.LoggedExit(Cause.MEMBER_REMOVED, "was removed", List.of()));
+
+    assertThat(commands(only(judge())))
+        .containsSubsequence("member add m2 --peer-urls http://m2:2380", "delete", "pvc/data-m2 pod/m2");
+  }
+
+  @Test
+  void prefersTheReasonThatASidecarMeasured() {
+    m2.healthy(30);
+    Finding measured =
+        finding(Cause.UNRESPONSIVE, "pause_seconds")
+            .withReason(Cause.CPU_STARVED, new StallReason(WaitReason.CPU_LIMIT, null, 1, Map.of()));
+    sidecars.put("m2", new SidecarVerdict("m2", report(measured)));
+
+    Finding shown = only(judge(finding(Cause.DISK_SLOW, "p99_fsync_seconds")));
+
+    assertThat(shown.reason()).isEqualTo(measured.reason());
+    assertThat(commands(shown)).contains("--subresource resize").doesNotContain("tee");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false,WARNING", "true,INFO"})
+  void warnsAboutAMajorityOnOneNodeUnlessThereIsNoOther(boolean onlyNode, Severity expected) {
+    m2.healthy(30);
+    m2Pod = pod -> pod.with("node", "node-m1");
+    singleNode = onlyNode;
+
+    Finding shared = only(judge());
+
+    assertThat(shared.text()).startsWith("2 of 3 members run on node-m1");
+    assertThat(shared.severity()).isEqualTo(expected);
+  }
+
+  @Test
+  void warnsAboutDataOnAnEmptyDir() {
+    m2.healthy(30);
+    m2Pod = pod -> pod.with("volume", new Volume(true, "", ""));
+
+    assertThat(only(judge()).cause()).isEqualTo(Cause.EPHEMERAL_DATA);
+  }
+}
