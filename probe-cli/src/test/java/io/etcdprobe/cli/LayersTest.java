@@ -167,6 +167,10 @@ class LayersTest {
               "can-stop runs a short watch and reads the history, or asks the sidecars"),
           new Allowed(
               Feature.DEFRAG,
+              List.of("core.watch.space"),
+              "defrag counts the keys to tell them from the history"),
+          new Allowed(
+              Feature.DEFRAG,
               List.of(
                   "watch.live.loop",
                   "watch.engine",
