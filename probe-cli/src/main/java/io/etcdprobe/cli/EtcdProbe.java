@@ -1,7 +1,5 @@
 package io.etcdprobe.cli;
 
-import picocli.CommandLine.Model.CommandSpec;
-import java.util.function.Consumer;
 import io.etcdprobe.cli.canstop.CanStopCommand;
 import io.etcdprobe.cli.check.CheckCommand;
 import io.etcdprobe.cli.common.CommandHelp;
@@ -20,8 +18,10 @@ import io.etcdprobe.cli.watch.DemoCommand;
 import io.etcdprobe.cli.watch.WatchCommand;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 
 /** The root command, which always requires a subcommand. */
 @Command(
@@ -65,7 +65,10 @@ public final class EtcdProbe {
    * command name, the parser omits the other commands, because reading their annotations is slow.
    */
   static CommandLine parser(String firstWord) {
-    return parser(new EtcdProbe(), firstWord.equals("completion") ? COMMANDS : named(COMMANDS, firstWord), _ -> {});
+    return parser(
+        new EtcdProbe(),
+        firstWord.equals("completion") ? COMMANDS : named(COMMANDS, firstWord),
+        _ -> {});
   }
 
   /** Returns a parser for the kubectl plugin, like {@link #parser(String)}. */
@@ -76,12 +79,14 @@ public final class EtcdProbe {
   private static List<Class<?>> named(List<Class<?>> commands, String word) {
     List<Class<?>> named =
         commands.stream()
-            .filter(type -> Objects.requireNonNull(type.getAnnotation(Command.class)).name().equals(word))
+            .filter(type ->
+                Objects.requireNonNull(type.getAnnotation(Command.class)).name().equals(word))
             .toList();
     return named.isEmpty() ? commands : named;
   }
 
-  private static CommandLine parser(Object program, List<Class<?>> commands, Consumer<CommandSpec> adapt) {
+  private static CommandLine parser(
+      Object program, List<Class<?>> commands, Consumer<CommandSpec> adapt) {
     CommandLine root = new CommandLine(program);
     // Wraps each command in its own CommandLine. picocli applies a command's modelTransformer only
     // in the CommandLine constructor, and the ioping command needs its modelTransformer.

@@ -1,24 +1,25 @@
 package io.etcdprobe.cli;
 
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
-import java.util.ArrayList;
 import io.etcdprobe.cli.canstop.CanStopCommand;
 import io.etcdprobe.cli.check.CheckCommand;
 import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.defrag.DefragCommand;
 import io.etcdprobe.cli.explain.ExplainCommand;
-import io.etcdprobe.watch.kubernetes.KubernetesException;
 import io.etcdprobe.cli.settings.KubernetesOptions;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.regex.Pattern;
-import java.util.Set;
 import io.etcdprobe.cli.top.TopCommand;
 import io.etcdprobe.cli.watch.WatchCommand;
+import io.etcdprobe.watch.kubernetes.KubernetesException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
+
 /**
  * The program under its second name, {@code kubectl etcd-probe}. It has the commands that need no
  * access to a node, and they take a StatefulSet instead of endpoints.
@@ -52,7 +53,17 @@ final class KubectlPlugin {
       Pattern.compile(
           "--(endpoints|metrics-endpoints|no-discover|config|sidecar|fleet|local|history|replay|real-time|protect.*)");
 
-  private static final Set<String> OF_EXPLAIN = Set.of("--from", "--to", "--timezone", "--output", "--format", "--verbose", "--no-color", "--heartbeat-interval", "--election-timeout");
+  private static final Set<String> OF_EXPLAIN =
+      Set.of(
+          "--from",
+          "--to",
+          "--timezone",
+          "--output",
+          "--format",
+          "--verbose",
+          "--no-color",
+          "--heartbeat-interval",
+          "--election-timeout");
 
   private final KubernetesOptions options;
   private @Nullable PositionalParamSpec member;
@@ -111,7 +122,8 @@ final class KubectlPlugin {
 
   /** Hands the operands of a parsed command to the options and to the command. */
   void select(CommandSpec command) {
-    List<String> operands = new ArrayList<>(command.positionalParameters().getFirst().stringValues());
+    List<String> operands =
+        new ArrayList<>(command.positionalParameters().getFirst().stringValues());
     if (command.name().equals("can-stop")
         && !operands.isEmpty()
         && (operands.size() > 1 || !operands.getLast().matches("(sts|statefulset[^/]*)/.*"))) {

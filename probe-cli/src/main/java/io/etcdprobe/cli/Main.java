@@ -1,8 +1,5 @@
 package io.etcdprobe.cli;
 
-import java.util.Arrays;
-import io.etcdprobe.watch.kubernetes.KubernetesException;
-import io.etcdprobe.cli.settings.KubernetesOptions;
 import io.etcdprobe.cli.common.Deadline;
 import io.etcdprobe.cli.common.ExitStatus;
 import io.etcdprobe.cli.common.OutputAudience;
@@ -11,16 +8,19 @@ import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.common.Version;
 import io.etcdprobe.cli.ioping.IopingCommand;
 import io.etcdprobe.cli.settings.AccessOptions;
+import io.etcdprobe.cli.settings.KubernetesOptions;
 import io.etcdprobe.cli.usage.Help;
 import io.etcdprobe.cli.usage.Mistakes;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.fsync.posix.Posix;
+import io.etcdprobe.watch.kubernetes.KubernetesException;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -108,7 +108,8 @@ public final class Main {
       String[] rest = Arrays.copyOfRange(arguments, 1, arguments.length);
       try (KubernetesOptions kubernetes = new KubernetesOptions()) {
         KubectlPlugin plugin = new KubectlPlugin(kubernetes);
-        return execute(EtcdProbe.parser(plugin, rest.length == 0 ? "" : rest[0]), rest, out, raw, err);
+        return execute(
+            EtcdProbe.parser(plugin, rest.length == 0 ? "" : rest[0]), rest, out, raw, err);
       }
     }
     if (arguments.length == 1 && List.of("--version", "-v").contains(arguments[0])) {
@@ -116,10 +117,12 @@ public final class Main {
       out.println(Version.text());
       return ExitStatus.OK;
     }
-    return execute(EtcdProbe.parser(arguments.length == 0 ? "" : arguments[0]), arguments, out, raw, err);
+    return execute(
+        EtcdProbe.parser(arguments.length == 0 ? "" : arguments[0]), arguments, out, raw, err);
   }
 
-  private static int execute(CommandLine root, String[] arguments, PrintStream out, OutputStream raw, PrintStream err) {
+  private static int execute(
+      CommandLine root, String[] arguments, PrintStream out, OutputStream raw, PrintStream err) {
     OutputAudience audience = OutputAudience.of(List.of(arguments));
     root.setOut(new PrintWriter(out, true, out.charset()))
         .setErr(new PrintWriter(err, true, err.charset()))
@@ -155,7 +158,8 @@ public final class Main {
           return new CommandLine.RunLast().execute(parsed);
         })
         .setExecutionExceptionHandler((failed, failing, parsed) -> {
-          Exception cause = root.getCommand() instanceof KubectlPlugin plugin ? plugin.cause(failed) : failed;
+          Exception cause =
+              root.getCommand() instanceof KubectlPlugin plugin ? plugin.cause(failed) : failed;
           audience.fail(reason(cause, err), out, err);
           return known(failed) || !isSidecar(arguments) ? ExitStatus.UNKNOWN : ExitStatus.TRY_AGAIN;
         });
@@ -183,7 +187,9 @@ public final class Main {
 
   /** Returns whether this is an expected error with a message for the user, rather than a bug. */
   private static boolean known(Exception failed) {
-    return failed instanceof ProbeException || failed instanceof UsageException || failed instanceof KubernetesException;
+    return failed instanceof ProbeException
+        || failed instanceof UsageException
+        || failed instanceof KubernetesException;
   }
 
   private static String reason(Exception failed, PrintStream err) {

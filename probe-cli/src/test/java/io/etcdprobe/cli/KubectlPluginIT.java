@@ -1,31 +1,33 @@
 package io.etcdprobe.cli;
 
-import java.util.ArrayList;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
-import java.util.stream.Collectors;
-import io.etcdprobe.testing.Concurrent;
-import org.junit.jupiter.params.provider.CsvSource;
-import io.etcdprobe.testing.EtcdBuild;
-import io.etcdprobe.testing.EtcdCluster;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.time.Instant;
-import java.util.stream.IntStream;
-import java.util.List;
-import io.etcdprobe.testing.MemoryDirectory;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import io.etcdprobe.testing.Programs;
-import java.net.ServerSocket;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.ValueSource;
 import static io.etcdprobe.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.etcdprobe.cli.ProbeProcess.Result;
+import io.etcdprobe.testing.Concurrent;
+import io.etcdprobe.testing.EtcdBuild;
+import io.etcdprobe.testing.EtcdCluster;
+import io.etcdprobe.testing.MemoryDirectory;
+import io.etcdprobe.testing.Programs;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
 /**
  * Tests the kubectl plugin on real members. A script stands in for kubectl, because a port-forward
  * needs a kubelet. lab/e2e/pods tests the real one.
@@ -76,7 +78,11 @@ class KubectlPluginIT {
     // If this process wrote the file, a concurrent fork could keep it open, and it would not run.
     Programs.run(
         new ProcessBuilder(
-            "sh", "-c", "printf %s \"$1\" | install /dev/stdin \"$0\"", scratch + "/kubectl", KUBECTL));
+            "sh",
+            "-c",
+            "printf %s \"$1\" | install /dev/stdin \"$0\"",
+            scratch + "/kubectl",
+            KUBECTL));
     statefulSets("etcd");
     for (int i = 0; i < 3; i++) {
       write("etcd-" + i + ".port", "1");
@@ -104,10 +110,16 @@ class KubectlPluginIT {
     variables = PASSWORD;
     write("login", "{\"data\": {\"root\": \"czNjcmV0\"}}");
 
-    Result result = await("the set is healthy").until(() -> plugin("check", "-n", "shop", "--since=0s"), each -> each.status() == 0);
+    Result result =
+        await("the set is healthy")
+            .until(() -> plugin("check", "-n", "shop", "--since=0s"), each -> each.status() == 0);
 
     assertThat(result.text())
-        .contains("in statefulset/etcd (namespace shop)", "3 of 3 members up", "no alarms", "3 of 3 ready");
+        .contains(
+            "in statefulset/etcd (namespace shop)",
+            "3 of 3 members up",
+            "no alarms",
+            "3 of 3 ready");
     assertThat(result.errLines()).singleElement().asString().contains("secret/login");
     assertThat(result.out() + result.err()).doesNotContain("s3cret");
     awaitNoTunnel();
@@ -156,7 +168,9 @@ class KubectlPluginIT {
       Result result = plugin("check", "-n", "shop", "--since=0s");
 
       assertThat(result.status()).as(result.out()).isEqualTo(3);
-      assertThat(result.text()).contains("possibly because of the port-forward").doesNotContain("member down");
+      assertThat(result.text())
+          .contains("possibly because of the port-forward")
+          .doesNotContain("member down");
     }
   }
 
@@ -182,7 +196,8 @@ class KubectlPluginIT {
           port-forward-etcd-1 | error: error upgrading connection: pods "etcd-1" is forbidden: User "a" cannot create resource "pods/portforward" in API group "" in the namespace "shop" | permission to create pods/portforward
           get-statefulsets    | The connection to the server 192.0.2.1:6443 was refused - did you specify the right host or port? | on a control-plane node: sudo etcd-probe check
           """)
-  void explainsAFailureOfKubectlInOneLine(String request, String error, String expected) throws Exception {
+  void explainsAFailureOfKubectlInOneLine(String request, String error, String expected)
+      throws Exception {
     write(request + ".error", error);
 
     assertRefuses(expected, "check", "-n", "shop");
@@ -204,7 +219,9 @@ class KubectlPluginIT {
   void helpFitsOneScreenAndHasOnlyWhatAppliesToPods(String command) {
     Result help = ProbeProcess.inside("kubectl", command, "--help");
 
-    assertThat(help.out().lines()).hasSizeLessThanOrEqualTo(24).allMatch(line -> line.length() <= 80);
+    assertThat(help.out().lines())
+        .hasSizeLessThanOrEqualTo(24)
+        .allMatch(line -> line.length() <= 80);
     assertThat(ProbeProcess.inside("kubectl", command, "--help-all").out())
         .contains("kubectl etcd-probe " + command + " -n milvus", "--context", "--kubeconfig")
         .doesNotContain("sudo", "--endpoints", "--sidecar", "--prometheus");
@@ -231,7 +248,8 @@ class KubectlPluginIT {
 
   private static String exited(String reason) {
     return "\"restartCount\": 4, \"state\": {\"waiting\": {}}, \"lastState\": {\"terminated\":"
-        + " {\"reason\": \"%s\", \"exitCode\": 1, \"finishedAt\": \"%s\"}}".formatted(reason, Instant.now());
+        + " {\"reason\": \"%s\", \"exitCode\": 1, \"finishedAt\": \"%s\"}}"
+            .formatted(reason, Instant.now());
   }
 
   private void statefulSets(String... names) throws IOException {
@@ -240,7 +258,9 @@ class KubectlPluginIT {
         {"metadata": {"name": "%s", "namespace": "shop"},
          "spec": {"replicas": 3, "template": {"spec": {"containers": [%s]}}}}\
         """;
-    items("statefulsets", Stream.of(names).map(name -> set.formatted(name, CONTAINER.formatted("", ""))));
+    items(
+        "statefulsets",
+        Stream.of(names).map(name -> set.formatted(name, CONTAINER.formatted("", ""))));
   }
 
   private Result plugin(String... arguments) throws Exception {
@@ -258,11 +278,18 @@ class KubectlPluginIT {
     items(
         "pods",
         IntStream.range(0, 3)
-            .mapToObj(i -> pod.formatted(i, CONTAINER.formatted("m" + (i + 1), variables), states.get(i))));
+            .mapToObj(i ->
+                pod.formatted(i, CONTAINER.formatted("m" + (i + 1), variables), states.get(i))));
     return ProbeProcess.start(
         scratch,
         // Signals go to the first child.
- List.of("sh", "-c", "\"$@\"; exit", "sh", "env", "PATH=" + scratch + ":" + System.getenv("PATH")),
+        List.of(
+            "sh",
+            "-c",
+            "\"$@\"; exit",
+            "sh",
+            "env",
+            "PATH=" + scratch + ":" + System.getenv("PATH")),
         Stream.concat(Stream.of("kubectl"), Stream.of(arguments)).toArray(String[]::new));
   }
 

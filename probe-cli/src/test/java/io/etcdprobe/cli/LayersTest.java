@@ -92,7 +92,10 @@ class LayersTest {
         "fsync",
         "watch.client",
         "watch.compress",
-        "watch.discovery", "watch.kubernetes", "core.watch.pod", "export",
+        "watch.discovery",
+        "watch.kubernetes",
+        "core.watch.pod",
+        "export",
         "cli");
 
     // The lists come from List.of, so they are immutable.

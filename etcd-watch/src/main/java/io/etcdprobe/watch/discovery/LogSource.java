@@ -1,6 +1,5 @@
 package io.etcdprobe.watch.discovery;
 
-import java.util.stream.Stream;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
@@ -10,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The place where a member on this machine keeps its log. */
 public sealed interface LogSource {

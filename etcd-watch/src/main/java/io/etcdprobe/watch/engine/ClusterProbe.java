@@ -1,7 +1,5 @@
 package io.etcdprobe.watch.engine;
 
-import io.etcdprobe.core.watch.pod.PodJudge;
-import io.etcdprobe.watch.kubernetes.Workload;
 import io.etcdprobe.core.attribution.keys.KeyEvidence;
 import io.etcdprobe.core.canstop.ClusterAvailability;
 import io.etcdprobe.core.common.installation.Installation;
@@ -15,6 +13,7 @@ import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.judge.Evaluation;
+import io.etcdprobe.core.watch.pod.PodJudge;
 import io.etcdprobe.core.watch.space.StoredData;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import io.etcdprobe.fsync.ProbeException;
@@ -28,6 +27,7 @@ import io.etcdprobe.watch.discovery.LocalEndpoint;
 import io.etcdprobe.watch.discovery.LocalEtcd;
 import io.etcdprobe.watch.discovery.LocalMembers;
 import io.etcdprobe.watch.history.HistoryStore;
+import io.etcdprobe.watch.kubernetes.Workload;
 import io.etcdprobe.watch.live.loop.Canary;
 import io.etcdprobe.watch.live.loop.MemberSource;
 import io.etcdprobe.watch.live.loop.MemberSources;
@@ -137,7 +137,9 @@ public final class ClusterProbe implements AutoCloseable {
       return onNode(false);
     }
 
-    /** Sets for how long a pod's OOM kill is reported after its restart. The default is a minute. */
+    /**
+     * Sets for how long a pod's OOM kill is reported after its restart. The default is a minute.
+     */
     public Builder reportKillsFor(Duration lookback) {
       podLookback = lookback;
       return this;

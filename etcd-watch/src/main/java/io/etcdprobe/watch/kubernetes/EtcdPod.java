@@ -1,27 +1,28 @@
 package io.etcdprobe.watch.kubernetes;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.etcdprobe.core.common.text.OneLine;
+import io.etcdprobe.core.watch.pod.PodState;
 import io.etcdprobe.watch.client.access.ClientUrl;
+import io.etcdprobe.watch.client.start.StartSettings;
+import java.net.URI;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.time.Instant;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Matcher;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import io.etcdprobe.core.common.text.OneLine;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import io.etcdprobe.core.watch.pod.PodState;
-import io.etcdprobe.watch.client.start.StartSettings;
 import java.util.stream.Stream;
-import java.net.URI;
-import com.fasterxml.jackson.databind.node.MissingNode;
+import org.jspecify.annotations.Nullable;
+
 /**
- * A pod that runs an etcd member, with the settings that its specification shows. A start script can
- * set others, which are not visible here.
+ * A pod that runs an etcd member, with the settings that its specification shows. A start script
+ * can set others, which are not visible here.
  *
  * @param json the pod, or its template if it does not exist
  * @param container the specification of etcd's container
@@ -35,7 +36,8 @@ record EtcdPod(
   /** Matches Kubernetes' $(NAME), and a shell's ${NAME} and $NAME. */
   private static final Pattern VARIABLE = Pattern.compile("\\$(?:[({](\\w+)[)}]|(\\w+))");
 
-  private static final Pattern QUANTITY = Pattern.compile("([0-9.]+(?:e\\d+)?)(?:(m)|([kKMGT])(i?))?");
+  private static final Pattern QUANTITY =
+      Pattern.compile("([0-9.]+(?:e\\d+)?)(?:(m)|([kKMGT])(i?))?");
   private static final int CLIENT_PORT = 2379;
 
   /** Returns the container that runs etcd in a pod or its template, or null if there is none. */
@@ -61,12 +63,14 @@ record EtcdPod(
   /** Reads the settings of a pod that has an etcd {@link #container}. */
   static EtcdPod of(JsonNode pod, PodFiles files) throws InterruptedException {
     JsonNode container = Objects.requireNonNull(container(pod));
-    Map<String, String> environment = new HashMap<>(Map.of("HOSTNAME", pod.at("/metadata/name").asText()));
+    Map<String, String> environment =
+        new HashMap<>(Map.of("HOSTNAME", pod.at("/metadata/name").asText()));
     for (JsonNode source : container.path("envFrom")) {
       if (source.has("configMapRef")) {
         files
             .data(false, source.at("/configMapRef/name").asText())
-            .forEach((name, value) -> environment.put(source.path("prefix").asText() + name, value));
+            .forEach(
+                (name, value) -> environment.put(source.path("prefix").asText() + name, value));
       }
     }
     for (JsonNode variable : container.path("env")) {
@@ -136,7 +140,10 @@ record EtcdPod(
 
   /** Returns the advertised client URL that leads only to this pod, or null if there is none. */
   @Nullable ClientUrl advertised() {
-    return flags.urls("advertise-client-urls").stream().filter(this::isOwn).findFirst().orElse(null);
+    return flags.urls("advertise-client-urls").stream()
+        .filter(this::isOwn)
+        .findFirst()
+        .orElse(null);
   }
 
   private boolean isOwn(ClientUrl url) {
@@ -178,7 +185,9 @@ record EtcdPod(
   /** Returns whether the client port rejects a client without a certificate. */
   boolean needsCertificate() {
     return endpoint().secure()
-        && (isStatic() || flags.value("trusted-ca-file") != null || "true".equals(flags.value("client-cert-auth")));
+        && (isStatic()
+            || flags.value("trusted-ca-file") != null
+            || "true".equals(flags.value("client-cert-auth")));
   }
 
   private JsonNode status() {
@@ -197,7 +206,9 @@ record EtcdPod(
     boolean nodeLost =
         condition("ContainersReady").path("status").asText().equals("True")
             && condition("Ready").path("status").asText().equals("False");
-    return status().path("ready").asBoolean() && !nodeLost && !json.path("metadata").has("deletionTimestamp")
+    return status().path("ready").asBoolean()
+            && !nodeLost
+            && !json.path("metadata").has("deletionTimestamp")
         ? PodState.Phase.READY
         : PodState.Phase.NOT_READY;
   }
@@ -217,7 +228,9 @@ record EtcdPod(
     return time == null
         ? null
         : new PodState.Exit(
-            ended.path("reason").asText().equals("OOMKilled"), ended.path("exitCode").asInt(), Instant.parse(time));
+            ended.path("reason").asText().equals("OOMKilled"),
+            ended.path("exitCode").asInt(),
+            Instant.parse(time));
   }
 
   /** Returns the name of the data directory's PersistentVolumeClaim, or "" if it has none. */
@@ -252,7 +265,10 @@ record EtcdPod(
         condition("PodScheduled")
             .path("message")
             .asText(waiting.path("message").asText(waiting.path("reason").asText()));
-    JsonNode limits = status().has("resources") ? status().at("/resources/limits") : container.at("/resources/limits");
+    JsonNode limits =
+        status().has("resources")
+            ? status().at("/resources/limits")
+            : container.at("/resources/limits");
     String member = Objects.requireNonNullElse(flags.value("name"), "$");
     JsonNode volume = dataVolume();
     boolean ephemeral = volume.isMissingNode() || volume.has("emptyDir") || volume.has("ephemeral");
@@ -266,7 +282,8 @@ record EtcdPod(
         containerName(),
         phase(),
         // The rest of the scheduler's message is about preemption.
-        OneLine.cut(OneLine.of(reason.replaceFirst("\\.? (no new claims|preemption:).*|\\.$", "")), 200),
+        OneLine.cut(
+            OneLine.of(reason.replaceFirst("\\.? (no new claims|preemption:).*|\\.$", "")), 200),
         status().path("restartCount").asInt(),
         exit(),
         new PodState.Limits(

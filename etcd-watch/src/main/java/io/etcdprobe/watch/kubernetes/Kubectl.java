@@ -1,23 +1,24 @@
 package io.etcdprobe.watch.kubernetes;
 
-import java.util.ArrayList;
-import java.time.Duration;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.io.IOException;
-import java.io.InputStream;
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import java.util.List;
-import java.util.regex.Matcher;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.etcdprobe.core.common.text.OneLine;
-import java.util.regex.Pattern;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
-import java.util.concurrent.TimeoutException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
 /**
  * Runs kubectl, which knows the user's kubeconfig and its credential plugins.
  *
@@ -38,13 +39,13 @@ public record Kubectl(List<String> program) {
   private static final int NOT_FOUND = 127;
 
   private static final Pattern FORBIDDEN =
-      Pattern.compile(
-          "cannot (\\w+) resource \"([^\"]+)\"(?:.* in the namespace \"([^\"]+)\")?");
+      Pattern.compile("cannot (\\w+) resource \"([^\"]+)\"(?:.* in the namespace \"([^\"]+)\")?");
 
   private static final Pattern API_SERVER_DOWN =
       Pattern.compile(
-          "connection to the server .* was refused|Unable to connect to the server: (dial|EOF|net/http|context|read)"
-              + "|\\((ServiceUnavailable|InternalError|Timeout)\\)|etcdserver: ");
+          "connection to the server .* was refused|Unable to connect to the server:"
+              + " (dial|EOF|net/http|context|read)|\\((ServiceUnavailable|InternalError|Timeout)\\)|etcdserver:"
+              + " ");
 
   private static final String ON_A_NODE =
       ". If it is down, run this on a control-plane node: sudo etcd-probe check";
@@ -85,7 +86,8 @@ public record Kubectl(List<String> program) {
     Process process =
         start(
             namespace,
-            Stream.concat(Stream.of("get", "--output=json"), Stream.of(arguments)).toArray(String[]::new));
+            Stream.concat(Stream.of("get", "--output=json"), Stream.of(arguments))
+                .toArray(String[]::new));
     try {
       Future<String> out = read(process.getInputStream());
       Future<String> err = read(process.getErrorStream());

@@ -1,16 +1,16 @@
 package io.etcdprobe.watch.kubernetes;
 
-import io.etcdprobe.watch.client.access.Access;
-import java.io.ByteArrayInputStream;
-import java.util.HashMap;
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.Map;
+import io.etcdprobe.watch.client.access.Access;
 import io.etcdprobe.watch.client.access.NameService;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.nio.file.Path;
+import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The credentials for a cluster in pods: the user's own, completed from the Secrets that a pod
@@ -32,7 +32,14 @@ record PodCredentials(Access access, String lacking, boolean locked, Map<String,
     Map<String, Path> paths = new HashMap<>();
     boolean secure = pod.endpoint().secure();
     for (Map.Entry<String, String> each :
-        Map.of("ETCDCTL_CACERT", "trusted-ca-file", "ETCDCTL_CERT", "cert-file", "ETCDCTL_KEY", "key-file").entrySet()) {
+        Map.of(
+                "ETCDCTL_CACERT",
+                "trusted-ca-file",
+                "ETCDCTL_CERT",
+                "cert-file",
+                "ETCDCTL_KEY",
+                "key-file")
+            .entrySet()) {
       String set = pod.environment().get(each.getKey());
       String path = set != null ? set : pod.flags().value(each.getValue());
       boolean authority = each.getKey().equals("ETCDCTL_CACERT");
@@ -79,15 +86,20 @@ record PodCredentials(Access access, String lacking, boolean locked, Map<String,
             tunnels);
     boolean locked = pod.needsCertificate() && access.certificate() == null;
     String lacking =
-        !files.problem().isEmpty() ? files.problem() : locked ? "etcd's client certificate is not in a Secret." : "";
+        !files.problem().isEmpty()
+            ? files.problem()
+            : locked ? "etcd's client certificate is not in a Secret." : "";
     return new PodCredentials(access, lacking, locked, etcdctl);
   }
 
-  private static @Nullable String rootPassword(EtcdPod pod, PodFiles files) throws InterruptedException {
-    JsonNode key = EtcdPod.named(pod.container().path("env"), ROOT_PASSWORD).at("/valueFrom/secretKeyRef");
+  private static @Nullable String rootPassword(EtcdPod pod, PodFiles files)
+      throws InterruptedException {
+    JsonNode key =
+        EtcdPod.named(pod.container().path("env"), ROOT_PASSWORD).at("/valueFrom/secretKeyRef");
     String password =
         key.isMissingNode()
-            ? files.file(pod.json(), pod.container(), pod.environment().get(ROOT_PASSWORD + "_FILE"))
+            ? files.file(
+                pod.json(), pod.container(), pod.environment().get(ROOT_PASSWORD + "_FILE"))
             : files.data(true, key.path("name").asText()).get(key.path("key").asText());
     return Stream.of(password, pod.environment().get(ROOT_PASSWORD))
         .filter(Objects::nonNull)

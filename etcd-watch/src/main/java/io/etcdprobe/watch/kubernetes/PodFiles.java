@@ -1,16 +1,17 @@
 package io.etcdprobe.watch.kubernetes;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.HashMap;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.nio.file.Path;
 import java.util.Set;
-import java.nio.charset.StandardCharsets;
 import java.util.concurrent.ConcurrentSkipListSet;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Reads the Secrets and ConfigMaps that a pod refers to, each once and only when it is needed. They
  * stay in memory. Any thread may use this class.
@@ -44,11 +45,14 @@ final class PodFiles {
     if (!objects.containsKey(id)) {
       Map<String, String> values = new HashMap<>();
       try {
-        for (Map.Entry<String, JsonNode> each : kubectl.get(namespace, id).path("data").properties()) {
+        for (Map.Entry<String, JsonNode> each :
+            kubectl.get(namespace, id).path("data").properties()) {
           String text = each.getValue().asText();
           values.put(
               each.getKey(),
-              secret ? new String(Base64.getMimeDecoder().decode(text), StandardCharsets.UTF_8) : text);
+              secret
+                  ? new String(Base64.getMimeDecoder().decode(text), StandardCharsets.UTF_8)
+                  : text);
         }
         if (secret) {
           secrets.add(name);
@@ -73,7 +77,8 @@ final class PodFiles {
             .resolve(Path.of(mount.path("mountPath").asText()).relativize(Path.of(path)))
             .toString();
     JsonNode volume = volume(pod, mount);
-    for (JsonNode source : volume.has("projected") ? volume.at("/projected/sources") : List.of(volume)) {
+    for (JsonNode source :
+        volume.has("projected") ? volume.at("/projected/sources") : List.of(volume)) {
       boolean secret = source.has("secret");
       JsonNode object = source.path(secret ? "secret" : "configMap");
       String key = object.has("items") ? null : inVolume;

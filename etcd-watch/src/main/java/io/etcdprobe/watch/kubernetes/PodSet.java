@@ -1,13 +1,14 @@
 package io.etcdprobe.watch.kubernetes;
 
-import java.util.stream.Collectors;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Map;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.regex.Pattern;
 import java.util.TreeMap;
-import com.fasterxml.jackson.databind.node.MissingNode;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
 /**
  * The pods of one etcd cluster, which are those of a StatefulSet or the control plane's.
  *
@@ -31,20 +32,31 @@ record PodSet(Kubectl kubectl, String namespace, JsonNode statefulSet) {
     }
     JsonNode all = kubectl.get(namespace, "statefulsets").path("items");
     List<JsonNode> candidates =
-        all.valueStream().filter(set -> EtcdPod.container(set.at("/spec/template")) != null).toList();
+        all.valueStream()
+            .filter(set -> EtcdPod.container(set.at("/spec/template")) != null)
+            .toList();
     List<JsonNode> chosen =
         candidates.stream().filter(set -> name.isEmpty() || nameOf(set).equals(name)).toList();
     if (chosen.size() == 1) {
-      return new PodSet(kubectl, chosen.getFirst().at("/metadata/namespace").asText(), chosen.getFirst());
+      return new PodSet(
+          kubectl, chosen.getFirst().at("/metadata/namespace").asText(), chosen.getFirst());
     }
     String place = namespace.isEmpty() ? "the current namespace" : "namespace " + namespace;
     String choice =
         candidates.isEmpty()
             ? "Pass etcd's namespace with -n."
-            : "Pass " + candidates.stream().map(set -> "statefulset/" + nameOf(set)).collect(Collectors.joining(" or ")) + ".";
+            : "Pass "
+                + candidates.stream()
+                    .map(set -> "statefulset/" + nameOf(set))
+                    .collect(Collectors.joining(" or "))
+                + ".";
     if (name.isEmpty()) {
       throw new KubernetesException(
-          "%s has %s etcd. %s".formatted(place, chosen.isEmpty() ? "no StatefulSet that runs" : "several StatefulSets that run", choice));
+          "%s has %s etcd. %s"
+              .formatted(
+                  place,
+                  chosen.isEmpty() ? "no StatefulSet that runs" : "several StatefulSets that run",
+                  choice));
     }
     throw new KubernetesException(
         all.valueStream().anyMatch(set -> nameOf(set).equals(name))

@@ -1,23 +1,23 @@
 package io.etcdprobe.watch.kubernetes;
 
-import java.util.OptionalInt;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.etcdprobe.core.watch.history.History;
+import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
 import io.etcdprobe.watch.client.access.Access;
 import io.etcdprobe.watch.client.access.AccessException;
-import java.util.concurrent.ConcurrentHashMap;
 import io.etcdprobe.watch.client.access.Credentials;
+import io.etcdprobe.watch.client.http.SidecarHttp;
+import io.etcdprobe.watch.client.parse.SourceException;
+import java.net.URI;
 import java.time.Duration;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import io.etcdprobe.watch.client.http.SidecarHttp;
-import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
-import io.etcdprobe.watch.client.parse.SourceException;
-import java.util.stream.Stream;
-import io.etcdprobe.lab.fault.Target;
+import java.util.OptionalInt;
 import java.util.TreeMap;
-import java.net.URI;
-import io.etcdprobe.core.watch.history.History;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /** Asks our sidecars, in the members' pods or on the control plane's nodes. */
 final class PodSidecars {
 
@@ -63,7 +63,9 @@ final class PodSidecars {
 
   private static Tunnels.@Nullable Target port(JsonNode pod) {
     for (String kind : List.of("container", "initContainer")) {
-      if (EtcdPod.named(pod.at("/status/" + kind + "Statuses"), NAME).path("state").has("running")) {
+      if (EtcdPod.named(pod.at("/status/" + kind + "Statuses"), NAME)
+          .path("state")
+          .has("running")) {
         JsonNode ports = EtcdPod.named(pod.at("/spec/" + kind + "s"), NAME).path("ports");
         return new Tunnels.Target(
             pod.at("/metadata/namespace").asText(),
@@ -89,7 +91,8 @@ final class PodSidecars {
       if (url != null) {
         verdicts.put(
             member.name(),
-            SidecarHttp.lastVerdict(Credentials.of(Access.PLAIN), url, TIMEOUT, SidecarHttp.MAX_REPORT_AGE, false));
+            SidecarHttp.lastVerdict(
+                Credentials.of(Access.PLAIN), url, TIMEOUT, SidecarHttp.MAX_REPORT_AGE, false));
         return;
       }
     } catch (SourceException | AccessException silent) {

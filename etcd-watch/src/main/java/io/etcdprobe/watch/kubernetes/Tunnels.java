@@ -1,20 +1,21 @@
 package io.etcdprobe.watch.kubernetes;
 
-import java.util.OptionalInt;
 import java.io.BufferedReader;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.time.Duration;
 import java.util.concurrent.ExecutionException;
-import java.io.IOException;
-import java.util.Map;
-import java.util.regex.Matcher;
-import org.jspecify.annotations.Nullable;
-import java.util.regex.Pattern;
-import java.util.function.Predicate;
-import java.util.Set;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Keeps one {@code kubectl port-forward} for each port of each pod, and starts it again when it has
  * ended. Most versions of kubectl end it at the first connection that the pod refuses or resets.
@@ -22,7 +23,8 @@ import java.util.concurrent.TimeUnit;
  */
 final class Tunnels implements AutoCloseable {
 
-  private static final Pattern LISTENING = Pattern.compile("^Forwarding from 127\\.0\\.0\\.1:(\\d+) ");
+  private static final Pattern LISTENING =
+      Pattern.compile("^Forwarding from 127\\.0\\.0\\.1:(\\d+) ");
 
   /** The least time between two starts, so that a closed port does not flood the API server. */
   private static final long PAUSE_NANOS = Duration.ofSeconds(2).toNanos();
@@ -97,7 +99,11 @@ final class Tunnels implements AutoCloseable {
       startedAt = System.nanoTime();
       Process started =
           kubectl.start(
-              target.namespace(), "port-forward", "--address=127.0.0.1", "pod/" + target.pod(), ":" + target.port());
+              target.namespace(),
+              "port-forward",
+              "--address=127.0.0.1",
+              "pod/" + target.pod(),
+              ":" + target.port());
       process = started;
       failure = await(started);
       return failure == null ? OptionalInt.of(port) : OptionalInt.empty();
@@ -107,14 +113,16 @@ final class Tunnels implements AutoCloseable {
       CompletableFuture<String> first = drain(started.inputReader(), LISTENING.asPredicate());
       CompletableFuture<String> errors = drain(started.errorReader(), _ -> false);
       try {
-        Matcher listening = LISTENING.matcher(first.get(Kubectl.TIMEOUT.toNanos(), TimeUnit.NANOSECONDS));
+        Matcher listening =
+            LISTENING.matcher(first.get(Kubectl.TIMEOUT.toNanos(), TimeUnit.NANOSECONDS));
         if (listening.find()) {
           port = Integer.parseInt(listening.group(1));
           return null;
         }
         String text = errors.get(Kubectl.TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
         return new Failure(
-            String.valueOf(Kubectl.failure(started.waitFor(), text).getMessage()), Kubectl.forbidden(text));
+            String.valueOf(Kubectl.failure(started.waitFor(), text).getMessage()),
+            Kubectl.forbidden(text));
       } catch (TimeoutException | ExecutionException hangs) {
         started.destroy();
         return new Failure(String.valueOf(Kubectl.timedOut().getMessage()), false);
@@ -137,20 +145,23 @@ final class Tunnels implements AutoCloseable {
    */
   private static CompletableFuture<String> drain(BufferedReader stream, Predicate<String> wanted) {
     CompletableFuture<String> result = new CompletableFuture<>();
-    Thread.ofPlatform().daemon().name("port-forward").start(() -> {
-      String last = "";
-      try (stream) {
-        for (String line = stream.readLine(); line != null; line = stream.readLine()) {
-          last = line;
-          if (wanted.test(line)) {
-            result.complete(line);
+    Thread.ofPlatform()
+        .daemon()
+        .name("port-forward")
+        .start(() -> {
+          String last = "";
+          try (stream) {
+            for (String line = stream.readLine(); line != null; line = stream.readLine()) {
+              last = line;
+              if (wanted.test(line)) {
+                result.complete(line);
+              }
+            }
+          } catch (IOException ended) {
+            // The process was destroyed.
           }
-        }
-      } catch (IOException ended) {
-        // The process was destroyed.
-      }
-      result.complete(last);
-    });
+          result.complete(last);
+        });
     return result;
   }
 }

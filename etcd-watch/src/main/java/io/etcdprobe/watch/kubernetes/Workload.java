@@ -1,46 +1,47 @@
 package io.etcdprobe.watch.kubernetes;
 
-import java.util.OptionalInt;
-import io.etcdprobe.watch.client.access.Access;
-import java.util.ArrayList;
-import java.util.concurrent.Callable;
-import io.etcdprobe.watch.client.access.ClientUrl;
-import java.util.Collections;
-import java.util.Comparator;
-import java.util.concurrent.ConcurrentHashMap;
-import java.time.Duration;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import io.etcdprobe.core.common.installation.Installation;
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import io.etcdprobe.watch.explain.local.LocalLog;
-import io.etcdprobe.watch.discovery.LogSource;
-import java.util.Map;
+import io.etcdprobe.core.common.installation.Installation;
+import io.etcdprobe.core.common.installation.Shell;
+import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.MemberLog;
-import io.etcdprobe.watch.live.loop.MetricsEndpoints;
-import io.etcdprobe.watch.client.access.NameService;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.Optional;
+import io.etcdprobe.core.member.ReadError;
+import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.pod.PodReadings;
 import io.etcdprobe.core.watch.pod.PodState;
-import io.etcdprobe.core.member.ReadError;
-import java.util.Set;
-import java.util.stream.Stream;
-import java.util.TreeMap;
+import io.etcdprobe.watch.client.access.Access;
+import io.etcdprobe.watch.client.access.ClientUrl;
+import io.etcdprobe.watch.client.access.NameService;
+import io.etcdprobe.watch.discovery.LogSource;
+import io.etcdprobe.watch.explain.local.LocalLog;
+import io.etcdprobe.watch.live.loop.MetricsEndpoints;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
+import java.time.Duration;
 import java.time.ZoneOffset;
-import io.etcdprobe.core.watch.history.History;
-import io.etcdprobe.core.common.installation.Shell;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
-import io.etcdprobe.core.explain.Incident;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /**
  * An etcd cluster that runs in pods, reached through the API server. It creates nothing there. The
  * members keep their own URLs, and connections to them go through port-forwards.
@@ -79,7 +80,8 @@ public final class Workload implements AutoCloseable {
     files = new PodFiles(set.kubectl(), set.namespace());
     tunnels = new Tunnels(set.kubectl());
     sidecars = new PodSidecars(set, tunnels);
- pods = list(); pods.forEach(pod -> endpoints.put(pod.name(), URI.create(pod.endpoint().toString())));
+    pods = list();
+    pods.forEach(pod -> endpoints.put(pod.name(), URI.create(pod.endpoint().toString())));
   }
 
   /**
@@ -126,9 +128,10 @@ public final class Workload implements AutoCloseable {
     credentials = PodCredentials.of(given, example(), files, new Routes());
     if (credentials().locked() && example().metrics() == null) {
       throw new KubernetesException(
-          credentials().lacking() + " etcd has no metrics port without TLS, so pass --cert and --key.");
+          credentials().lacking()
+              + " etcd has no metrics port without TLS, so pass --cert and --key.");
     }
-    
+
     List<Task> tasks = new ArrayList<>(List.of(this::readStorageClasses, this::countNodes));
     for (EtcdPod pod : pods) {
       tasks.add(() -> explainExit(pod));
@@ -177,7 +180,12 @@ public final class Workload implements AutoCloseable {
     return new MetricsEndpoints(
         separate,
         null,
-        url -> pods.stream().filter(pod -> endpoint(pod).equals(url)).map(EtcdPod::flags).findFirst().orElse(null));
+        url ->
+            pods.stream()
+                .filter(pod -> endpoint(pod).equals(url))
+                .map(EtcdPod::flags)
+                .findFirst()
+                .orElse(null));
   }
 
   private URI endpoint(EtcdPod pod) {
@@ -220,13 +228,19 @@ public final class Workload implements AutoCloseable {
   private LogSource log(EtcdPod pod, boolean previous) {
     return new LogSource.Container(
         "the log of " + pod.name() + (previous ? " (previous)" : ""),
-        set.kubectl().command(set.namespace(), "logs", pod.name(), "--container=" + pod.containerName(), "--previous=" + previous));
+        set.kubectl()
+            .command(
+                set.namespace(),
+                "logs",
+                pod.name(),
+                "--container=" + pod.containerName(),
+                "--previous=" + previous));
   }
 
   /** Returns the local URL of a sidecar that responds, or null if there is none. */
   public @Nullable URI sidecar() throws InterruptedException {
     for (EtcdPod pod : pods) {
-      if ( sidecars.verdicts().containsKey(pod.name())) {
+      if (sidecars.verdicts().containsKey(pod.name())) {
         return sidecars.url(pod);
       }
     }
@@ -240,11 +254,14 @@ public final class Workload implements AutoCloseable {
   public @Nullable History history() throws InterruptedException {
     List<History> all = new ArrayList<>();
     for (EtcdPod pod : pods) {
-      Optional.ofNullable( sidecars.history(pod)).ifPresent(all::add);
+      Optional.ofNullable(sidecars.history(pod)).ifPresent(all::add);
     }
     return all.stream()
-        .max(Comparator.comparingLong(
-            history -> history.problems().stream().filter(each -> each.main().finding().reason() != null).count()))
+        .max(
+            Comparator.comparingLong(history ->
+                history.problems().stream()
+                    .filter(each -> each.main().finding().reason() != null)
+                    .count()))
         .orElse(null);
   }
 
@@ -255,7 +272,7 @@ public final class Workload implements AutoCloseable {
         set.name(),
         states(),
         Map.copyOf(exits),
-         sidecars.verdicts(),
+        sidecars.verdicts(),
         singleNode,
         files.secrets(),
         lacking());
@@ -282,10 +299,14 @@ public final class Workload implements AutoCloseable {
             .toList();
     boolean all = failures.stream().allMatch(Optional::isPresent);
     Optional<Tunnels.Failure> fatal =
-        failures.stream().flatMap(Optional::stream).filter(each -> all || each.forbidden()).findFirst();
+        failures.stream()
+            .flatMap(Optional::stream)
+            .filter(each -> all || each.forbidden())
+            .findFirst();
     if (fatal.isPresent()) {
       throw new KubernetesException(
-          (fatal.get().forbidden() ? "" : "the port-forward to etcd failed: ") + fatal.get().message());
+          (fatal.get().forbidden() ? "" : "the port-forward to etcd failed: ")
+              + fatal.get().message());
     }
   }
 
@@ -350,13 +371,22 @@ public final class Workload implements AutoCloseable {
                 new PodReadings.LoggedExit(
                     found.cause(),
                     found.evidence().getFirst().text(),
-                    new Incident.Culprit(pod.name(), found.cause(), found.confidence(), null, null, found.evidence()).advice())));
+                    new Incident.Culprit(
+                            pod.name(),
+                            found.cause(),
+                            found.confidence(),
+                            null,
+                            null,
+                            found.evidence())
+                        .advice())));
   }
 
   private void readStorageClasses() throws InterruptedException {
     if (pods.stream().anyMatch(pod -> !pod.claim().isEmpty())) {
-      for (JsonNode claim : set.kubectl().get(set.namespace(), "persistentvolumeclaims").path("items")) {
-        storageClasses.put(claim.at("/metadata/name").asText(), claim.at("/spec/storageClassName").asText());
+      for (JsonNode claim :
+          set.kubectl().get(set.namespace(), "persistentvolumeclaims").path("items")) {
+        storageClasses.put(
+            claim.at("/metadata/name").asText(), claim.at("/spec/storageClassName").asText());
       }
     }
   }
@@ -426,7 +456,8 @@ public final class Workload implements AutoCloseable {
           try {
             OptionalInt port = tunnels.open(target(pod, url.port()));
             if (port.isPresent()) {
-              return List.of(new InetSocketAddress(NOWHERE.getFirst().getAddress(), port.getAsInt()));
+              return List.of(
+                  new InetSocketAddress(NOWHERE.getFirst().getAddress(), port.getAsInt()));
             }
           } catch (InterruptedException closing) {
             Thread.currentThread().interrupt();

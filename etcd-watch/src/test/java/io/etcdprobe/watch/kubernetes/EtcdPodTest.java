@@ -1,13 +1,15 @@
 package io.etcdprobe.watch.kubernetes;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.List;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.etcdprobe.core.watch.pod.PodState;
-import org.junit.jupiter.api.Test;
-import java.net.URI;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.etcdprobe.core.watch.pod.PodState;
+import java.net.URI;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 class EtcdPodTest {
 
   private static final PodFiles NO_FILES = new PodFiles(new Kubectl(List.of("false")), "shop");
@@ -73,7 +75,8 @@ class EtcdPodTest {
                 .formatted(directory),
             "");
 
-    assertThat(state(pod).volume()).isEqualTo(new PodState.Volume(ephemeral, ephemeral ? "" : "c", ""));
+    assertThat(state(pod).volume())
+        .isEqualTo(new PodState.Volume(ephemeral, ephemeral ? "" : "c", ""));
   }
 
   @Test

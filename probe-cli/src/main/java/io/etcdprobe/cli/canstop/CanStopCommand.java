@@ -1,8 +1,5 @@
 package io.etcdprobe.cli.canstop;
 
-import io.etcdprobe.core.watch.pod.PodState;
-import io.etcdprobe.cli.common.UserShell;
-import io.etcdprobe.watch.kubernetes.Workload;
 import io.etcdprobe.cli.common.Choices;
 import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.common.Display;
@@ -13,6 +10,7 @@ import io.etcdprobe.cli.common.LibraryLogs;
 import io.etcdprobe.cli.common.ProbeCommand;
 import io.etcdprobe.cli.common.StopSignals;
 import io.etcdprobe.cli.common.UsageException;
+import io.etcdprobe.cli.common.UserShell;
 import io.etcdprobe.cli.gate.Handover;
 import io.etcdprobe.cli.gate.Holds;
 import io.etcdprobe.cli.gate.Reports;
@@ -27,6 +25,7 @@ import io.etcdprobe.core.canstop.StopAnswer;
 import io.etcdprobe.core.canstop.StopPurpose;
 import io.etcdprobe.core.canstop.StopVerdict;
 import io.etcdprobe.core.common.installation.Installation;
+import io.etcdprobe.core.watch.pod.PodState;
 import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.text.Style;
 import io.etcdprobe.export.text.canstop.StopText;
@@ -35,6 +34,7 @@ import io.etcdprobe.watch.discovery.LocalEndpoint;
 import io.etcdprobe.watch.discovery.LocalEtcd;
 import io.etcdprobe.watch.engine.CarrierWatchdog;
 import io.etcdprobe.watch.engine.ClusterProbe;
+import io.etcdprobe.watch.kubernetes.Workload;
 import io.etcdprobe.watch.live.loop.Canary;
 import io.etcdprobe.watch.live.loop.MemberSources;
 import io.etcdprobe.watch.live.loop.WatchOptions;
@@ -202,7 +202,10 @@ public final class CanStopCommand extends ProbeCommand {
     Workload pods = settings.pods();
     if (pods != null && member == null && !holding.release()) {
       throw new UsageException(
-          "name the member: " + pods.readings().pods().stream().map(PodState::member).collect(Collectors.joining(" or ")));
+          "name the member: "
+              + pods.readings().pods().stream()
+                  .map(PodState::member)
+                  .collect(Collectors.joining(" or ")));
     }
     boolean onlyAsks = !moveLeader && holding.time() == null && !holding.release();
     URI informed = pods != null && !pods.lacking().isEmpty() && onlyAsks ? pods.sidecar() : null;

@@ -1,6 +1,5 @@
 package io.etcdprobe.cli.check;
 
-import io.etcdprobe.watch.kubernetes.Workload;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.etcdprobe.cli.common.ResultOutput;
@@ -36,6 +35,7 @@ import io.etcdprobe.watch.discovery.LocalEndpoint;
 import io.etcdprobe.watch.discovery.LocalEtcd;
 import io.etcdprobe.watch.discovery.LocalMembers;
 import io.etcdprobe.watch.discovery.LogSource;
+import io.etcdprobe.watch.kubernetes.Workload;
 import io.etcdprobe.watch.live.loop.MemberSources;
 import io.etcdprobe.watch.live.loop.MetricsEndpoints;
 import java.io.IOException;

@@ -1,9 +1,5 @@
 package io.etcdprobe.cli.check;
 
-import java.nio.file.Files;
-import io.etcdprobe.export.text.check.PodText;
-import io.etcdprobe.core.common.text.Step;
-import io.etcdprobe.watch.kubernetes.Workload;
 import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.common.Deadline;
 import io.etcdprobe.cli.common.Display;
@@ -31,6 +27,7 @@ import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.explain.LookbackPeriod;
 import io.etcdprobe.core.explain.MemberLog;
@@ -41,6 +38,7 @@ import io.etcdprobe.export.monitor.CheckResult;
 import io.etcdprobe.export.report.CheckChapter;
 import io.etcdprobe.export.text.check.ClusterChecklist;
 import io.etcdprobe.export.text.check.PastText;
+import io.etcdprobe.export.text.check.PodText;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.client.access.ClientUrl;
 import io.etcdprobe.watch.client.http.SidecarHttp;
@@ -50,7 +48,9 @@ import io.etcdprobe.watch.discovery.LocalEndpoint;
 import io.etcdprobe.watch.discovery.LocalEtcd;
 import io.etcdprobe.watch.discovery.LogSource;
 import io.etcdprobe.watch.engine.ClusterProbe;
+import io.etcdprobe.watch.kubernetes.Workload;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -60,7 +60,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -318,7 +317,9 @@ public final class CheckCommand extends ProbeCommand {
 
   /** Starts to read the history. Returns null if only the present is checked. */
   private @Nullable PastCheck past(Settings settings) throws UsageException {
-    return looksBack() ? new PastCheck(history.start(), settings.local(), List.of(), period(), output.isBundle()) : null;
+    return looksBack()
+        ? new PastCheck(history.start(), settings.local(), List.of(), period(), output.isBundle())
+        : null;
   }
 
   private LookbackPeriod period() {
@@ -413,8 +414,12 @@ public final class CheckCommand extends ProbeCommand {
   private static CheckReport withPlugin(CheckReport report) {
     String home = System.getenv("HOME");
     boolean kubeconfig =
-        System.getenv("KUBECONFIG") != null || (home != null && Files.exists(Path.of(home, ".kube/config")));
-    Step plugin = Step.run("To check the etcd of the cluster in your kubeconfig instead", "kubectl etcd-probe check");
+        System.getenv("KUBECONFIG") != null
+            || (home != null && Files.exists(Path.of(home, ".kube/config")));
+    Step plugin =
+        Step.run(
+            "To check the etcd of the cluster in your kubeconfig instead",
+            "kubectl etcd-probe check");
     return kubeconfig ? report.withNext(Step.concat(List.of(plugin), report.next())) : report;
   }
 
@@ -437,9 +442,14 @@ public final class CheckCommand extends ProbeCommand {
       if (!report.provisional() || repeat == SIDECAR_REPEATS || stop.await(1, TimeUnit.SECONDS)) {
         CheckReport present =
             new ClusterChecklist(report).report(tool(), " through the sidecar at " + address);
-        return !looksBack() ? present
+        return !looksBack()
+            ? present
             : new PastCheck(
-                    SidecarAddress.history(address, cluster.access()), null, List.of(), period(), false)
+                    SidecarAddress.history(address, cluster.access()),
+                    null,
+                    List.of(),
+                    period(),
+                    false)
                 .lookBack(present, verdict, SidecarAddress.url(address, cluster.access()));
       }
     }

@@ -1,6 +1,5 @@
 package io.etcdprobe.cli.check;
 
-import io.etcdprobe.watch.kubernetes.Workload;
 import io.etcdprobe.cli.settings.HistoryOption;
 import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.check.PastJudge;
@@ -22,6 +21,7 @@ import io.etcdprobe.watch.discovery.LocalEtcd;
 import io.etcdprobe.watch.discovery.LogSource;
 import io.etcdprobe.watch.engine.ClusterProbe;
 import io.etcdprobe.watch.explain.local.LocalLog;
+import io.etcdprobe.watch.kubernetes.Workload;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,7 +46,9 @@ import org.jspecify.annotations.Nullable;
  */
 record PastCheck(
     HistoryOption.Reading history,
-    @Nullable LocalEtcd local, List<LogSource> podLogs, LookbackPeriod period,
+    @Nullable LocalEtcd local,
+    List<LogSource> podLogs,
+    LookbackPeriod period,
     boolean scrubbed) {
 
   private static final Set<String> HANGING = Set.of("hanging_seconds", "blocked_seconds");
@@ -58,7 +60,8 @@ record PastCheck(
     HistoryOption.Reading history =
         now -> {
           History week = Objects.requireNonNullElse(pods.history(), History.empty(now));
-          return new HistoryOption.Found(new History(now, week.intervals(), week.incidents()), null);
+          return new HistoryOption.Found(
+              new History(now, week.intervals(), week.incidents()), null);
         };
     return new PastCheck(history, null, pods.logs(), period, scrubbed);
   }

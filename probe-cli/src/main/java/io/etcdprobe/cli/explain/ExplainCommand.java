@@ -1,10 +1,5 @@
 package io.etcdprobe.cli.explain;
 
-import io.etcdprobe.cli.settings.KubernetesOptions;
-import io.etcdprobe.watch.explain.local.LocalLog;
-import java.util.Map;
-import io.etcdprobe.watch.kubernetes.Workload;
-import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.common.Display;
 import io.etcdprobe.cli.common.ExitStatus;
@@ -15,9 +10,11 @@ import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.common.UserShell;
 import io.etcdprobe.cli.common.Version;
 import io.etcdprobe.cli.settings.HistoryOption;
+import io.etcdprobe.cli.settings.KubernetesOptions;
 import io.etcdprobe.cli.settings.TimingOptions;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.explain.Explanation;
+import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.report.ExplainChapter;
 import io.etcdprobe.export.text.Style;
@@ -29,8 +26,10 @@ import io.etcdprobe.watch.client.parse.SourceException;
 import io.etcdprobe.watch.discovery.EtcdFinder;
 import io.etcdprobe.watch.discovery.Installations;
 import io.etcdprobe.watch.discovery.LogSource;
+import io.etcdprobe.watch.explain.local.LocalLog;
 import io.etcdprobe.watch.explain.local.LogTail;
 import io.etcdprobe.watch.explain.log.HistoryReader;
+import io.etcdprobe.watch.kubernetes.Workload;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.AccessDeniedException;
@@ -42,6 +41,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -131,7 +131,8 @@ public final class ExplainCommand extends ProbeCommand implements KubernetesOpti
     kubernetes = plugin;
   }
 
-  @Override public Integer call() throws Exception {
+  @Override
+  public Integer call() throws Exception {
     ZoneId ofZone = zone();
     HistoryReader.Given given = given(ofZone, Instant.now());
     try (ResultOutput<Explanation> file = output.open()) {
@@ -162,7 +163,8 @@ public final class ExplainCommand extends ProbeCommand implements KubernetesOpti
               : new HistoryReader(given);
       if (kubernetes != null) {
         readPods(kubernetes.workload(), reader);
-      } else if (sources.isEmpty() && !prometheus.given()) { readThisNode(reader);
+      } else if (sources.isEmpty() && !prometheus.given()) {
+        readThisNode(reader);
       } else if (history.given()) {
         readHistory(reader);
       }
@@ -194,7 +196,10 @@ public final class ExplainCommand extends ProbeCommand implements KubernetesOpti
     List<LogSource> logs = pods.logs();
     List<String> problems = LocalLog.feedAll(logs, false, reader);
     if (problems.size() == logs.size()) {
-      throw new ProbeException(logs.isEmpty() ? "no pod has started, so there is no log. Run check." : problems.getFirst());
+      throw new ProbeException(
+          logs.isEmpty()
+              ? "no pod has started, so there is no log. Run check."
+              : problems.getFirst());
     }
     problems.forEach(problem -> System.err.println("etcd-probe: " + problem));
     History recorded = pods.history();

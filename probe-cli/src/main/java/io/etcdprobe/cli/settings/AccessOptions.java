@@ -1,6 +1,5 @@
 package io.etcdprobe.cli.settings;
 
-import io.etcdprobe.watch.kubernetes.Workload;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.common.UserShell;
 import io.etcdprobe.fsync.ProbeException;
@@ -9,6 +8,7 @@ import io.etcdprobe.watch.client.access.AccessException;
 import io.etcdprobe.watch.client.access.Credentials;
 import io.etcdprobe.watch.discovery.LocalEtcd;
 import io.etcdprobe.watch.engine.ClusterProbe;
+import io.etcdprobe.watch.kubernetes.Workload;
 import io.etcdprobe.watch.live.loop.MemberSources;
 import io.etcdprobe.watch.live.loop.MetricsEndpoints;
 import io.etcdprobe.watch.live.loop.WatchOptions;
@@ -137,7 +137,8 @@ public final class AccessOptions implements KubernetesOptions.User {
    * @throws ProbeException if no endpoints are given and the search for the local member fails,
    *     because a permission is missing or there are several members
    */
-  public Settings settings(@Nullable String endpoints) throws ProbeException, UsageException, InterruptedException {
+  public Settings settings(@Nullable String endpoints)
+      throws ProbeException, UsageException, InterruptedException {
     if (kubernetes != null) {
       // etcdctl's variables on a workstation are probably meant for another cluster.
       Settings settings = settings(null, Map.of());
@@ -217,7 +218,8 @@ public final class AccessOptions implements KubernetesOptions.User {
       return new MemberSources(credentials(settings, true), timeout(), metricsAddresses(settings));
     }
     try {
-      return new MemberSources(Credentials.evenIfExpired(pods.access()), timeout(), pods.metricsEndpoints());
+      return new MemberSources(
+          Credentials.evenIfExpired(pods.access()), timeout(), pods.metricsEndpoints());
     } catch (AccessException unusable) {
       throw new ProbeException(String.valueOf(unusable.getMessage()), unusable);
     }
@@ -234,10 +236,16 @@ public final class AccessOptions implements KubernetesOptions.User {
               ? ClusterProbe.of(options, sources)
               // A member without a pod has no tunnel.
               : ClusterProbe.of(
-                      new WatchOptions(options.endpoints(), options.interval(), options.canary(), false, options.timing()),
+                      new WatchOptions(
+                          options.endpoints(),
+                          options.interval(),
+                          options.canary(),
+                          false,
+                          options.timing()),
                       sources)
                   .inPods(pods);
-      return builder.memberStopped(local != null && !local.running())
+      return builder
+          .memberStopped(local != null && !local.running())
           .onNode(settings.isLocal(options.endpoints().getFirst()))
           .installation(settings.installation(UserShell.get()));
     } catch (IllegalArgumentException refused) {
@@ -259,7 +267,8 @@ public final class AccessOptions implements KubernetesOptions.User {
     Workload pods = settings.pods();
     if (pods != null && !pods.lacking().isEmpty()) {
       throw new ProbeException(
-          pods.lacking() + " This command needs credentials, so pass --cacert, --cert and --key, or --user.");
+          pods.lacking()
+              + " This command needs credentials, so pass --cacert, --cert and --key, or --user.");
     }
     if (pods == null) {
       new ConnectionCheck(settings, sources, uris(settings)).run(false);

@@ -1,20 +1,20 @@
 package io.etcdprobe.cli.settings;
 
-import picocli.CommandLine.Option;
-import java.util.ArrayList;
-import io.etcdprobe.core.common.installation.Installation;
-import io.etcdprobe.watch.kubernetes.Kubectl;
-import java.util.List;
-import java.util.regex.Matcher;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.regex.Pattern;
-import io.etcdprobe.core.common.text.Step;
-import java.util.stream.Stream;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.common.UserShell;
+import io.etcdprobe.core.common.installation.Installation;
+import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.watch.kubernetes.Kubectl;
 import io.etcdprobe.watch.kubernetes.Workload;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
 
 /** The options of the kubectl plugin, which select a cluster in pods instead of endpoints. */
 public final class KubernetesOptions implements AutoCloseable {
@@ -54,11 +54,13 @@ public final class KubernetesOptions implements AutoCloseable {
     if (workload == null) {
       Matcher name = TARGET.matcher(target);
       if (!target.isEmpty() && !name.matches()) {
-        throw new UsageException("'" + target + "' is not a StatefulSet. Pass statefulset/NAME, or only -n NAMESPACE.");
+        throw new UsageException(
+            "'" + target + "' is not a StatefulSet. Pass statefulset/NAME, or only -n NAMESPACE.");
       }
       List<String> program = new ArrayList<>(List.of("kubectl"));
       program.addAll(cluster());
-      workload = Workload.find(new Kubectl(program), namespace, target.isEmpty() ? "" : name.group(1));
+      workload =
+          Workload.find(new Kubectl(program), namespace, target.isEmpty() ? "" : name.group(1));
     }
     return workload;
   }

@@ -113,7 +113,7 @@ public final class SettingOptions {
       } else if (value != null) {
         texts.put(setting, value.toString());
       } else if (option.command() != null) { // The kubectl plugin removes some options.
-ClusterConfig.of(option.command())
+        ClusterConfig.of(option.command())
             .value(setting)
             .ifPresent(text -> texts.put(setting, text));
       }

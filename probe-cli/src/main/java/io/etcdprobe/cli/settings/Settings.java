@@ -1,12 +1,11 @@
 package io.etcdprobe.cli.settings;
 
-import io.etcdprobe.export.text.check.PodText;
-import io.etcdprobe.watch.kubernetes.Workload;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.installation.Shell;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.export.text.SpellingSuggestion;
+import io.etcdprobe.export.text.check.PodText;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.client.access.Access;
 import io.etcdprobe.watch.client.access.ClientUrl;
@@ -15,6 +14,7 @@ import io.etcdprobe.watch.discovery.EtcdFinder;
 import io.etcdprobe.watch.discovery.Installations;
 import io.etcdprobe.watch.discovery.LocalEndpoint;
 import io.etcdprobe.watch.discovery.LocalEtcd;
+import io.etcdprobe.watch.kubernetes.Workload;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -77,8 +77,8 @@ public final class Settings {
   private @Nullable Password password;
   private String passwordOrigin = "";
   private @Nullable LocalEtcd local;
- private @Nullable Workload pods;
- private @Nullable KubernetesOptions kubernetes;
+  private @Nullable Workload pods;
+  private @Nullable KubernetesOptions kubernetes;
   private FileOpener opener = FileOpener.PLAIN;
   private boolean foundTls;
   private boolean unverified;
@@ -263,7 +263,9 @@ public final class Settings {
         variables.put(EtcdctlVariables.name(setting), value.text());
       }
     }
-    return kubernetes != null ? kubernetes.installation(options) : new Installations(EtcdFinder.SYSTEM, shell.connected(options, variables)).of(local);
+    return kubernetes != null
+        ? kubernetes.installation(options)
+        : new Installations(EtcdFinder.SYSTEM, shell.connected(options, variables)).of(local);
   }
 
   /** Returns whether the user named endpoints, by an option, a file or a variable. */
@@ -311,7 +313,8 @@ public final class Settings {
   /** Returns whether an endpoint is on this machine or belongs to the local member's container. */
   public boolean isLocal(URI endpoint) {
     ClientUrl url = ClientUrl.of(endpoint);
-    return (pods == null && LocalEndpoint.isLocal(url)) || (local != null && EtcdFinder.same(ClientUrl.of(local.endpoint()), url));
+    return (pods == null && LocalEndpoint.isLocal(url))
+        || (local != null && EtcdFinder.same(ClientUrl.of(local.endpoint()), url));
   }
 
   /**

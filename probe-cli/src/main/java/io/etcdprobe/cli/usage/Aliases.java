@@ -43,7 +43,9 @@ public final class Aliases {
 
   private void add(List<String> inherited) {
     command.preprocessor((words, _, _, _) -> {
-      if (!inherited.isEmpty() && MUST_BE_FIRST.contains(command.name()) && command.root().name().equals("etcd-probe")) {
+      if (!inherited.isEmpty()
+          && MUST_BE_FIRST.contains(command.name())
+          && command.root().name().equals("etcd-probe")) {
         throw mistake(
             "%1$s must come first. Put the options after it: etcd-probe %1$s OPTIONS"
                 .formatted(command.name()));

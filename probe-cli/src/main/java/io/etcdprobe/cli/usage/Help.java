@@ -76,14 +76,16 @@ public final class Help {
       String call = command.qualifiedName();
       return command.name().equals("can-stop")
           ? List.of(call + " -n milvus statefulset/etcd etcd-1")
-          : List.of(call + " # the control plane", call + " -n milvus statefulset/etcd # an application");
+          : List.of(
+              call + " # the control plane", call + " -n milvus statefulset/etcd # an application");
     }
     return List.of(usage(command).examples());
   }
 
   /** Returns a command's own notes, followed by the shared notes for its connection options. */
   public static List<String> notes(CommandSpec command) {
-    List<String> notes = new ArrayList<>(isPlugin(command) ? List.of() : List.of(command.usageMessage().footer()));
+    List<String> notes =
+        new ArrayList<>(isPlugin(command) ? List.of() : List.of(command.usageMessage().footer()));
     if (command.optionsMap().containsKey("--password") && !isPlugin(command)) {
       notes.add(
           "As in etcdctl, you can set ETCDCTL_ENDPOINTS, ETCDCTL_CACERT, ETCDCTL_CERT, ETCDCTL_KEY,"
@@ -104,9 +106,7 @@ public final class Help {
 
   private static String render(CommandSpec command, boolean full) {
     Map<String, IHelpSectionRenderer> sections = new LinkedHashMap<>();
-    sections.put(
-        "description",
-        help -> description(help, full));
+    sections.put("description", help -> description(help, full));
     sections.put("examples", _ -> alignedExamples(command));
     if (command.subcommands().isEmpty()) {
       sections.put("synopsis", help -> "\nUsage: " + help.synopsis(0));
@@ -135,7 +135,9 @@ public final class Help {
   private static String description(CommandLine.Help help, boolean full) {
     // The rest is about what a command does on a node.
     String rest = isPlugin(help.commandSpec()) ? "(?s)\\n.*" : "(?s)\\n\\n.*";
-    return full && !isPlugin(help.commandSpec()) ? help.description() : help.description().replaceFirst(rest, "\n");
+    return full && !isPlugin(help.commandSpec())
+        ? help.description()
+        : help.description().replaceFirst(rest, "\n");
   }
 
   private static String alignedExamples(CommandSpec command) {

@@ -14,8 +14,8 @@ public enum Topic implements Keyed {
   CERTIFICATES("Certificates"),
   SETTINGS("Settings"),
   CLOCK("Clock"),
- PODS("Pods"),
- ACCESS("Access"),
+  PODS("Pods"),
+  ACCESS("Access"),
   EARLIER("Earlier"),
   RISK("Risk"),
   HISTORY("History"),
@@ -88,8 +88,9 @@ public enum Topic implements Keyed {
           CLOCK,
           CONFIGURATION,
           PORT_IN_USE,
-          JOIN_FAILED -> SETTINGS;
- case SHARED_NODE, EPHEMERAL_DATA -> SETTINGS;
+          JOIN_FAILED ->
+          SETTINGS;
+      case SHARED_NODE, EPHEMERAL_DATA -> SETTINGS;
     };
   }
 }

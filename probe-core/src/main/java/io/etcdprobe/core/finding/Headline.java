@@ -61,8 +61,8 @@ public record Headline(String title, Optional<Finding> finding) {
   /**
    * Returns the finding to act on first, which is the most severe one. At equal severity, a finding
    * about a member comes before a finding about the cluster. A cluster problem is usually the
-   * result of a member's problem. CPU steal is last among the members' findings, because it can last
-   * for weeks without harm.
+   * result of a member's problem. CPU steal is last among the members' findings, because it can
+   * last for weeks without harm.
    */
   private static Optional<Finding> lead(List<Finding> findings) {
     return findings.stream()
@@ -87,7 +87,8 @@ public record Headline(String title, Optional<Finding> finding) {
     String member = doubt.member();
     return switch (doubt.kind()) {
       case PROXY -> "The endpoint is a proxy, which hides the members";
-      case TUNNEL -> "Responses from " + member + " are late or missing, possibly because of the port-forward";
+      case TUNNEL ->
+          "Responses from " + member + " are late or missing, possibly because of the port-forward";
       case NO_RESPONSE ->
           report.respondingCount() == 0 ? "No member is responding" : member + " is not responding";
       case TESTS_FAIL -> failedTests(report.of(member));

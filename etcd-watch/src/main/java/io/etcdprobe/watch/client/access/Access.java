@@ -53,7 +53,8 @@ public record Access(
     @Nullable String password,
     @Nullable Path passwordFile,
     FileOpener opener,
-    boolean verifiesServer, NameService names) {
+    boolean verifiesServer,
+    NameService names) {
 
   /** The default settings, which use no client certificate and no user, and trust the JDK's CAs. */
   public static final Access PLAIN = new Access(null, null, null, null, null, null);
@@ -83,7 +84,17 @@ public record Access(
       @Nullable String password,
       @Nullable Path passwordFile,
       FileOpener opener) {
-    this(trustedCa, certificate, key, serverName, user, password, passwordFile, opener, true, NameService.SYSTEM);
+    this(
+        trustedCa,
+        certificate,
+        key,
+        serverName,
+        user,
+        password,
+        passwordFile,
+        opener,
+        true,
+        NameService.SYSTEM);
   }
 
   /** Creates settings with a fixed password instead of a password file. */
@@ -102,13 +113,23 @@ public record Access(
    * etcd, so that they do not receive the etcd password.
    */
   public Access certificates() {
-    return new Access(trustedCa, certificate, key, null, null, null, null, opener, verifiesServer, names);
+    return new Access(
+        trustedCa, certificate, key, null, null, null, null, opener, verifiesServer, names);
   }
 
   /** Returns a copy that accepts any server certificate. */
   public Access unverified() {
     return new Access(
-        trustedCa, certificate, key, serverName, user, password, passwordFile, opener, false, names);
+        trustedCa,
+        certificate,
+        key,
+        serverName,
+        user,
+        password,
+        passwordFile,
+        opener,
+        false,
+        names);
   }
 
   void requirePairs() throws AccessException {

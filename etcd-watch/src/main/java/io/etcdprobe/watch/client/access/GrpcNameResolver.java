@@ -5,7 +5,6 @@ import io.grpc.NameResolver;
 import io.grpc.Status;
 import io.grpc.StatusOr;
 import io.grpc.SynchronizationContext;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
@@ -56,12 +55,9 @@ public final class GrpcNameResolver extends NameResolver.Factory {
   private StatusOr<List<EquivalentAddressGroup>> addresses() {
     try {
       List<InetSocketAddress> addresses = names.route(url);
-count = Math.max(1, addresses.size());
-      return StatusOr.fromValue(
-          addresses.stream()
-              
-              .map(EquivalentAddressGroup::new)
-              .toList());
+      count = Math.max(1, addresses.size());
+      return StatusOr.fromValue(addresses.stream().map(EquivalentAddressGroup::new).toList());
+
     } catch (UnknownHostException | RuntimeException failed) {
       return StatusOr.fromStatus(
           Status.UNAVAILABLE

@@ -1,11 +1,11 @@
 package io.etcdprobe.watch.client.access;
 
-import java.net.InetSocketAddress;
-import org.jspecify.annotations.Nullable;
 import io.etcdprobe.core.member.ReadError;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Resolves host names. A lookup may be slow and cannot be canceled. */
 @FunctionalInterface

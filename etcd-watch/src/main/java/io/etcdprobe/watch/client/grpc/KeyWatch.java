@@ -12,7 +12,6 @@ import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.watch.client.access.ClientUrl;
 import io.etcdprobe.watch.client.access.Credentials;
 import io.etcdprobe.watch.client.access.Identity;
-import io.etcdprobe.watch.client.access.NameService;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.Deadline;
@@ -114,7 +113,8 @@ public final class KeyWatch {
     this.url = ClientUrl.of(endpoint);
     this.credentials = credentials;
     this.timeout = timeout;
-    this.channels = new ChannelFactory(url, credentials, timeout, threads, credentials.access().names());
+    this.channels =
+        new ChannelFactory(url, credentials, timeout, threads, credentials.access().names());
     this.login = new AuthToken(credentials);
     this.bytes = bytes;
   }

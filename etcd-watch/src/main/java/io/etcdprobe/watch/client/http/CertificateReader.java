@@ -1,8 +1,8 @@
 package io.etcdprobe.watch.client.http;
 
-import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.member.Certificate;
+import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.ReadError.Kind;
 import io.etcdprobe.watch.client.access.ClientUrl;
 import io.etcdprobe.watch.client.access.Credentials;
@@ -10,7 +10,6 @@ import io.etcdprobe.watch.client.access.HostResolver;
 import io.etcdprobe.watch.client.access.NameService;
 import io.etcdprobe.watch.client.parse.SourceException;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.UnknownHostException;
@@ -81,7 +80,8 @@ public final class CertificateReader {
     throw new SourceException(Kind.TLS, location + ": " + failure);
   }
 
-  private void handshake(ClientUrl url, InetSocketAddress address, Recorder recorder) throws IOException {
+  private void handshake(ClientUrl url, InetSocketAddress address, Recorder recorder)
+      throws IOException {
     try (Socket socket = new Socket()) {
       int millis = Math.clamp(timeout.toMillis(), 1, Integer.MAX_VALUE);
       socket.connect(address, millis);

@@ -1,10 +1,10 @@
 package io.etcdprobe.watch.client.http;
 
-import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.HealthReading;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.member.RaftReading;
+import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.ReadError.Kind;
 import io.etcdprobe.core.member.V2Store;
 import io.etcdprobe.watch.client.access.ClientUrl;
@@ -18,7 +18,6 @@ import io.etcdprobe.watch.client.parse.MetricsParser;
 import io.etcdprobe.watch.client.parse.MetricsReadings;
 import io.etcdprobe.watch.client.parse.SourceException;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
 import java.net.URI;
@@ -60,7 +59,8 @@ public final class MemberHttp implements AutoCloseable {
 
   /** Additional header lines for every request, each ending with CRLF. */
   private final String headers;
- private final @Nullable ReadError refusal;
+
+  private final @Nullable ReadError refusal;
 
   private final Connections connections = new Connections();
   private final DebugVarsParser variables = new DebugVarsParser();
@@ -110,7 +110,7 @@ public final class MemberHttp implements AutoCloseable {
     this.host = new HostResolver(this.endpoint, names);
     this.timeout = timeout;
     this.headers = headers;
- this.refusal = names.refusal(this.endpoint);
+    this.refusal = names.refusal(this.endpoint);
   }
 
   /**
@@ -226,7 +226,8 @@ public final class MemberHttp implements AutoCloseable {
     if (refusal != null) {
       throw new SourceException(refusal.kind(), refusal.reason());
     }
-    try { return answer(path, reading, System.nanoTime() + timeout.toNanos());
+    try {
+      return answer(path, reading, System.nanoTime() + timeout.toNanos());
     } catch (SourceException fault) {
       throw fault.at(endpoint + path);
     } catch (IOException closed) {
@@ -354,7 +355,8 @@ public final class MemberHttp implements AutoCloseable {
     host.answered(address);
   }
 
-  private List<InetSocketAddress> addresses(long deadline) throws SourceException, InterruptedException {
+  private List<InetSocketAddress> addresses(long deadline)
+      throws SourceException, InterruptedException {
     try {
       return host.addresses(deadline - System.nanoTime());
     } catch (TimeoutException noAddress) {

@@ -1,8 +1,5 @@
 package io.etcdprobe.watch.explain.local;
 
-import java.util.ArrayList;
-import java.util.Optional;
-import java.time.ZoneOffset;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.MemberLog;
@@ -12,9 +9,12 @@ import io.etcdprobe.watch.discovery.LogSource;
 import io.etcdprobe.watch.explain.log.HistoryReader;
 import java.time.Duration;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,10 +57,12 @@ public record LocalLog(
    *
    * @param names the names of the members, by ID
    */
-  public static MemberLog ofAll(List<LogSource> sources, Map<String, String> names, boolean scrubbed)
+  public static MemberLog ofAll(
+      List<LogSource> sources, Map<String, String> names, boolean scrubbed)
       throws InterruptedException {
     HistoryReader reader =
-        new HistoryReader(new HistoryReader.Given(ZoneOffset.UTC, Long.MIN_VALUE, Long.MAX_VALUE, null));
+        new HistoryReader(
+            new HistoryReader.Given(ZoneOffset.UTC, Long.MIN_VALUE, Long.MAX_VALUE, null));
     List<String> problems = feedAll(sources, scrubbed, reader);
     reader.identify("", names);
     return new MemberLog(
@@ -75,8 +77,8 @@ public record LocalLog(
    *
    * @return why some could not be read, in one line each
    */
-  public static List<String> feedAll(List<LogSource> sources, boolean scrubbed, HistoryReader reader)
-      throws InterruptedException {
+  public static List<String> feedAll(
+      List<LogSource> sources, boolean scrubbed, HistoryReader reader) throws InterruptedException {
     List<String> problems = new ArrayList<>();
     for (LogSource source : sources) {
       LogTail tail = LogTail.read(source, REMOTE_LIMIT);

@@ -1,6 +1,5 @@
 package io.etcdprobe.watch.live.loop;
 
-import java.net.InetSocketAddress;
 import io.etcdprobe.core.member.ApiServerKeys;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.member.ReadError;
@@ -11,6 +10,7 @@ import io.etcdprobe.watch.client.access.HostResolver;
 import io.etcdprobe.watch.client.access.NameService;
 import io.etcdprobe.watch.live.timer.SleepClock;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -173,7 +173,9 @@ final class KubernetesSampler implements AutoCloseable {
     }
     List<InetAddress> addresses;
     try {
-      addresses = new HostResolver(url, names).addresses(LOOKUP_TIMEOUT_NANOS).stream().map(InetSocketAddress::getAddress).toList();
+      addresses =
+          new HostResolver(url, names)
+              .addresses(LOOKUP_TIMEOUT_NANOS).stream().map(InetSocketAddress::getAddress).toList();
     } catch (UnknownHostException | TimeoutException unresolved) {
       addresses = known == null ? List.of() : known.addresses();
     }

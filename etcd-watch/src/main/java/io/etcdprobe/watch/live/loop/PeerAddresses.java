@@ -1,6 +1,5 @@
 package io.etcdprobe.watch.live.loop;
 
-import java.net.InetSocketAddress;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.watch.sidecar.PeerConnection;
 import io.etcdprobe.core.watch.sidecar.PeerReading;
@@ -10,6 +9,7 @@ import io.etcdprobe.watch.client.access.ClientUrl;
 import io.etcdprobe.watch.client.access.HostResolver;
 import io.etcdprobe.watch.client.access.NameService;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.net.UnknownHostException;
@@ -97,7 +97,8 @@ final class PeerAddresses {
     for (String text : member.peerUrls()) {
       try {
         ClientUrl url = ClientUrl.of(text);
-        for (InetSocketAddress address : new HostResolver(url, names).addresses(LOOKUP_TIMEOUT_NANOS)) {
+        for (InetSocketAddress address :
+            new HostResolver(url, names).addresses(LOOKUP_TIMEOUT_NANOS)) {
           hostPorts.add(new HostPort(plain(address.getAddress()), url.port()));
         }
       } catch (IllegalArgumentException | UnknownHostException | TimeoutException unknown) {

@@ -1,6 +1,5 @@
 package io.etcdprobe.watch.client.access;
 
-import java.net.InetSocketAddress;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -10,6 +9,7 @@ import io.etcdprobe.watch.client.http.MemberHttp;
 import io.etcdprobe.watch.client.parse.MetricsParser;
 import io.etcdprobe.watch.client.parse.SourceException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -28,7 +28,8 @@ class HostResolverTest {
     return new InetSocketAddress(address, 2379);
   }
 
-  @Test void returnsLastConnectedAddressFirst() throws Exception {
+  @Test
+  void returnsLastConnectedAddressFirst() throws Exception {
     HostResolver host =
         new HostResolver(ClientUrl.of("http://etcd_2:2379"), name -> List.of(ONE, TWO));
     assertThat(host.addresses(LONG)).containsExactly(at(ONE), at(TWO));

@@ -1,16 +1,16 @@
 package io.etcdprobe.export.text.check;
 
-import io.etcdprobe.core.check.CheckReport.Item;
-import java.util.ArrayList;
 import io.etcdprobe.core.check.CheckReport;
-import java.util.List;
+import io.etcdprobe.core.check.CheckReport.Item;
+import io.etcdprobe.core.check.Topic;
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.text.Plural;
+import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.watch.pod.PodReadings;
 import io.etcdprobe.core.watch.pod.PodState;
-import io.etcdprobe.core.common.limit.Status;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Stream;
-import io.etcdprobe.core.check.Topic;
-import io.etcdprobe.core.common.text.WordList;
 
 /** Describes the pods of a cluster that was checked through kubectl. */
 public final class PodText {
@@ -21,7 +21,8 @@ public final class PodText {
   public static String place(PodReadings readings) {
     return readings.statefulSet().isEmpty()
         ? " in the control plane's pods"
-        : " in statefulset/%s (namespace %s)".formatted(readings.statefulSet(), readings.namespace());
+        : " in statefulset/%s (namespace %s)"
+            .formatted(readings.statefulSet(), readings.namespace());
   }
 
   /** Returns a sentence on where the credentials come from, or "" if none are needed. */
@@ -70,9 +71,13 @@ public final class PodText {
         .filter(name -> !name.isEmpty())
         .distinct()
         .forEach(name -> parts.add("storage class " + name));
-    parts.add(readings.sidecars().isEmpty() ? "no sidecar" : Plural.of(readings.sidecars().size(), "sidecar"));
+    parts.add(
+        readings.sidecars().isEmpty()
+            ? "no sidecar"
+            : Plural.of(readings.sidecars().size(), "sidecar"));
     // The findings decide the status. A pod that serves requests may not have been probed yet.
-    Status status = ready < pods.size() && overall.compareTo(Status.WARNING) >= 0 ? Status.WARNING : Status.OK;
+    Status status =
+        ready < pods.size() && overall.compareTo(Status.WARNING) >= 0 ? Status.WARNING : Status.OK;
     return new Item(Topic.PODS, status, String.join(", ", parts));
   }
 }

@@ -27,14 +27,16 @@ record EtcdctlCall(Installation here) {
       // A snapshot would stay in the container.
       return here.etcdctl().isEmpty() || arguments.contains("snapshot")
           ? inWords(step, arguments)
-          : new KubectlCall(here).etcdctl(step.text(), new TreeMap<>(here.shell().etcdctl()), arguments);
-    } else if (!here.etcdctl().isEmpty()) { call = onNode(step.text(), variables);
+          : new KubectlCall(here)
+              .etcdctl(step.text(), new TreeMap<>(here.shell().etcdctl()), arguments);
+    } else if (!here.etcdctl().isEmpty()) {
+      call = onNode(step.text(), variables);
     } else if (canEnter() && !arguments.contains("snapshot")) {
       // A snapshot would stay in the container.
       call = inContainer(step.text(), variables);
     } else {
       return inWords(step, arguments);
-}
+    }
     return call.withCommand(Stream.concat(call.command().stream(), arguments.stream()).toList());
   }
 

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param log the command that prints the member's log; empty if unknown
  * @param flags the file that has the member's settings; null if unknown
  * @param dataDirectory the member's data directory; empty if unknown
- * @param etcdctl how to call etcdctl outside of a container; empty if this machine has none. For the kubectl plugin, it is the pod to call it in
+ * @param etcdctl how to call etcdctl outside of a container; empty if this machine has none. For
+ *     the kubectl plugin, it is the pod to call it in
  * @param measured whether the steps come from measuring the member just now
  * @param traits what else is known about the member and its cluster
  */
@@ -128,7 +129,8 @@ public record Installation(
     if (shell.user() == Shell.User.KUBECTL) {
       return this;
     }
-    if (!member.isEmpty()) { String known = Objects.requireNonNullElse(name, member);
+    if (!member.isEmpty()) {
+      String known = Objects.requireNonNullElse(name, member);
       return new Installation(
           kind,
           known,
@@ -154,7 +156,9 @@ public record Installation(
     List<Step> fitted = new ArrayList<>();
     for (Step step : steps) {
       for (Step each : lookUp(forClusterSize(step))) {
-        (shell.user() == Shell.User.KUBECTL ? new KubectlCall(this).fit(each) : shell.fit(locate(each)))
+        (shell.user() == Shell.User.KUBECTL
+                ? new KubectlCall(this).fit(each)
+                : shell.fit(locate(each)))
             .filter(next -> fitted.stream().noneMatch(earlier -> repeats(next, earlier)))
             .ifPresent(fitted::add);
       }
@@ -282,7 +286,7 @@ public record Installation(
 
   /** Returns a command of the table, with this installation's names. */
   List<String> fill(String template, String name) {
-    
+
     Step command = Step.of("");
     for (String word : template.split(" ", -1)) {
       String filled =

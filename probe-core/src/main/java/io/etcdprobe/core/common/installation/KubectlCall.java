@@ -1,12 +1,12 @@
 package io.etcdprobe.core.common.installation;
 
+import io.etcdprobe.core.common.text.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import io.etcdprobe.core.common.text.Step;
 import java.util.stream.Stream;
 
 /**
@@ -20,7 +20,8 @@ record KubectlCall(Installation here) {
 
   /** Returns the step as it runs there. Returns empty if nothing useful is left of it. */
   Optional<Step> fit(Step given) {
-    Step step = given.withText(given.text().replace(" " + Shell.RUNBOOK, " " + here.shell().runbook()));
+    Step step =
+        given.withText(given.text().replace(" " + Shell.RUNBOOK, " " + here.shell().runbook()));
     List<String> words = step.command().stream().dropWhile("sudo"::equals).toList();
     if (words.isEmpty()) {
       return Optional.of(step);
@@ -48,11 +49,14 @@ record KubectlCall(Installation here) {
     command.addAll(words);
     // explain reads logs, and has no credentials.
     here.shell().options().stream()
-        .takeWhile(word -> !words.contains("explain") || !word.matches("--(cacert|cert|server-name|user)"))
+        .takeWhile(
+            word -> !words.contains("explain") || !word.matches("--(cacert|cert|server-name|user)"))
         .forEach(command::add);
     call = call.withCommand(command);
     String node = step.node();
-    boolean lacksMember = words.get(1).equals("can-stop") && words.stream().skip(2).allMatch(word -> word.startsWith("-"));
+    boolean lacksMember =
+        words.get(1).equals("can-stop")
+            && words.stream().skip(2).allMatch(word -> word.startsWith("-"));
     return lacksMember ? call.value(node == null || node.contains(" ") ? "MEMBER" : node) : call;
   }
 

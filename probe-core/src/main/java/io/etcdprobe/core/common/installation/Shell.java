@@ -55,8 +55,7 @@ public record Shell(
 
   private static final String SUDO = "sudo";
   private static final Set<String> SEPARATORS = Set.of("|", "&&", ";");
-  static final Set<String> CONNECTING =
-      Set.of("check", "watch", "top", "can-stop", "defrag");
+  static final Set<String> CONNECTING = Set.of("check", "watch", "top", "can-stop", "defrag");
 
   /** Matches a last sentence that only introduces a command. */
   private static final Pattern INTRODUCTION = Pattern.compile("(^|(?<=\\.) )To [^.]*$");

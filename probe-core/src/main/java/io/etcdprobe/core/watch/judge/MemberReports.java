@@ -76,7 +76,9 @@ final class MemberReports {
         reachable(member, window.nowNanos()),
         status != null ? status.version() : metrics == null ? "" : metrics.serverVersion(),
         raft != null ? raft.term() : status == null ? 0 : status.term(),
-        status != null ? status.dbBytes() : metrics == null ? 0 : bytes(metrics.value(EtcdMetric.DB_SIZE)),
+        status != null
+            ? status.dbBytes()
+            : metrics == null ? 0 : bytes(metrics.value(EtcdMetric.DB_SIZE)),
         quota(metrics, status),
         latencies,
         errors,

@@ -1,12 +1,12 @@
 package io.etcdprobe.core.watch.pod;
 
-import java.util.ArrayList;
+import io.etcdprobe.core.common.stall.StallReason;
+import io.etcdprobe.core.common.stall.WaitReason;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
+import java.util.ArrayList;
 import java.util.List;
-import io.etcdprobe.core.common.stall.StallReason;
-import io.etcdprobe.core.common.text.Step;
-import io.etcdprobe.core.common.stall.WaitReason;
 
 /**
  * Builds the steps that change a member's pod. A new template restarts all members, which ends the
@@ -43,7 +43,9 @@ record PodAdvice(PodReadings readings, PodState pod) {
     }
     if (finding.cause() == Cause.UNRESPONSIVE) {
       return finding.withAdvice(
-          Step.concat(List.of(Step.readLog("See what it logs", finding.member())), sidecar("what etcd waits for")));
+          Step.concat(
+              List.of(Step.readLog("See what it logs", finding.member())),
+              sidecar("what etcd waits for")));
     }
     if ((finding.cause() != Cause.DISK_SLOW && finding.cause() != Cause.DISK_STALL)
         || !finding.contributors().isEmpty()) {
@@ -52,7 +54,9 @@ record PodAdvice(PodReadings readings, PodState pod) {
     PodState.Volume volume = pod.volume();
     String storage = volume == null ? "" : volume.storageClass();
     List<Step> steps = new ArrayList<>();
-    finding.advice().stream().filter(step -> step.action() == Step.Action.MOVE_LEADER).forEach(steps::add);
+    finding.advice().stream()
+        .filter(step -> step.action() == Step.Action.MOVE_LEADER)
+        .forEach(steps::add);
     steps.add(
         Step.of(
             "Check the volume%s for throttling, or use a faster storage class%s."
@@ -76,7 +80,8 @@ record PodAdvice(PodReadings readings, PodState pod) {
   List<Step> describe() {
     return List.of(
         pod.phase() == PodState.Phase.MISSING
-            ? inNamespace("See why it is not created", "describe statefulset", readings.statefulSet())
+            ? inNamespace(
+                "See why it is not created", "describe statefulset", readings.statefulSet())
             : inNamespace("See its events", "describe pod", pod.name()));
   }
 
@@ -102,9 +107,12 @@ record PodAdvice(PodReadings readings, PodState pod) {
     String patch =
         "{\"spec\":{\"containers\":[{\"name\":\"%s\",\"resources\":{\"limits\":%s%s}}]}}"
             .formatted(
-                pod.container(), amount, pod.limits().guaranteed() ? ",\"requests\":" + amount : "");
+                pod.container(),
+                amount,
+                pod.limits().guaranteed() ? ",\"requests\":" + amount : "");
     return List.of(
-        inNamespace("Raise its " + title + " limit (needs Kubernetes 1.33)", "patch pod", pod.name())
+        inNamespace(
+                "Raise its " + title + " limit (needs Kubernetes 1.33)", "patch pod", pod.name())
             .words("--subresource resize --patch")
             .value(patch),
         Step.of("When all members are up, raise it in the chart or StatefulSet too."));

@@ -1,39 +1,40 @@
 package io.etcdprobe.core.watch.pod;
 
-import io.etcdprobe.core.finding.Impact;
-import java.util.ArrayList;
-import io.etcdprobe.core.finding.Cause;
-import io.etcdprobe.core.watch.window.ClusterWindow;
-import java.util.Comparator;
-import io.etcdprobe.core.finding.Doubt;
-import java.time.Duration;
-import io.etcdprobe.core.member.EtcdMetric;
-import io.etcdprobe.core.finding.Evidence;
-import io.etcdprobe.core.finding.Finding;
-import io.etcdprobe.core.member.HealthReading;
 import io.etcdprobe.core.common.latency.LatencyText;
-import java.util.List;
-import io.etcdprobe.core.watch.window.Lookback;
-import io.etcdprobe.core.watch.window.MemberWindow;
-import io.etcdprobe.core.member.MetricsReading;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.Optional;
-import io.etcdprobe.core.watch.fact.PeerReachability;
-import java.util.function.Predicate;
-import io.etcdprobe.core.member.ReadResult;
-import java.util.Set;
-import io.etcdprobe.core.finding.Severity;
-import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
+import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.text.Step;
-import java.util.stream.Stream;
-import io.etcdprobe.core.watch.Thresholds;
-import io.etcdprobe.core.common.latency.ValueText;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Doubt;
+import io.etcdprobe.core.finding.Evidence;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Impact;
+import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.member.EtcdMetric;
+import io.etcdprobe.core.member.HealthReading;
+import io.etcdprobe.core.member.MetricsReading;
+import io.etcdprobe.core.member.ReadResult;
+import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.core.watch.fact.PeerReachability;
+import io.etcdprobe.core.watch.pod.PodReadings.LoggedExit;
 import io.etcdprobe.core.watch.pod.PodState.Phase;
 import io.etcdprobe.core.watch.pod.PodState.Volume;
-import io.etcdprobe.core.watch.pod.PodReadings.LoggedExit;
+import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Completes a report that was measured through port-forwards with the state of the pods and with
  * their sidecars' findings (decision 0066).
@@ -66,7 +67,8 @@ public record PodJudge(PodReadings readings, ClusterWindow window, Duration look
   private static final Duration RESTARTING = Duration.ofMinutes(2);
 
   private static final Set<Impact.Effect> DELAYS =
-      Set.of(Impact.Effect.MEMBER_DELAYS, Impact.Effect.LEADER_DELAYS, Impact.Effect.CLUSTER_DELAYS);
+      Set.of(
+          Impact.Effect.MEMBER_DELAYS, Impact.Effect.LEADER_DELAYS, Impact.Effect.CLUSTER_DELAYS);
 
   private static final String SOURCE = "pod status";
 
@@ -99,7 +101,9 @@ public record PodJudge(PodReadings readings, ClusterWindow window, Duration look
         discountTunnel(pod, member, own, open);
       }
       killedRecently(pod, name).ifPresent(own::add);
-      own.forEach(each -> findings.add(new PodAdvice(readings, pod).fit(tunneled ? withoutOurLatency(each) : each)));
+      own.forEach(each ->
+          findings.add(
+              new PodAdvice(readings, pod).fit(tunneled ? withoutOurLatency(each) : each)));
       doubts.addAll(open);
     }
     findings.addAll(placement());
@@ -127,7 +131,9 @@ public record PodJudge(PodReadings readings, ClusterWindow window, Duration look
     }
     PodState.Exit exit = pod.exit();
     return !pod.phase().runs()
-        || (exit != null && age(exit).compareTo(RESTARTING) < 0 && (member == null || failed(member)))
+        || (exit != null
+            && age(exit).compareTo(RESTARTING) < 0
+            && (member == null || failed(member)))
         || (pod.phase() == Phase.NOT_READY
             && own.stream().anyMatch(each -> each.cause() == Cause.MEMBER_DOWN));
   }
@@ -262,7 +268,8 @@ public record PodJudge(PodReadings readings, ClusterWindow window, Duration look
             Finding.worst(effects) == Status.CRITICAL ? Severity.CRITICAL : Severity.WARNING,
             worst.map(Finding::since).orElse(window.now()),
             "etcd uses %s of its CPU limit of %s"
-                .formatted(ValueText.percent(Math.min(1, cpus / limit)), PodAdvice.millicores(limit)),
+                .formatted(
+                    ValueText.percent(Math.min(1, cpus / limit)), PodAdvice.millicores(limit)),
             List.of(
                 new Evidence("etcd_cpus", cpus, EtcdMetric.CPU_SECONDS),
                 new Evidence("cpu_limit", limit, SOURCE)),
@@ -304,7 +311,13 @@ public record PodJudge(PodReadings readings, ClusterWindow window, Duration look
     return impact == null || !DELAYS.contains(impact.effect())
         ? finding
         : finding.withImpact(
-            new Impact(impact.effect(), 0, impact.apiServer(), impact.kubernetes(), impact.requestTimeoutNanos(), impact.patroni()));
+            new Impact(
+                impact.effect(),
+                0,
+                impact.apiServer(),
+                impact.kubernetes(),
+                impact.requestTimeoutNanos(),
+                impact.patroni()));
   }
 
   /** Returns whether a finding rests on our timing. The member itself counts late heartbeats. */
@@ -322,7 +335,8 @@ public record PodJudge(PodReadings readings, ClusterWindow window, Duration look
           ofCluster(
               Cause.EPHEMERAL_DATA,
               Severity.WARNING,
-              "the data is on an emptyDir or in the container, so deleting a pod deletes its data"));
+              "the data is on an emptyDir or in the container, so deleting a pod deletes its"
+                  + " data"));
     }
     List<PodState> together = PodReadings.onOneNode(pods);
     if (!together.isEmpty()) {
@@ -335,13 +349,21 @@ public record PodJudge(PodReadings readings, ClusterWindow window, Duration look
                       together.size(),
                       pods.size(),
                       together.getFirst().node(),
-                      readings.singleNode() ? "the only node" : "so the quorum fails with that node")));
+                      readings.singleNode()
+                          ? "the only node"
+                          : "so the quorum fails with that node")));
     }
     return findings;
   }
 
   private Finding ofCluster(Cause cause, Severity severity, String text) {
     return new Finding(
-        Finding.CLUSTER, cause, severity, window.now(), text, List.of(), cause.advice(Finding.CLUSTER));
+        Finding.CLUSTER,
+        cause,
+        severity,
+        window.now(),
+        text,
+        List.of(),
+        cause.advice(Finding.CLUSTER));
   }
 }

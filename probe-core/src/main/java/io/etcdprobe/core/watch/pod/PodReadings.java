@@ -1,11 +1,11 @@
 package io.etcdprobe.core.watch.pod;
 
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
-import java.util.stream.Collectors;
+import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
 import java.util.List;
 import java.util.Map;
-import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
-import io.etcdprobe.core.common.text.Step;
+import java.util.stream.Collectors;
 
 /**
  * All that was read about a cluster through Kubernetes, apart from the members' own responses.

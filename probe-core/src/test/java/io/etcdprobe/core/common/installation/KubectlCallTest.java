@@ -1,11 +1,13 @@
 package io.etcdprobe.core.common.installation;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.etcdprobe.core.common.text.HostCommand;
+import io.etcdprobe.core.common.text.Step;
 import java.util.List;
 import java.util.Map;
-import io.etcdprobe.core.common.text.Step;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+
 class KubectlCallTest {
 
   private static List<String> commands(String statefulSet, Step... steps) {
@@ -21,7 +23,8 @@ class KubectlCallTest {
     List<Step> fitted = pods.fit(List.of(steps));
     assertThat(pods.fit(fitted)).as("fitted again").isEqualTo(fitted);
     return fitted.stream()
-        .map(step -> String.join(" ", step.command()) + (step.node() == null ? "" : " on " + step.node()))
+        .map(step ->
+            String.join(" ", step.command()) + (step.node() == null ? "" : " on " + step.node()))
         .toList();
   }
 
@@ -42,7 +45,9 @@ class KubectlCallTest {
   @Test
   void runsEtcdctlInAPodThatIsUpAndLetsItAskForThePassword() {
     assertThat(commands("shop/etcd", Step.etcdctl("List them", "member list")))
-        .containsExactly("kubectl --context prod exec -it --namespace shop etcd-2 -- etcdctl --user root member list");
+        .containsExactly(
+            "kubectl --context prod exec -it --namespace shop etcd-2 -- etcdctl --user root member"
+                + " list");
   }
 
   @Test

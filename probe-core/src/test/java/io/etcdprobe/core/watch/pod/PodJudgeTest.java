@@ -1,37 +1,39 @@
 package io.etcdprobe.core.watch.pod;
 
-import java.util.ArrayList;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.stall.StallReason;
+import io.etcdprobe.core.common.stall.WaitReason;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
-import io.etcdprobe.core.watch.window.ClusterWindow;
-import java.util.stream.Collectors;
-import org.junit.jupiter.params.provider.CsvSource;
 import io.etcdprobe.core.finding.Doubt;
-import java.time.Duration;
-import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
-import java.util.HashMap;
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
-import io.etcdprobe.core.watch.window.MemberWindow;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.etcdprobe.core.member.ReadError;
-import io.etcdprobe.testing.RecordBuilder;
-import io.etcdprobe.core.watch.judge.Samples;
 import io.etcdprobe.core.finding.Severity;
-import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
-import io.etcdprobe.core.common.stall.StallReason;
-import io.etcdprobe.core.common.limit.Status;
-import io.etcdprobe.core.common.text.Step;
-import org.junit.jupiter.api.Test;
-import java.util.function.UnaryOperator;
-import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.finding.WatchReport;
-import static org.assertj.core.api.Assertions.assertThat;
+import io.etcdprobe.core.member.EtcdMetric;
+import io.etcdprobe.core.member.ReadError;
+import io.etcdprobe.core.watch.judge.Samples;
+import io.etcdprobe.core.watch.pod.PodState.Limits;
 import io.etcdprobe.core.watch.pod.PodState.Phase;
 import io.etcdprobe.core.watch.pod.PodState.Volume;
-import io.etcdprobe.core.watch.pod.PodState.Limits;
+import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import io.etcdprobe.testing.RecordBuilder;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 class PodJudgeTest {
 
   private static final Volume CLAIM = new Volume(false, "data-m2", "gp2");
@@ -53,7 +55,13 @@ class PodJudgeTest {
 
   private static Finding finding(Cause cause, String evidence) {
     return new Finding(
-        "m2", cause, Severity.WARNING, Instant.EPOCH, "", List.of(new Evidence(evidence, 1, "")), cause.advice("m2"));
+        "m2",
+        cause,
+        Severity.WARNING,
+        Instant.EPOCH,
+        "",
+        List.of(new Evidence(evidence, 1, "")),
+        cause.advice("m2"));
   }
 
   private WatchReport judge(Finding... measured) {
@@ -62,10 +70,23 @@ class PodJudgeTest {
     for (MemberWindow member : window.members()) {
       String name = member.name();
       PodState pod =
-          new PodState(name, name, member.endpoint(), "http://" + name + ":2380", "node-" + name, "etcd", Phase.READY, "", 0, null, LIMITS, CLAIM);
+          new PodState(
+              name,
+              name,
+              member.endpoint(),
+              "http://" + name + ":2380",
+              "node-" + name,
+              "etcd",
+              Phase.READY,
+              "",
+              0,
+              null,
+              LIMITS,
+              CLAIM);
       pods.add(name.equals("m2") ? m2Pod.apply(RecordBuilder.from(pod)).build() : pod);
     }
-    PodReadings readings = new PodReadings("shop", "etcd", pods, exits, sidecars, singleNode, List.of(), "");
+    PodReadings readings =
+        new PodReadings("shop", "etcd", pods, exits, sidecars, singleNode, List.of(), "");
     return new PodJudge(readings, window, Duration.ofHours(1)).complete(report(measured));
   }
 
@@ -75,7 +96,9 @@ class PodJudgeTest {
   }
 
   private static String commands(Finding finding) {
-    return finding.advice().stream().map(step -> String.join(" ", step.command())).collect(Collectors.joining("\n"));
+    return finding.advice().stream()
+        .map(step -> String.join(" ", step.command()))
+        .collect(Collectors.joining("\n"));
   }
 
   @Test
@@ -86,7 +109,11 @@ class PodJudgeTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"UNRESPONSIVE,pause_seconds", "MEMBER_DOWN,silent_seconds", "NETWORK_SLOW,median_linearizable_read_seconds"})
+  @CsvSource({
+    "UNRESPONSIVE,pause_seconds",
+    "MEMBER_DOWN,silent_seconds",
+    "NETWORK_SLOW,median_linearizable_read_seconds"
+  })
   void neitherBlamesNorClearsAReadyMemberForTimeThatMayBeTheTunnels(Cause cause, String evidence) {
     m2.healthy(30);
 
@@ -102,7 +129,8 @@ class PodJudgeTest {
     m2.healthy(30);
     m2Pod = pod -> pod.with("phase", Phase.NOT_READY);
 
-    assertThat(only(judge(finding(Cause.UNRESPONSIVE, "pause_seconds"))).cause()).isEqualTo(Cause.UNRESPONSIVE);
+    assertThat(only(judge(finding(Cause.UNRESPONSIVE, "pause_seconds"))).cause())
+        .isEqualTo(Cause.UNRESPONSIVE);
   }
 
   @Test
@@ -122,7 +150,8 @@ class PodJudgeTest {
       m2.value(EtcdMetric.CPU_SECONDS, second * cpus).healthy(1);
     }
 
-    assertThat(only(judge(finding(Cause.DISK_SLOW, "p99_fsync_seconds"))).cause()).isEqualTo(expected);
+    assertThat(only(judge(finding(Cause.DISK_SLOW, "p99_fsync_seconds"))).cause())
+        .isEqualTo(expected);
   }
 
   @ParameterizedTest
@@ -137,7 +166,10 @@ class PodJudgeTest {
   @Test
   void keepsTheQosClassOfAGuaranteedPodWhenItRaisesALimit() {
     m2.healthy(30);
-    m2Pod = pod -> pod.with("exit", new PodState.Exit(true, 137, window().now())).with("limits", new Limits(1, 1 << 30, true));
+    m2Pod =
+        pod ->
+            pod.with("exit", new PodState.Exit(true, 137, window().now()))
+                .with("limits", new Limits(1, 1 << 30, true));
 
     assertThat(commands(only(judge())))
         .contains("\"limits\":{\"memory\":\"2048Mi\"},\"requests\":{\"memory\":\"2048Mi\"}");
@@ -157,11 +189,15 @@ class PodJudgeTest {
   @Test
   void addsARemovedMemberAgainBeforeItDeletesTheOldData() {
     m2.silent(ReadError.Kind.REFUSED, 30);
-    m2Pod = pod -> pod.with("phase", Phase.EXITED).with("exit", new PodState.Exit(false, 1, window().now()));
+    m2Pod =
+        pod ->
+            pod.with("phase", Phase.EXITED)
+                .with("exit", new PodState.Exit(false, 1, window().now()));
     exits.put("m2", new PodReadings.LoggedExit(Cause.MEMBER_REMOVED, "was removed", List.of()));
 
     assertThat(commands(only(judge())))
-        .containsSubsequence("member add m2 --peer-urls http://m2:2380", "delete", "pvc/data-m2 pod/m2");
+        .containsSubsequence(
+            "member add m2 --peer-urls http://m2:2380", "delete", "pvc/data-m2 pod/m2");
   }
 
   @Test
@@ -169,7 +205,8 @@ class PodJudgeTest {
     m2.healthy(30);
     Finding measured =
         finding(Cause.UNRESPONSIVE, "pause_seconds")
-            .withReason(Cause.CPU_STARVED, new StallReason(WaitReason.CPU_LIMIT, null, 1, Map.of()));
+            .withReason(
+                Cause.CPU_STARVED, new StallReason(WaitReason.CPU_LIMIT, null, 1, Map.of()));
     sidecars.put("m2", new SidecarVerdict("m2", report(measured)));
 
     Finding shown = only(judge(finding(Cause.DISK_SLOW, "p99_fsync_seconds")));
