@@ -93,6 +93,8 @@ class LayersTest {
         "watch.client",
         "watch.compress",
         "watch.discovery",
+        "watch.kubernetes",
+        "core.watch.pod",
         "export",
         "cli");
 
@@ -165,6 +167,10 @@ class LayersTest {
                   "core.watch.fleet",
                   "cli.fleet"),
               "can-stop runs a short watch and reads the history, or asks the sidecars"),
+          new Allowed(
+              Feature.DEFRAG,
+              List.of("core.watch.space"),
+              "defrag counts the keys to tell them from the history"),
           new Allowed(
               Feature.DEFRAG,
               List.of(
