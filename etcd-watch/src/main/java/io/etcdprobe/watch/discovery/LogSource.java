@@ -25,6 +25,11 @@ public sealed interface LogSource {
 
     /** Returns the command that prints the last lines with their times, the oldest first. */
     List<String> arguments(int lines);
+
+    /** Returns the reason for a failure, from the last line that the program printed. */
+    default String reason(String lastLine) {
+      return lastLine;
+    }
   }
 
   /** A log in files. */
@@ -77,6 +82,11 @@ public sealed interface LogSource {
     @Override
     public List<String> arguments(int lines) {
       return Stream.concat(kubectl.stream(), Stream.of("--timestamps", "--tail=" + lines)).toList();
+    }
+
+    @Override
+    public String reason(String lastLine) {
+      return lastLine.contains("(Forbidden)") ? "you lack the permission to get pods/log" : lastLine;
     }
   }
 

@@ -90,7 +90,6 @@ public enum Topic implements Keyed {
           PORT_IN_USE,
           JOIN_FAILED ->
           SETTINGS;
-      case SHARED_NODE, EPHEMERAL_DATA -> SETTINGS;
     };
   }
 }

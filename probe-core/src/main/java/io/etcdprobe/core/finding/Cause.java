@@ -407,23 +407,9 @@ public enum Cause implements Keyed {
       "snapshot transfer fails",
       Step.of(
           "Check the link to % and its free disk space, because it has to receive the whole"
-              + " database.")),
+              + " database."));
 
-  /** The pods of so many members run on one node that the quorum fails with it. */
-  SHARED_NODE(
-      "a majority of the members shares one node",
-      Step.of(
-          "Give the pods a required podAntiAffinity on kubernetes.io/hostname (in Bitnami's chart,"
-              + " podAntiAffinityPreset=hard).")),
-
-  /** The members' data is deleted with their pods. */
-  EPHEMERAL_DATA(
-      "data is not on a persistent volume",
-      Step.of(
-          "Save a snapshot. Then give the pods a volumeClaimTemplate (in Bitnami's chart,"
-              + " persistence.enabled=true), and restore it."));
-
-  /** Which requests are affected when the leader has this problem. */
+/** Which requests are affected when the leader has this problem. */
   private enum Felt {
     /** The problem can affect only the requests that are sent to the faulty member. */
     BY_ITSELF,

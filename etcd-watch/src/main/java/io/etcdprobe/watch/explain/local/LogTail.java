@@ -264,7 +264,7 @@ public final class LogTail {
     }
     if (started.waitFor() != 0) {
       throw new IOException(
-          arrived.isEmpty() ? "exit status " + started.exitValue() : lastLine(arrived.getLast()));
+          arrived.isEmpty() ? "exit status " + started.exitValue() : printed.reason(lastLine(arrived.getLast())));
     }
   }
 }

@@ -163,8 +163,13 @@ public record ClusterChecklist(WatchReport watch) {
     if (doubts(Doubt.Kind.PROXY)) {
       return List.of(Step.of("Pass the members' own client URLs with --endpoints."));
     }
-    if (watch.status() == UNKNOWN && doubts(Doubt.Kind.TESTS_FAIL)) {
+    if (doubts(Doubt.Kind.TUNNEL)) {
       return List.of(
+          Step.of(
+              "Run it again. If that gives the same result, run it closer to the API server, or"
+                  + " install the sidecar, which needs no tunnel to measure."));
+    }
+    if (watch.status() == UNKNOWN && doubts(Doubt.Kind.TESTS_FAIL)) { return List.of(
           Step.of(
               "If etcd rejects the requests, check --user, --password-file and --cert. If they time"
                   + " out, run the same command with --duration 1m."));
@@ -281,8 +286,10 @@ public record ClusterChecklist(WatchReport watch) {
     if (watch.status() == UNKNOWN && doubts(Doubt.Kind.TESTS_FAIL)) {
       return new Item(Topic.QUORUM, UNKNOWN, text + "; test requests fail");
     }
-    String unwatched =
-        watch.unwatched().stream()
+    if (doubts(Doubt.Kind.TUNNEL)) {
+      return new Item(Topic.QUORUM, UNKNOWN, "late or missing responses through the port-forward");
+    }
+    String unwatched = watch.unwatched().stream()
             .map(other -> "; " + other.name() + " not checked: " + other.reason())
             .collect(Collectors.joining());
     return new Item(

@@ -1,5 +1,6 @@
 package io.etcdprobe.export.text.check;
 
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.check.CheckReport.Item;
 import io.etcdprobe.core.check.Topic;
@@ -34,50 +35,89 @@ public final class PodText {
             + ", which stay in memory.";
   }
 
-  /** Adds the rows about the pods, and about what could not be seen. */
+
+  /**
+   * Adds the rows about the pods, and about what could not be seen. A risky placement is a warning,
+   * but it lasts, so it leads only if nothing else is wrong or in doubt.
+   */
   public static CheckReport addTo(CheckReport report, PodReadings readings) {
+    List<Risk> risks = risks(readings);
     List<Item> items = new ArrayList<>(report.items());
-    items.add(pods(readings, report.status()));
+    items.add(pods(readings, risks, report.status()));
+    List<Step> next = report.next();
     if (!readings.lacking().isEmpty() && readings.sidecars().isEmpty()) {
       items.add(
           new Item(
               Topic.ACCESS,
               null,
               readings.lacking() + " Not checked: writes, alarms and the member list"));
+      if (report.status() == Status.OK && readings.statefulSet().isEmpty()) {
+        next = List.of(Step.of("To see the rest, pass --cacert, --cert and --key, or install etcd-probe's chart."));
+      }
     }
+    boolean leads = report.status() == Status.OK && !risks.isEmpty();
     return new CheckReport(
         report.tool(),
         report.time(),
         report.status(),
-        report.headline(),
+        leads ? risks.getFirst().title : report.headline(),
         report.subject(),
         items,
-        report.impact(),
-        report.next(),
+        leads ? risks.getFirst().impact : report.impact(),
+        leads ? List.of(Step.of(risks.getFirst().remedy)) : next,
         report.watch(),
         report.disk(),
         report.earlier());
   }
 
-  private static Item pods(PodReadings readings, Status overall) {
+  private record Risk(String title, String fact, String impact, String remedy) {}
+
+  private static List<Risk> risks(PodReadings readings) {
+    List<Risk> risks = new ArrayList<>();
+    if (volumes(readings).anyMatch(PodState.Volume::ephemeral)) {
+      risks.add(
+          new Risk(
+              "The data is not on a persistent volume",
+              "the data is on an emptyDir or in the container",
+              "A member loses its data when its pod is deleted, as in a drain or an update.",
+              "Save a snapshot. Then create the StatefulSet again with a volumeClaimTemplate (in"
+                  + " Bitnami's chart, persistence.enabled=true), and restore the snapshot."));
+    }
+    List<PodState> together = PodReadings.onOneNode(readings.pods());
+    if (!together.isEmpty() && !readings.singleNode()) {
+      risks.add(
+          new Risk(
+              "A majority of the members shares one node",
+              together.size() + " run on " + together.getFirst().node(),
+              "If that node fails or is drained, all writes stop.",
+              "Give the pods a required podAntiAffinity on kubernetes.io/hostname (in Bitnami's"
+                  + " chart, podAntiAffinityPreset=hard)."));
+    }
+    return risks;
+  }
+
+  private static Stream<PodState.Volume> volumes(PodReadings readings) {
+    return readings.pods().stream().flatMap(pod -> Stream.ofNullable(pod.volume()));
+  }
+
+  private static Item pods(PodReadings readings, List<Risk> risks, Status overall) {
     List<PodState> pods = readings.pods();
     long ready = pods.stream().filter(pod -> pod.phase() == PodState.Phase.READY).count();
     List<String> parts = new ArrayList<>();
     parts.add(ready + " of " + pods.size() + " ready");
+    risks.forEach(risk -> parts.add(risk.fact));
+    if (readings.singleNode()) {
+      parts.add("all on the only node");
+    }
     parts.add(Plural.of(pods.stream().mapToInt(PodState::restarts).sum(), "restart"));
-    pods.stream()
-        .flatMap(pod -> Stream.ofNullable(pod.volume()))
+    volumes(readings)
         .map(PodState.Volume::storageClass)
         .filter(name -> !name.isEmpty())
         .distinct()
         .forEach(name -> parts.add("storage class " + name));
-    parts.add(
-        readings.sidecars().isEmpty()
-            ? "no sidecar"
-            : Plural.of(readings.sidecars().size(), "sidecar"));
-    // The findings decide the status. A pod that serves requests may not have been probed yet.
-    Status status =
-        ready < pods.size() && overall.compareTo(Status.WARNING) >= 0 ? Status.WARNING : Status.OK;
-    return new Item(Topic.PODS, status, String.join(", ", parts));
+    parts.add(readings.sidecars().isEmpty() ? "no sidecar" : Plural.of(readings.sidecars().size(), "sidecar"));
+    // A pod that is not ready but serves requests may just not have been probed yet.
+    boolean down = ready < pods.size() && overall.compareTo(Status.WARNING) >= 0;
+    return new Item(Topic.PODS, down || !risks.isEmpty() ? Status.WARNING : Status.OK, String.join(", ", parts));
   }
 }

@@ -400,14 +400,13 @@ public final class IncidentJudge {
               .distinct()
               .count();
       // Count only the members whose logs or metrics cover this time. For the others, it is unknown
-      // whether they started.
+      // whether they started. After a rolling update of pods, each log begins with its own start.
       long covered =
           members.stream()
               .filter(member ->
                   member
                       .time()
-                      .overlaps(span.fromNanos() - STARTUP_NANOS, span.toNanos() + STARTUP_NANOS))
-              .count();
+                      .overlaps(span.fromNanos() - STARTUP_NANOS, span.toNanos())) .count();
       boolean restored =
           timeline.within(span.fromNanos(), span.toNanos() + STARTUP_NANOS).stream()
               .anyMatch(event -> event.is(EventType.RESTORED));

@@ -106,7 +106,7 @@ public record PodJudge(PodReadings readings, ClusterWindow window, Duration look
               new PodAdvice(readings, pod).fit(tunneled ? withoutOurLatency(each) : each)));
       doubts.addAll(open);
     }
-    findings.addAll(placement());
+    
     findings.sort(Comparator.comparing(Finding::severity).reversed());
     return report.judgedAgain(findings, doubts);
   }
@@ -325,45 +325,5 @@ public record PodJudge(PodReadings readings, ClusterWindow window, Duration look
     return finding.evidence().stream().anyMatch(each -> TIMED.contains(each.key()))
         && finding.evidence().stream()
             .noneMatch(each -> each.key().equals("late_heartbeats") && each.value() > 0);
-  }
-
-  private List<Finding> placement() {
-    List<Finding> findings = new ArrayList<>();
-    List<PodState> pods = readings.pods();
-    if (pods.stream().flatMap(pod -> Stream.ofNullable(pod.volume())).anyMatch(Volume::ephemeral)) {
-      findings.add(
-          ofCluster(
-              Cause.EPHEMERAL_DATA,
-              Severity.WARNING,
-              "the data is on an emptyDir or in the container, so deleting a pod deletes its"
-                  + " data"));
-    }
-    List<PodState> together = PodReadings.onOneNode(pods);
-    if (!together.isEmpty()) {
-      findings.add(
-          ofCluster(
-              Cause.SHARED_NODE,
-              readings.singleNode() ? Severity.INFO : Severity.WARNING,
-              "%d of %d members run on %s, %s"
-                  .formatted(
-                      together.size(),
-                      pods.size(),
-                      together.getFirst().node(),
-                      readings.singleNode()
-                          ? "the only node"
-                          : "so the quorum fails with that node")));
-    }
-    return findings;
-  }
-
-  private Finding ofCluster(Cause cause, Severity severity, String text) {
-    return new Finding(
-        Finding.CLUSTER,
-        cause,
-        severity,
-        window.now(),
-        text,
-        List.of(),
-        cause.advice(Finding.CLUSTER));
   }
 }

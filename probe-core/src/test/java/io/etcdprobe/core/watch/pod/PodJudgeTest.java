@@ -43,7 +43,6 @@ class PodJudgeTest {
   private final Map<String, SidecarVerdict> sidecars = new HashMap<>();
   private final Map<String, PodReadings.LoggedExit> exits = new HashMap<>();
   private UnaryOperator<RecordBuilder<PodState>> m2Pod = pod -> pod;
-  private boolean singleNode;
 
   private ClusterWindow window() {
     return Samples.cluster(Samples.leader().healthy(30), m2, Samples.follower("m3").healthy(30));
@@ -86,7 +85,7 @@ class PodJudgeTest {
       pods.add(name.equals("m2") ? m2Pod.apply(RecordBuilder.from(pod)).build() : pod);
     }
     PodReadings readings =
-        new PodReadings("shop", "etcd", pods, exits, sidecars, singleNode, List.of(), "");
+        new PodReadings("shop", "etcd", pods, exits, sidecars, false, List.of(), "");
     return new PodJudge(readings, window, Duration.ofHours(1)).complete(report(measured));
   }
 
@@ -213,26 +212,5 @@ class PodJudgeTest {
 
     assertThat(shown.reason()).isEqualTo(measured.reason());
     assertThat(commands(shown)).contains("--subresource resize").doesNotContain("tee");
-  }
-
-  @ParameterizedTest
-  @CsvSource({"false,WARNING", "true,INFO"})
-  void warnsAboutAMajorityOnOneNodeUnlessThereIsNoOther(boolean onlyNode, Severity expected) {
-    m2.healthy(30);
-    m2Pod = pod -> pod.with("node", "node-m1");
-    singleNode = onlyNode;
-
-    Finding shared = only(judge());
-
-    assertThat(shared.text()).startsWith("2 of 3 members run on node-m1");
-    assertThat(shared.severity()).isEqualTo(expected);
-  }
-
-  @Test
-  void warnsAboutDataOnAnEmptyDir() {
-    m2.healthy(30);
-    m2Pod = pod -> pod.with("volume", new Volume(true, "", ""));
-
-    assertThat(only(judge()).cause()).isEqualTo(Cause.EPHEMERAL_DATA);
   }
 }
