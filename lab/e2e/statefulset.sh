@@ -93,6 +93,8 @@ END
 
   kubectl create serviceaccount on-call
   grant kube-system
+  kubectl apply --filename="$examples/nodes-role.yaml"
+  kubectl create clusterrolebinding etcd-probe --clusterrole=etcd-probe --serviceaccount=default:on-call
   node beside 9 true
   mkdir -p "$client_home"/{.kube,bin,tmp}
   cp "$(type -P kubectl)" "$client_home/bin"
@@ -297,7 +299,7 @@ cpu-limit() {
   set_resources --limits=cpu=100m
   rolled_out
   in_background load sh -c 'echo $$ >"$0"; for client in 1 2 3 4; do "$@" & done; wait' "$state/sets/$namespace/load.pid" \
-    curl --silent --rate 3/s --json "{$all_keys, \"sort_target\": \"VALUE\", \"limit\": 1}" "$(range_url 100000)"
+    curl --silent --rate 10/s --json "{$all_keys, \"sort_target\": \"VALUE\", \"limit\": 1}" "$(range_url 100000)"
   sleep 10
 }
 
@@ -309,7 +311,10 @@ oom-kill() {
   retry 120 "the OOM kill" pod_has etcd-1 "$etcd_status.lastState.terminated.reason" OOMKilled
 }
 
+# Bitnami's chart sets this variable at the first upgrade.
 removed-member() {
+  kubectl set env statefulset/etcd ETCD_INITIAL_CLUSTER_STATE=existing
+  rolled_out
   retry 60 "etcd-1 to be removed" ctl member remove "$(ctl member list | grep ', etcd-1,' | cut -d, -f1)"
   retry 120 "etcd-1 to restart twice" pod_has etcd-1 "$etcd_status.restartCount" '[2-9]'
 }

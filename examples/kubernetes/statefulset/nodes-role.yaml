@@ -1,0 +1,11 @@
+# Optional. With this, `kubectl etcd-probe` does not warn that all members share a node if the cluster has only one.
+#   kubectl apply -f nodes-role.yaml
+#   kubectl create clusterrolebinding etcd-probe --clusterrole=etcd-probe --user=USER
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: etcd-probe
+rules:
+  - apiGroups: [""]
+    resources: [nodes]
+    verbs: [list]
