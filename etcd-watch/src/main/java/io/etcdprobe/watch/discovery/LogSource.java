@@ -86,7 +86,9 @@ public sealed interface LogSource {
 
     @Override
     public String reason(String lastLine) {
-      return lastLine.contains("(Forbidden)") ? "you lack the permission to get pods/log" : lastLine;
+      return lastLine.contains("(Forbidden)")
+          ? "you lack the permission to get pods/log"
+          : lastLine;
     }
   }
 

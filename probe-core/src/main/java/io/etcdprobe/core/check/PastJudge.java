@@ -205,11 +205,15 @@ public record PastJudge(History history, LookbackPeriod period) {
       return Stream.empty();
     }
     String peer = problem.peer();
-    if (problem.kind() == CountedProblem.Kind.DISCONNECTS && peer != null && log.isOf(member) && log.isOf(peer)) {
+    if (problem.kind() == CountedProblem.Kind.DISCONNECTS
+        && peer != null
+        && log.isOf(member)
+        && log.isOf(peer)) {
       // The logs of both sides say whether it was planned.
       return Stream.of(problem.asNote());
     }
-    if (problem.kind().blamesMember() && logged.stream()
+    if (problem.kind().blamesMember()
+        && logged.stream()
             .anyMatch(each -> each.warning() && each.sure() && blamesDisk(each.worst(), member))) {
       return Stream.empty();
     }
@@ -277,7 +281,8 @@ public record PastJudge(History history, LookbackPeriod period) {
     }
     // In a planned stop, a member logs the signal, and closes its connections in an orderly way.
     return culprit.cause() == Cause.MEMBER_DOWN
-        && (culprit.member().equals(log.member()) || log.coversBefore(culprit.member(), incident.timeWithStalls().fromNanos())
+        && (culprit.member().equals(log.member())
+            || log.coversBefore(culprit.member(), incident.timeWithStalls().fromNanos())
             || incident.course().stream()
                 .noneMatch(
                     event -> event.closedCleanly() && event.peer().equals(culprit.member())));

@@ -42,7 +42,8 @@ public record MemberLog(
   public boolean coversBefore(String name, long nanos) {
     return explanation != null
         && explanation.members().size() > 1
-        && explanation.members().stream().anyMatch(each -> each.member().equals(name) && each.time().fromNanos() < nanos);
+        && explanation.members().stream()
+            .anyMatch(each -> each.member().equals(name) && each.time().fromNanos() < nanos);
   }
 
   /** Returns the incidents, oldest first. */

@@ -409,7 +409,7 @@ public enum Cause implements Keyed {
           "Check the link to % and its free disk space, because it has to receive the whole"
               + " database."));
 
-/** Which requests are affected when the leader has this problem. */
+  /** Which requests are affected when the leader has this problem. */
   private enum Felt {
     /** The problem can affect only the requests that are sent to the faulty member. */
     BY_ITSELF,

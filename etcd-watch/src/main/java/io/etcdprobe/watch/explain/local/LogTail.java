@@ -264,7 +264,9 @@ public final class LogTail {
     }
     if (started.waitFor() != 0) {
       throw new IOException(
-          arrived.isEmpty() ? "exit status " + started.exitValue() : printed.reason(lastLine(arrived.getLast())));
+          arrived.isEmpty()
+              ? "exit status " + started.exitValue()
+              : printed.reason(lastLine(arrived.getLast())));
     }
   }
 }

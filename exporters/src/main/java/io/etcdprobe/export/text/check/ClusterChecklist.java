@@ -169,7 +169,8 @@ public record ClusterChecklist(WatchReport watch) {
               "Run it again. If that gives the same result, run it closer to the API server, or"
                   + " install the sidecar, which needs no tunnel to measure."));
     }
-    if (watch.status() == UNKNOWN && doubts(Doubt.Kind.TESTS_FAIL)) { return List.of(
+    if (watch.status() == UNKNOWN && doubts(Doubt.Kind.TESTS_FAIL)) {
+      return List.of(
           Step.of(
               "If etcd rejects the requests, check --user, --password-file and --cert. If they time"
                   + " out, run the same command with --duration 1m."));
@@ -289,7 +290,8 @@ public record ClusterChecklist(WatchReport watch) {
     if (doubts(Doubt.Kind.TUNNEL)) {
       return new Item(Topic.QUORUM, UNKNOWN, "late or missing responses through the port-forward");
     }
-    String unwatched = watch.unwatched().stream()
+    String unwatched =
+        watch.unwatched().stream()
             .map(other -> "; " + other.name() + " not checked: " + other.reason())
             .collect(Collectors.joining());
     return new Item(

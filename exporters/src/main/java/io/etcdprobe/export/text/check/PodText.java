@@ -1,11 +1,11 @@
 package io.etcdprobe.export.text.check;
 
-import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.check.CheckReport.Item;
 import io.etcdprobe.core.check.Topic;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.text.Plural;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.watch.pod.PodReadings;
 import io.etcdprobe.core.watch.pod.PodState;
@@ -35,7 +35,6 @@ public final class PodText {
             + ", which stay in memory.";
   }
 
-
   /**
    * Adds the rows about the pods, and about what could not be seen. A risky placement is a warning,
    * but it lasts, so it leads only if nothing else is wrong or in doubt.
@@ -52,7 +51,11 @@ public final class PodText {
               null,
               readings.lacking() + " Not checked: writes, alarms and the member list"));
       if (report.status() == Status.OK && readings.statefulSet().isEmpty()) {
-        next = List.of(Step.of("To see the rest, pass --cacert, --cert and --key, or install etcd-probe's chart."));
+        next =
+            List.of(
+                Step.of(
+                    "To see the rest, pass --cacert, --cert and --key, or install etcd-probe's"
+                        + " chart."));
       }
     }
     boolean leads = report.status() == Status.OK && !risks.isEmpty();
@@ -115,9 +118,15 @@ public final class PodText {
         .filter(name -> !name.isEmpty())
         .distinct()
         .forEach(name -> parts.add("storage class " + name));
-    parts.add(readings.sidecars().isEmpty() ? "no sidecar" : Plural.of(readings.sidecars().size(), "sidecar"));
+    parts.add(
+        readings.sidecars().isEmpty()
+            ? "no sidecar"
+            : Plural.of(readings.sidecars().size(), "sidecar"));
     // A pod that is not ready but serves requests may just not have been probed yet.
     boolean down = ready < pods.size() && overall.compareTo(Status.WARNING) >= 0;
-    return new Item(Topic.PODS, down || !risks.isEmpty() ? Status.WARNING : Status.OK, String.join(", ", parts));
+    return new Item(
+        Topic.PODS,
+        down || !risks.isEmpty() ? Status.WARNING : Status.OK,
+        String.join(", ", parts));
   }
 }

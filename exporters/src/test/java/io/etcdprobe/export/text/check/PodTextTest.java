@@ -1,20 +1,23 @@
 package io.etcdprobe.export.text.check;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.etcdprobe.core.check.CheckReport;
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
+import io.etcdprobe.core.common.json.Tool;
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.watch.pod.PodReadings;
 import io.etcdprobe.core.watch.pod.PodState;
 import io.etcdprobe.testing.RecordBuilder;
-import io.etcdprobe.core.common.limit.Status;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import io.etcdprobe.core.common.json.Tool;
-import static org.assertj.core.api.Assertions.assertThat;
+
 class PodTextTest {
 
-  private static CheckReport check(Status measured, boolean singleNode, boolean ephemeral, String... nodes) {
+  private static CheckReport check(
+      Status measured, boolean singleNode, boolean ephemeral, String... nodes) {
     List<PodState> pods =
         Stream.of(nodes)
             .map(node ->
@@ -25,7 +28,17 @@ class PodTextTest {
                     .build())
             .toList();
     return PodText.addTo(
-        new CheckReport(Tool.version("1"), Instant.EPOCH, measured, "measured", "", List.of(), "", List.of(), null, null),
+        new CheckReport(
+            Tool.version("1"),
+            Instant.EPOCH,
+            measured,
+            "measured",
+            "",
+            List.of(),
+            "",
+            List.of(),
+            null,
+            null),
         new PodReadings("shop", "etcd", pods, Map.of(), Map.of(), singleNode, List.of(), ""));
   }
 
@@ -37,7 +50,8 @@ class PodTextTest {
     assertThat(shared.headline()).contains("shares one node");
     assertThat(shared.items().getLast().text()).contains("2 run on a", "storage class gp2");
     assertThat(check(Status.OK, true, false, "a", "a", "a").status()).isEqualTo(Status.OK);
-    assertThat(check(Status.OK, false, false, "a", "a", "b", "b", "c").status()).isEqualTo(Status.OK);
+    assertThat(check(Status.OK, false, false, "a", "a", "b", "b", "c").status())
+        .isEqualTo(Status.OK);
   }
 
   @Test

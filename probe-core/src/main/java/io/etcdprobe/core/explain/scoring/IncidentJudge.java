@@ -404,9 +404,8 @@ public final class IncidentJudge {
       long covered =
           members.stream()
               .filter(member ->
-                  member
-                      .time()
-                      .overlaps(span.fromNanos() - STARTUP_NANOS, span.toNanos())) .count();
+                  member.time().overlaps(span.fromNanos() - STARTUP_NANOS, span.toNanos()))
+              .count();
       boolean restored =
           timeline.within(span.fromNanos(), span.toNanos() + STARTUP_NANOS).stream()
               .anyMatch(event -> event.is(EventType.RESTORED));

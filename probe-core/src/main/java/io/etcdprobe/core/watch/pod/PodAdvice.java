@@ -130,8 +130,9 @@ record PodAdvice(PodReadings readings, PodState pod) {
             .words("--peer-urls")
             .value(pod.peerUrl().isEmpty() ? "PEER_URL" : pod.peerUrl()),
         inNamespace(
-                "Then delete its old data, so that it joins (needs ETCD_INITIAL_CLUSTER_STATE=existing)",
-"delete --wait=false",
+                "Then delete its old data, so that it joins (needs"
+                    + " ETCD_INITIAL_CLUSTER_STATE=existing)",
+                "delete --wait=false",
                 "pvc/" + volume.claim())
             .value("pod/" + pod.name()));
   }

@@ -19,7 +19,6 @@ import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.PeerReachability;
 import io.etcdprobe.core.watch.pod.PodReadings.LoggedExit;
 import io.etcdprobe.core.watch.pod.PodState.Phase;
-import io.etcdprobe.core.watch.pod.PodState.Volume;
 import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
@@ -106,7 +105,7 @@ public record PodJudge(PodReadings readings, ClusterWindow window, Duration look
               new PodAdvice(readings, pod).fit(tunneled ? withoutOurLatency(each) : each)));
       doubts.addAll(open);
     }
-    
+
     findings.sort(Comparator.comparing(Finding::severity).reversed());
     return report.judgedAgain(findings, doubts);
   }
