@@ -25,6 +25,7 @@ import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.RecordedFinding;
 import io.etcdprobe.core.watch.history.Risk;
+import io.etcdprobe.core.watch.pod.PodJudge;
 import io.etcdprobe.export.text.explain.CounterText;
 import io.etcdprobe.export.text.explain.IncidentSummary;
 import io.etcdprobe.export.text.watch.HistoryText;
@@ -163,7 +164,8 @@ public record PastText(CheckReport present) {
   private List<Problem> problems(PastReport past, @Nullable MemberLog log, String local) {
     List<RecordedProblem> recorded =
         past.recorded().stream().filter(RecordedProblem::warning).filter(this::isOver).toList();
-    List<LoggedProblem> logged = past.logged().stream().filter(LoggedProblem::warning).toList();
+    List<LoggedProblem> logged =
+        past.logged().stream().filter(LoggedProblem::warning).filter(this::isNew).toList();
     List<CountedProblem> counted = past.counted().stream().filter(CountedProblem::warning).toList();
     List<Problem> all = new ArrayList<>();
     recorded.stream()
@@ -198,6 +200,18 @@ public record PastText(CheckReport present) {
             .filter(
                 now -> now.member().equals(recorded.member()) && now.cause() == recorded.cause())
             .noneMatch(now -> now.stallNanos() > 0 || !problem.worst().stalled());
+  }
+
+  /** Returns whether a logged problem is more than an exit that a pod's state already explains. */
+  private boolean isNew(LoggedProblem problem) {
+    Culprit culprit = problem.worst().culprit().orElse(null);
+    return culprit == null
+        || presentFindings()
+            .filter(now -> now.member().equals(culprit.member()))
+            .filter(now ->
+                now.evidence().stream().anyMatch(each -> each.key().equals(PodJudge.RESTARTS)))
+            .noneMatch(
+                now -> culprit.cause() == now.cause() || culprit.cause() == Cause.MEMBER_DOWN);
   }
 
   /** Returns whether a risk says more than the member's row already does. */

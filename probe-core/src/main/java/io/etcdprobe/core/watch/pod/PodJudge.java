@@ -46,6 +46,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record PodJudge(PodReadings readings, ClusterWindow window, Duration lookback) {
 
+  /** The key of the evidence that each finding about a pod's state has. */
+  public static final String RESTARTS = "restarts";
+
   /** The evidence that comes from the time that our requests took. */
   private static final Set<String> TIMED =
       Set.of(
@@ -175,7 +178,12 @@ public record PodJudge(PodReadings readings, ClusterWindow window, Duration look
       steps = advice.moreMemory();
     } else if (logged != null) {
       cause = logged.cause();
-      text = "etcd " + logged.text() + restarts(pod);
+      // The last error of a removed member is often only an effect of its shutdown.
+      text =
+          (cause == Cause.MEMBER_REMOVED
+                  ? "it was removed from the cluster, but starts with its old data"
+                  : "etcd " + logged.text())
+              + restarts(pod);
       steps = advice.afterExit(logged);
     } else {
       text = "etcd exited with status " + exit.status() + " " + ago(exit) + restarts(pod);
@@ -188,7 +196,7 @@ public record PodJudge(PodReadings readings, ClusterWindow window, Duration look
             critical ? Severity.CRITICAL : Severity.WARNING,
             seen.map(Finding::since).orElse(window.now()),
             text,
-            List.of(new Evidence("restarts", pod.restarts(), SOURCE)),
+            List.of(new Evidence(RESTARTS, pod.restarts(), SOURCE)),
             steps);
     return seen.map(Finding::impact).map(finding::withImpact).orElse(finding);
   }
@@ -203,7 +211,7 @@ public record PodJudge(PodReadings readings, ClusterWindow window, Duration look
                 Severity.WARNING,
                 exit.time(),
                 killed(pod, exit) + ". It runs again",
-                List.of(new Evidence("restarts", pod.restarts(), SOURCE)),
+                List.of(new Evidence(RESTARTS, pod.restarts(), SOURCE)),
                 new PodAdvice(readings, pod).moreMemory()));
   }
 
