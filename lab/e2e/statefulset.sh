@@ -77,7 +77,7 @@ install_plugin() {
 
 prepare_node() {
   local namespace=default
-  [[ ! -e $client_home ]] || return 0
+  [[ ! -e $client_home/.kube/config ]] || return 0
   need dnsmasq:dnsmasq-base
   kubectl taint node $node_name node-role.kubernetes.io/control-plane-
   kubectl create --filename=- <<END
