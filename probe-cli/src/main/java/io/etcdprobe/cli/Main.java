@@ -20,7 +20,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -105,7 +104,12 @@ public final class Main {
       return new IopingCommand(raw, err).run(words);
     }
     if (arguments.length > 0 && arguments[0].equals(KubectlPlugin.WORD)) {
-      String[] rest = Arrays.copyOfRange(arguments, 1, arguments.length);
+      // kubectl also accepts -nNAME.
+      String[] rest =
+          Stream.of(arguments)
+              .skip(1)
+              .map(word -> word.replaceFirst("^-n(?=[a-z0-9])", "-n="))
+              .toArray(String[]::new);
       try (KubernetesOptions kubernetes = new KubernetesOptions()) {
         KubectlPlugin plugin = new KubectlPlugin(kubernetes);
         return execute(

@@ -138,10 +138,22 @@ class KubectlPluginIT {
     assertThat(result.text().replace("\\ ", ""))
         .contains(
             "m3: out of memory",
-            "memory limit of 192Mi",
+            "memory limit is now 192Mi",
             "kubectl --context prod patch pod --namespace shop etcd-2 --subresource resize",
             "\"memory\":\"512Mi\"")
         .doesNotContain("sudo");
+  }
+
+  @Concurrent
+  @Test
+  void doesNotHedgeAnOutageThatKubernetesConfirms() throws Exception {
+    states.replaceAll(_ -> exited("OOMKilled"));
+
+    Result result = plugin("check", "-n", "shop", "--since=0s");
+
+    assertThat(result.status()).isEqualTo(2);
+    assertThat(result.text())
+        .contains("CRITICAL Quorum 0 of 3 members run", "Too few members are available");
   }
 
   @Concurrent
@@ -211,7 +223,7 @@ class KubectlPluginIT {
     assertRefuses("name the member: m1 or m2 or m3", "can-stop", "sts/etcd");
     assertRefuses("--endpoints", "check", "--endpoints=127.0.0.1:1");
     statefulSets("etcd", "other");
-    assertRefuses("Pass statefulset/etcd or statefulset/other.", "defrag", "-n", "shop");
+    assertRefuses("Pass statefulset/etcd or statefulset/other.", "defrag", "-nshop");
   }
 
   @ParameterizedTest

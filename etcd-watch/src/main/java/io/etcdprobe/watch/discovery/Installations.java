@@ -58,12 +58,11 @@ public final class Installations {
     Layout layout = Layout.named(etcd.distribution());
     StartSettings flags = running == null ? finder.flags(etcd) : running;
     String name = flags.value("name");
-    String retention = flags.value("auto-compaction-retention");
+
     LogSource log = etcd.running() ? finder.log(etcd) : etcd.log();
     return of(
             layout, process, Objects.requireNonNullElse(name, "default"), log, etcd.dataDirectory())
-        .with(
-            Installation.Trait.AUTO_COMPACTS, retention != null && retention.matches(".*[1-9].*"));
+        .with(Installation.Trait.AUTO_COMPACTS, flags.autoCompacts());
   }
 
   /** Returns the installation of a member that has never stored anything, if there is one. */

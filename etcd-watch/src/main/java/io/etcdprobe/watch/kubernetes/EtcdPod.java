@@ -79,9 +79,11 @@ record EtcdPod(
       String value =
           !field.isMissingNode()
               ? pod.at("/" + field.asText().replace('.', '/')).textValue()
-              : key.isMissingNode()
-                  ? expand(variable.path("value").asText(), environment)
-                  : files.data(false, key.path("name").asText()).get(key.path("key").asText());
+              : !key.isMissingNode()
+                  ? files.data(false, key.path("name").asText()).get(key.path("key").asText())
+                  : variable.has("valueFrom")
+                      ? null
+                      : expand(variable.path("value").asText(), environment);
       if (value != null) {
         environment.put(variable.path("name").asText(), value);
       }
@@ -98,8 +100,10 @@ record EtcdPod(
             .dropWhile(word -> !word.startsWith("--"))
             .toList();
     List<String> commandLine = Stream.concat(Stream.of("etcd"), line.stream()).toList();
-    return StartSettings.configFile(commandLine, environment) == null
-        ? StartSettings.of(commandLine, environment)
+    Map<String, String> variables = new HashMap<>(environment);
+    variables.keySet().removeIf(name -> !name.startsWith("ETCD_"));
+    return StartSettings.configFile(commandLine, variables) == null
+        ? StartSettings.of(commandLine, variables)
         : StartSettings.of(commandLine);
   }
 
@@ -131,6 +135,12 @@ record EtcdPod(
   /** Returns the name of the container in which etcd runs. */
   String containerName() {
     return container.path("name").asText();
+  }
+
+  /** Returns whether any flag is set in the container's command or arguments. */
+  boolean hasArguments() {
+    return Stream.of("command", "args")
+        .anyMatch(list -> container.path(list).toString().contains("--"));
   }
 
   /** Returns whether etcd is one of the control plane's static pods. */
@@ -235,23 +245,23 @@ record EtcdPod(
 
   /** Returns the name of the data directory's PersistentVolumeClaim, or "" if it has none. */
   String claim() {
-    return dataVolume().at("/persistentVolumeClaim/claimName").asText();
+    JsonNode volume = dataVolume();
+    return volume == null ? "" : volume.at("/persistentVolumeClaim/claimName").asText();
   }
 
-  private JsonNode dataVolume() {
+  /**
+   * Returns the volume of the data directory, or a missing node if that is in the container itself.
+   * Returns null if it is unknown, because a step may delete this volume.
+   */
+  private @Nullable JsonNode dataVolume() {
     String directory = flags.value("data-dir");
-    JsonNode mount = directory == null ? null : PodFiles.mount(container, directory);
-    if (mount != null) {
-      return PodFiles.volume(json, mount);
+    if (directory != null && directory.startsWith("/")) {
+      JsonNode mount = PodFiles.mount(container, directory);
+      return mount == null ? MissingNode.getInstance() : PodFiles.volume(json, mount);
     }
-    // Bitnami's image and many scripts choose the directory themselves.
-    return container
-        .path("volumeMounts")
-        .valueStream()
-        .map(each -> PodFiles.volume(json, each))
-        .filter(volume -> volume.has("persistentVolumeClaim") || volume.has("hostPath"))
-        .findFirst()
-        .orElse(MissingNode.getInstance());
+    // A start script chooses the directory.
+    JsonNode mount = named(container.path("volumeMounts"), "data");
+    return mount.isMissingNode() ? null : PodFiles.volume(json, mount);
   }
 
   /**
@@ -271,7 +281,9 @@ record EtcdPod(
             : container.at("/resources/limits");
     String member = Objects.requireNonNullElse(flags.value("name"), "$");
     JsonNode volume = dataVolume();
-    boolean ephemeral = volume.isMissingNode() || volume.has("emptyDir") || volume.has("ephemeral");
+    boolean ephemeral =
+        volume != null
+            && (volume.isMissingNode() || volume.has("emptyDir") || volume.has("ephemeral"));
     ClientUrl peer = peer();
     return new PodState(
         name(),
@@ -290,7 +302,9 @@ record EtcdPod(
             quantity(limits.path("cpu").asText()),
             Math.round(quantity(limits.path("memory").asText())),
             json.at("/status/qosClass").asText().equals("Guaranteed")),
-        uid().isEmpty() ? null : new PodState.Volume(ephemeral, claim(), storageClass));
+        uid().isEmpty() || volume == null
+            ? null
+            : new PodState.Volume(ephemeral, claim(), storageClass));
   }
 
   /** Parses a Kubernetes quantity, such as 250m or 1Gi. Returns 0 if there is none. */

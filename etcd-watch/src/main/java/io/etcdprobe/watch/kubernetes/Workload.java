@@ -200,15 +200,17 @@ public final class Workload implements AutoCloseable {
   public Installation installation(Shell shell, List<String> options) {
     PodCredentials known = credentials;
     return Installation.throughKubectl(
-        set.name().isEmpty() ? "" : set.namespace() + "/" + set.name(),
-        example().phase().runs() ? example().name() : "",
-        new Shell(
-            Shell.User.KUBECTL,
-            shell.has(),
-            shell.program(),
-            shell.runbook(),
-            options,
-            known == null ? Map.of() : known.etcdctl()));
+            set.name().isEmpty() ? "" : set.namespace() + "/" + set.name(),
+            example().phase().runs() ? example().name() : "",
+            new Shell(
+                Shell.User.KUBECTL,
+                shell.has(),
+                shell.program(),
+                shell.runbook(),
+                options,
+                known == null ? Map.of() : known.etcdctl()))
+        .with(Installation.Trait.HAS_ARGUMENTS, example().hasArguments())
+        .with(Installation.Trait.AUTO_COMPACTS, example().flags().autoCompacts());
   }
 
   /** Returns the logs of all members, with those of their previous processes. */
@@ -227,7 +229,7 @@ public final class Workload implements AutoCloseable {
 
   private LogSource log(EtcdPod pod, boolean previous) {
     return new LogSource.Container(
-        "the log of " + pod.name() + (previous ? " (previous)" : ""),
+        pod.name() + (previous ? ".previous.log" : ".log"),
         set.kubectl()
             .command(
                 set.namespace(),

@@ -80,6 +80,14 @@ class EtcdPodTest {
   }
 
   @Test
+  void doesNotGuessThatAnyClaimHasTheData() throws Exception {
+    EtcdPod pod =
+        pod("\"volumeMounts\": [{\"name\": \"disk\", \"mountPath\": \"/snapshots\"}]", "");
+
+    assertThat(state(pod).volume()).isNull();
+  }
+
+  @Test
   void keepsOnlyTheSchedulersReason() throws Exception {
     PodState state =
         state(

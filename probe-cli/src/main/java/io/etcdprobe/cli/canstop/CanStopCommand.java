@@ -207,6 +207,17 @@ public final class CanStopCommand extends ProbeCommand {
                   .map(PodState::member)
                   .collect(Collectors.joining(" or ")));
     }
+    if (pods != null
+        && !holding.release()
+        && purpose().kind() != StopPurpose.Kind.REMOVE
+        && purpose().kind() != StopPurpose.Kind.DEFRAG
+        && pods.readings().pods().stream()
+            .flatMap(pod -> Stream.ofNullable(pod.volume()))
+            .anyMatch(PodState.Volume::ephemeral)) {
+      throw new ProbeException(
+          "the data is not on a persistent volume, so a member cannot come back by itself after its"
+              + " pod is deleted. Run check.");
+    }
     boolean onlyAsks = !moveLeader && holding.time() == null && !holding.release();
     URI informed = pods != null && !pods.lacking().isEmpty() && onlyAsks ? pods.sidecar() : null;
     if (informed != null) {

@@ -165,7 +165,9 @@ public final class Help {
   private static String options(CommandLine.Help help, boolean full) {
     CommandSpec command = help.commandSpec();
     List<ArgSpec> common = new ArrayList<>(command.positionalParameters());
-    Stream.concat(Stream.of("--namespace", "--context"), Stream.of(usage(command).options()))
+    Stream.concat(
+            Stream.of("--namespace", "--context", "--kubeconfig"),
+            Stream.of(usage(command).options()))
         .flatMap(name -> Stream.ofNullable(command.findOption(name)))
         .forEach(common::add);
     Map<Boolean, List<OptionSpec>> rest =

@@ -221,6 +221,12 @@ public final class StartSettings {
     return peers;
   }
 
+  /** Returns whether auto-compaction is turned on. */
+  public boolean autoCompacts() {
+    String retention = value("auto-compaction-retention");
+    return retention != null && retention.matches(".*[1-9].*");
+  }
+
   /** Returns the options that the diagnosis rules need. */
   public FlagsReading reading() {
     String unsafe = settings.apply(UNSAFE);

@@ -205,9 +205,11 @@ public record PastText(CheckReport present) {
   /** Returns whether a logged problem is more than an exit that a pod's state already explains. */
   private boolean isNew(LoggedProblem problem) {
     Culprit culprit = problem.worst().culprit().orElse(null);
+    boolean continues = problem.last().isAfter(present.time().minus(History.CONTINUED));
     return culprit == null
         || presentFindings()
-            .filter(now -> now.member().equals(culprit.member()))
+            // While there is no member list, a log may not have the member's name.
+            .filter(now -> continues || now.member().equals(culprit.member()))
             .filter(now ->
                 now.evidence().stream().anyMatch(each -> each.key().equals(PodJudge.RESTARTS)))
             .noneMatch(

@@ -7,6 +7,8 @@ import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.text.Plural;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.WordList;
+import io.etcdprobe.core.finding.Doubt;
+import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.pod.PodReadings;
 import io.etcdprobe.core.watch.pod.PodState;
 import java.util.ArrayList;
@@ -30,9 +32,7 @@ public final class PodText {
   public static String credentials(PodReadings readings) {
     return readings.secrets().isEmpty()
         ? ""
-        : "Using the credentials in "
-            + WordList.of(readings.secrets().stream().map(name -> "secret/" + name).toList())
-            + ", which stay in memory.";
+        : "Using the credentials in " + secrets(readings) + ", which stay in memory.";
   }
 
   /**
@@ -58,6 +58,17 @@ public final class PodText {
                         + " chart."));
       }
     }
+    WatchReport watch = report.watch();
+    if (report.status() == Status.UNKNOWN
+        && !readings.secrets().isEmpty()
+        && watch != null
+        && watch.doubts().stream().anyMatch(doubt -> doubt.kind() == Doubt.Kind.TESTS_FAIL)) {
+      next =
+          List.of(
+              Step.of(
+                  "If etcd rejects the credentials in %s, pass others with --user and --password-file, or with --cert and --key."
+                      .formatted(secrets(readings))));
+    }
     boolean leads = report.status() == Status.OK && !risks.isEmpty();
     return new CheckReport(
         report.tool(),
@@ -71,6 +82,10 @@ public final class PodText {
         report.watch(),
         report.disk(),
         report.earlier());
+  }
+
+  private static String secrets(PodReadings readings) {
+    return WordList.of(readings.secrets().stream().map(name -> "secret/" + name).toList());
   }
 
   private record Risk(String title, String fact, String impact, String remedy) {}

@@ -46,7 +46,10 @@ record FlagChange(Installation here, Step step) {
           changes.size() == 1 && changes.getFirst().value() != null
               ? Optional.of(restarting(dropIn(empty, changes.getFirst())))
               : Optional.empty();
-      case POD -> Optional.of(List.of(setVariables(changes)));
+      case POD ->
+          here.traits().contains(Installation.Trait.HAS_ARGUMENTS)
+              ? Optional.empty()
+              : Optional.of(List.of(setVariables(changes)));
       case DOCKER, OTHER -> edit.map(found -> List.of(found, Step.of("Then restart etcd.")));
     };
   }
@@ -87,12 +90,17 @@ record FlagChange(Installation here, Step step) {
   }
 
   private Step inWords() {
-    boolean present = step.node() == null || (here.isHere(step) && here.shell().present());
+    boolean present =
+        step.node() == null
+            || here.kind() == InstallationKind.POD
+            || (here.isHere(step) && here.shell().present());
     FlagFile file = here.isHere(step) ? here.flags() : null;
     String how =
         here.kind() == InstallationKind.DOCKER
             ? "recreate etcd's container"
-            : file == null ? "change etcd's settings" : "edit " + file.path();
+            : here.kind() == InstallationKind.POD
+                ? "edit statefulset/" + here.statefulSet()
+                : file == null ? "change etcd's settings" : "edit " + file.path();
     return Step.of(
         "%s: %s%s, so that etcd starts %s."
             .formatted(step.text(), how, present ? "" : " on " + step.node(), change()));

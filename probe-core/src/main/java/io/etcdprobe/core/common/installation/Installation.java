@@ -40,6 +40,8 @@ public record Installation(
   public enum Trait {
     /** The member has auto-compaction turned on. */
     AUTO_COMPACTS,
+    /** A pod passes flags as arguments, and etcd refuses a variable for the same flag. */
+    HAS_ARGUMENTS,
     /** The cluster has only one member. */
     SINGLE_MEMBER
   }

@@ -24,7 +24,8 @@ record KubectlCall(Installation here) {
         given.withText(given.text().replace(" " + Shell.RUNBOOK, " " + here.shell().runbook()));
     List<String> words = step.command().stream().dropWhile("sudo"::equals).toList();
     if (words.isEmpty()) {
-      return Optional.of(step);
+      return Optional.of(step)
+          .filter(_ -> here.kind() != InstallationKind.POD || !step.text().contains(" with sudo "));
     }
     if (words.getFirst().equals(KUBECTL)) {
       return Optional.of(step.withCommand(inCluster(words)).on(null));

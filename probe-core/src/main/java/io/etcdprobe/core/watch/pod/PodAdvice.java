@@ -112,7 +112,9 @@ record PodAdvice(PodReadings readings, PodState pod) {
                 pod.limits().guaranteed() ? ",\"requests\":" + amount : "");
     return List.of(
         inNamespace(
-                "Raise its " + title + " limit (needs Kubernetes 1.33)", "patch pod", pod.name())
+                "Unless you just did, raise its " + title + " limit (needs Kubernetes 1.33)",
+                "patch pod",
+                pod.name())
             .words("--subresource resize --patch")
             .value(patch),
         Step.of("When all members are up, raise it in the chart or StatefulSet too."));
@@ -122,7 +124,13 @@ record PodAdvice(PodReadings readings, PodState pod) {
   List<Step> afterExit(PodReadings.LoggedExit exit) {
     PodState.Volume volume = pod.volume();
     if (exit.cause() != Cause.MEMBER_REMOVED || volume == null || volume.claim().isEmpty()) {
-      return exit.advice();
+      // A StatefulSet does not always replace a pod that never becomes ready.
+      return exit.advice().stream().anyMatch(step -> step.action() == Step.Action.CHANGE_FLAGS)
+          ? Step.concat(
+              exit.advice(),
+              List.of(
+                  inNamespace("If its pod is not replaced, delete it", "delete pod", pod.name())))
+          : exit.advice();
     }
     return List.of(
         Step.etcdctl("If it should be a member, add it again", "member add")

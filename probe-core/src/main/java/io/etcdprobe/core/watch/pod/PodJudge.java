@@ -109,6 +109,19 @@ public record PodJudge(PodReadings readings, ClusterWindow window, Duration look
       doubts.addAll(open);
     }
 
+    if (quorumLost(report)
+        && findings.stream().noneMatch(each -> each.cause() == Cause.NO_LEADER)) {
+      String text = "%d of %d members run".formatted(running(), voters(report));
+      findings.add(
+          new Finding(
+              Finding.CLUSTER,
+              Cause.NO_LEADER,
+              Severity.CRITICAL,
+              window.now(),
+              text,
+              List.of(),
+              List.of()));
+    }
     findings.sort(Comparator.comparing(Finding::severity).reversed());
     return report.judgedAgain(findings, doubts);
   }
@@ -155,11 +168,8 @@ public record PodJudge(PodReadings readings, ClusterWindow window, Duration look
   /** Returns the finding for a member that is down, with the reason that Kubernetes knows. */
   private Finding absent(PodState pod, String name, List<Finding> own, WatchReport report) {
     Optional<Finding> seen = own.stream().max(Comparator.comparing(Finding::severity));
-    int voters = report.cluster().size() > 0 ? report.cluster().size() : readings.pods().size();
-    long running = readings.pods().stream().filter(each -> each.phase().runs()).count();
     boolean critical =
-        running <= voters / 2
-            || seen.filter(each -> each.severity() == Severity.CRITICAL).isPresent();
+        quorumLost(report) || seen.filter(each -> each.severity() == Severity.CRITICAL).isPresent();
     PodAdvice advice = new PodAdvice(readings, pod);
     PodState.Exit exit = pod.exit();
     LoggedExit logged = readings.exits().get(pod.name());
@@ -198,7 +208,23 @@ public record PodJudge(PodReadings readings, ClusterWindow window, Duration look
             text,
             List.of(new Evidence(RESTARTS, pod.restarts(), SOURCE)),
             steps);
-    return seen.map(Finding::impact).map(finding::withImpact).orElse(finding);
+    return seen.map(Finding::impact)
+        .map(impact -> quorumLost(report) ? with(impact, Impact.Effect.QUORUM_LOST) : impact)
+        .map(finding::withImpact)
+        .orElse(finding);
+  }
+
+  private int voters(WatchReport report) {
+    return report.cluster().size() > 0 ? report.cluster().size() : readings.pods().size();
+  }
+
+  private long running() {
+    return readings.pods().stream().filter(pod -> pod.phase().runs()).count();
+  }
+
+  /** A cluster can have members outside of the pods, so a known leader overrules their number. */
+  private boolean quorumLost(WatchReport report) {
+    return running() <= voters(report) / 2 && report.cluster().leader().isEmpty();
   }
 
   private Optional<Finding> killedRecently(PodState pod, String name) {
@@ -217,10 +243,12 @@ public record PodJudge(PodReadings readings, ClusterWindow window, Duration look
 
   private String killed(PodState pod, PodState.Exit exit) {
     long limit = pod.limits().memoryBytes();
-    return "OOM-killed %s, with %s%s"
+    return "OOM-killed %s, and %s%s"
         .formatted(
             ago(exit),
-            limit == 0 ? "no memory limit" : "a memory limit of " + PodAdvice.mebibytes(limit),
+            limit == 0
+                ? "it has no memory limit"
+                : "its memory limit is now " + PodAdvice.mebibytes(limit),
             restarts(pod));
   }
 
@@ -317,14 +345,17 @@ public record PodJudge(PodReadings readings, ClusterWindow window, Duration look
     Impact impact = finding.impact();
     return impact == null || !DELAYS.contains(impact.effect())
         ? finding
-        : finding.withImpact(
-            new Impact(
-                impact.effect(),
-                0,
-                impact.apiServer(),
-                impact.kubernetes(),
-                impact.requestTimeoutNanos(),
-                impact.patroni()));
+        : finding.withImpact(with(impact, impact.effect()));
+  }
+
+  private static Impact with(Impact impact, Impact.Effect effect) {
+    return new Impact(
+        effect,
+        0,
+        impact.apiServer(),
+        impact.kubernetes(),
+        impact.requestTimeoutNanos(),
+        impact.patroni());
   }
 
   /** Returns whether a finding rests on our timing. The member itself counts late heartbeats. */
