@@ -93,6 +93,8 @@ END
 
   kubectl create serviceaccount on-call
   grant kube-system
+  kubectl apply --filename="$examples/nodes-role.yaml"
+  kubectl create clusterrolebinding etcd-probe --clusterrole=etcd-probe --serviceaccount=default:on-call
   node beside 9 true
   mkdir -p "$client_home"/{.kube,bin,tmp}
   cp "$(type -P kubectl)" "$client_home/bin"
@@ -109,8 +111,7 @@ client() {
   local user=${E2E_USER:-nobody}
   if [[ -n ${E2E_PROBE:-} ]]; then
     user=root
-    mkdir -p "$client_home/development"
-    printf '#!/bin/sh\nexec %s "$@"\n' "$E2E_PROBE" | install /dev/stdin "$client_home/development/kubectl-etcd_probe"
+    printf '#!/bin/sh\nexec %s kubectl "$@"\n' "$E2E_PROBE" | install -D /dev/stdin "$client_home/custom/kubectl-etcd_probe"
   fi
   nsenter --net="/proc/$(<"$state/pid")/root/run/netns/m9" unshare --mount --uts --pid --mount-proc --kill-child sh -ec '
     hostname workstation
@@ -120,7 +121,7 @@ client() {
     mount --bind /dev/null /etc/resolv.conf
     cd /home
     exec catatonit -- setpriv --clear-groups --regid=nogroup --reuid "$@"' "$client_home" $user \
-    env -i HOME=/home LANG=C.UTF-8 TERM="${TERM:-dumb}" PATH="${E2E_PROBE:+/home/development:}/home/bin:/home/etcd-probe/bin:$PATH" "$@"
+    env -i HOME=/home LANG=C.UTF-8 TERM="${TERM:-dumb}" PATH="${E2E_PROBE:+/home/custom:}/home/bin:/home/etcd-probe/bin:$PATH" "$@"
 }
 
 # The variables, ports and mounts have the names that Bitnami's chart uses. Its scripts are not in the image.
@@ -298,7 +299,7 @@ cpu-limit() {
   set_resources --limits=cpu=100m
   rolled_out
   in_background load sh -c 'echo $$ >"$0"; for client in 1 2 3 4; do "$@" & done; wait' "$state/sets/$namespace/load.pid" \
-    curl --silent --rate 3/s --json "{$all_keys, \"sort_target\": \"VALUE\", \"limit\": 1}" "$(range_url 100000)"
+    curl --silent --rate 10/s --json "{$all_keys, \"sort_target\": \"VALUE\", \"limit\": 1}" "$(range_url 100000)"
   sleep 10
 }
 
@@ -310,7 +311,10 @@ oom-kill() {
   retry 120 "the OOM kill" pod_has etcd-1 "$etcd_status.lastState.terminated.reason" OOMKilled
 }
 
+# Bitnami's chart sets this variable at the first upgrade.
 removed-member() {
+  kubectl set env statefulset/etcd ETCD_INITIAL_CLUSTER_STATE=existing
+  rolled_out
   retry 60 "etcd-1 to be removed" ctl member remove "$(ctl member list | grep ', etcd-1,' | cut -d, -f1)"
   retry 120 "etcd-1 to restart twice" pod_has etcd-1 "$etcd_status.restartCount" '[2-9]'
 }
