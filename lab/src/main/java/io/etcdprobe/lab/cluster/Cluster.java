@@ -38,7 +38,9 @@ public final class Cluster {
 
   private static final long HEALTHY_WITHIN_NANOS = TimeUnit.SECONDS.toNanos(60);
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
-  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+  /** Long enough for a member that is still writing a large database to its disk. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   /**
    * The configuration of a cluster.
@@ -236,7 +238,7 @@ public final class Cluster {
         through.addresses().pages(),
         "/v3/kv/compaction",
         "{\"revision\":\"" + revision + "\",\"physical\":true}",
-        Duration.ofSeconds(60));
+        Duration.ofMinutes(5));
   }
 
   /** Adds free space to the database files, until m1's file has about the given size in MiB. */
