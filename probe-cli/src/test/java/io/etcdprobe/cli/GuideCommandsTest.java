@@ -3,6 +3,7 @@ package io.etcdprobe.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.cli.MarkdownPage.Block;
+import io.etcdprobe.cli.settings.KubernetesOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -94,7 +95,15 @@ class GuideCommandsTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"chek", "check --verbos", "check --duration soon", "check m2", "ioping --nope ."})
+      strings = {
+        "chek",
+        "check --verbos",
+        "check --duration soon",
+        "check m2",
+        "ioping --nope .",
+        "check -n shop",
+        "kubectl check --endpoints m1"
+      })
   void rejectsInvalidCommandsOptionsAndValues(String call) {
     assertThat(problem(List.of(call.split(" ", -1)))).isPresent();
   }
@@ -149,7 +158,9 @@ class GuideCommandsTest {
                   && !rest.isEmpty()
                   && PROGRAM.subcommands().containsKey(rest.getFirst()));
       if (runs && words.get(i).matches("(\\S*/)?etcd-probe(:\\S+)?")) {
-        return Optional.of(rest);
+        boolean plugin = i > 0 && words.get(i - 1).equals(KubectlPlugin.WORD);
+        return Optional.of(
+            plugin ? Stream.concat(Stream.of(KubectlPlugin.WORD), rest.stream()).toList() : rest);
       }
     }
     return Optional.empty();
@@ -163,9 +174,16 @@ class GuideCommandsTest {
       return help.status() == 0 ? Optional.empty() : Optional.of(help.err());
     }
     try {
-      CommandLine parser = EtcdProbe.parser(call.isEmpty() ? "" : call.getFirst());
+      boolean plugin = !call.isEmpty() && call.getFirst().equals(KubectlPlugin.WORD);
+      CommandLine parser =
+          plugin
+              ? EtcdProbe.parser(new KubectlPlugin(new KubernetesOptions()), "")
+              : EtcdProbe.parser(call.isEmpty() ? "" : call.getFirst());
       CommandLine last =
-          parser.parseArgs(call.toArray(String[]::new)).asCommandLineList().getLast();
+          parser
+              .parseArgs(call.stream().skip(plugin ? 1 : 0).toArray(String[]::new))
+              .asCommandLineList()
+              .getLast();
       if (!last.getUnmatchedArguments().isEmpty()) {
         return Optional.of("unknown: " + last.getUnmatchedArguments());
       }

@@ -245,8 +245,12 @@ class HostCommandsIT {
         List.of("probe-core", "fsync-bench", "etcd-watch", "exporters", "probe-cli")) {
       try (Stream<Path> files = Files.walk(Path.of("..", module, "src/main/java"))) {
         for (Path file : files.filter(Files::isRegularFile).toList()) {
+          // These need a kubelet. steps.md says which ones lab/e2e/pods runs.
+          if (file.endsWith("PodAdvice.java") || file.endsWith("KubectlCall.java")) {
+            continue;
+          }
           INLINE
-              .matcher(Files.readString(file))
+              .matcher(Files.readString(file).replace("kubectl etcd-probe", "etcd-probe"))
               .results()
               .forEach(step -> programs.add(step.group(1)));
         }
