@@ -5,6 +5,7 @@ import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Severity;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -31,7 +32,7 @@ record PodAdvice(PodReadings readings, PodState pod) {
 
   /** Replaces the advice for a stall, which is written for someone on the node. */
   Finding fit(Finding finding) {
-    if (readings.statefulSet().isEmpty()) {
+    if (readings.statefulSet().isEmpty() || finding.severity() == Severity.INFO) {
       return finding;
     }
     StallReason reason = finding.reason();

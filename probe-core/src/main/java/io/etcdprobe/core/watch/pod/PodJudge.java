@@ -268,12 +268,18 @@ public record PodJudge(PodReadings readings, ClusterWindow window, Duration look
   private boolean useSidecar(PodState pod, List<Finding> own) {
     SidecarVerdict sidecar = readings.sidecars().get(pod.name());
     List<Finding> measured = sidecar == null ? List.of() : sidecar.local().findings();
-    boolean explained = measured.stream().anyMatch(each -> each.reason() != null);
-    own.removeIf(ours ->
-        (explained && ours.cause().stalls())
-            || measured.stream().anyMatch(each -> each.cause() == ours.cause()));
-    own.addAll(measured);
-    return explained;
+    own.removeIf(ours -> measured.stream().anyMatch(each -> replaces(each, ours)));
+    List<Cause> kept = own.stream().map(Finding::cause).toList();
+    measured.stream().filter(each -> !kept.contains(each.cause())).forEach(own::add);
+    return measured.stream()
+        .anyMatch(each -> each.reason() != null && each.severity() != Severity.INFO);
+  }
+
+  /** A sidecar's report can be a few seconds old, so it never makes a finding milder. */
+  private static boolean replaces(Finding measured, Finding ours) {
+    return measured.severity().compareTo(ours.severity()) >= 0
+        && (measured.cause() == ours.cause()
+            || (measured.reason() != null && ours.cause().stalls()));
   }
 
   /** Replaces a member's stalls, which include the wait for a CPU, if it uses up its CPU limit. */

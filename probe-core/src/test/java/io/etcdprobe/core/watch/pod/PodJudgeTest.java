@@ -200,6 +200,15 @@ class PodJudgeTest {
   }
 
   @Test
+  void keepsAWarningThatASidecarStillCallsANote() {
+    m2.healthy(30);
+    Finding slow = finding(Cause.DISK_SLOW, "p99_fsync_seconds");
+    sidecars.put("m2", new SidecarVerdict("m2", report(slow.withSeverity(Severity.INFO))));
+
+    assertThat(only(judge(slow)).severity()).isEqualTo(Severity.WARNING);
+  }
+
+  @Test
   void prefersTheReasonThatASidecarMeasured() {
     m2.healthy(30);
     Finding measured =
