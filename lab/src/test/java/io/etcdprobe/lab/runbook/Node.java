@@ -50,7 +50,7 @@ final class Node {
   private static final String SYSTEMCTL =
       """
       #!/bin/sh
-      stop() { rm -f /var/enabled; until flock -w 0.5 /var/running true; do kill $(cat /var/pid); done; }
+      stop() { rm -f /var/enabled; until flock -w 0.5 /var/running true; do kill $(cat /var/pid) || true; done; }
       case $1 in
         enable | start) touch /var/enabled ;;
         disable | stop) stop ;;
