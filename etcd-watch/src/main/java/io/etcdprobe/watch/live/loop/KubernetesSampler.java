@@ -53,6 +53,7 @@ final class KubernetesSampler implements AutoCloseable {
   private volatile boolean running;
   private @Nullable Thread thread;
   private long startedAt;
+  private @Nullable MemberSource lastSource;
 
   /**
    * A DNS cache for the host names in the members' URLs. Only the background thread that is
@@ -76,8 +77,9 @@ final class KubernetesSampler implements AutoCloseable {
    */
   @Nullable KubernetesReadings update(
       List<MemberInfo> listed, @Nullable MemberSource source, boolean onDemand) {
-    if (!running && source != null && due(onDemand)) {
+    if (!running && source != null && due(source, onDemand)) {
       running = true;
+      lastSource = source;
       startedAt = clock.nanoTime();
       thread =
           clock.start(
@@ -95,9 +97,10 @@ final class KubernetesSampler implements AutoCloseable {
     return readings;
   }
 
-  private boolean due(boolean onDemand) {
+  private boolean due(MemberSource source, boolean onDemand) {
     KubernetesReadings last = readings;
-    if (last == null) {
+    // The source changes when its member turns out to hang, and that member's keys are out of date.
+    if (last == null || (last.served() && !source.equals(lastSource))) {
       return true;
     }
     ReadError error = last.error();

@@ -85,6 +85,19 @@ class KubernetesSamplerTest {
   }
 
   @Test
+  void readsAgainAtOnceWhenAnotherMemberBecomesTheSource() {
+    member.apiServers = keys("10.0.0.1");
+    seconds(1, false);
+    ScriptedMember current = new ScriptedMember(clock, "2", _ -> member);
+    current.apiServers = keys("10.0.0.2", "10.0.0.3");
+
+    sampler.update(listed, current, false);
+    clock.run(SECOND);
+
+    assertThat(seconds(0, false).keys()).hasSize(2);
+  }
+
+  @Test
   void reportsNoKubernetesDataWithoutPermission() {
     KubernetesReadings readings = seconds(1, false);
 
