@@ -6,9 +6,11 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.etcdprobe.lab.bench.fidelity.FidelityRound.Measurement;
+import io.etcdprobe.lab.bench.fidelity.FidelityRound.Pair;
 import io.etcdprobe.lab.bench.fidelity.FidelityRound.Side;
 import io.etcdprobe.lab.bench.fidelity.SyncStatistics.Sync;
 import io.etcdprobe.lab.bench.figures.LatencyStatistic;
+import io.etcdprobe.lab.bench.figures.PairedRatio;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,12 +19,14 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.function.ToLongFunction;
 import org.HdrHistogram.Histogram;
 
 /**
- * Stores the results of all runs as one JSON object per line. Each line has every fdatasync of etcd
- * and the probe, grouped by second. An interrupted benchmark resumes from this file.
+ * Stores the results of all runs as one JSON object per line. Each line has every fdatasync of the
+ * probe and of fio, and those of the etcd that ran beside each, grouped by second. An interrupted
+ * benchmark resumes from this file.
  */
 final class CellResults {
 
@@ -33,6 +37,10 @@ final class CellResults {
   /** The suffix of a JSON key. It marks latencies that exclude the time spent waiting for a CPU. */
   private static final String DISK = "_disk";
 
+  /** The prefix of a JSON key. It marks the latencies of the etcd that ran beside a program. */
+  private static final String ETCD = "etcd_beside_";
+
+  private static final long SEED = 29;
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final Path file;
@@ -82,19 +90,25 @@ final class CellResults {
   }
 
   /**
-   * Returns a program's fdatasync latencies in microseconds. Each array holds the latencies of one
-   * second. The list covers all runs of the given benchmark setup ({@link Cell}).
+   * Returns the fdatasync latencies of the etcd that ran beside a program, in microseconds. Each
+   * array holds the latencies of one second. The list covers all runs of the given {@link Cell}.
    */
-  List<long[]> seconds(Cell cell, Side side) {
-    return seconds(cell, side.label());
+  List<long[]> etcdBeside(Cell cell, Side side) {
+    return seconds(cell, ETCD + side.label());
   }
 
-  /**
-   * Returns the same latencies as {@link #seconds(Cell, Side)}, minus the time that the thread
-   * waited for a CPU.
-   */
-  List<long[]> secondsWithoutCpuWait(Cell cell, Side side) {
-    return seconds(cell, side.label() + DISK);
+  /** Compares a program's fdatasync latencies with those of the etcd that ran beside it. */
+  PairedRatio ratio(Cell cell, Side side) {
+    return ratio(cell, side.label());
+  }
+
+  /** Makes the same comparison without the time that the threads waited for a CPU. */
+  PairedRatio ratioWithoutCpuWait(Cell cell, Side side) {
+    return ratio(cell, side.label() + DISK);
+  }
+
+  private PairedRatio ratio(Cell cell, String label) {
+    return new PairedRatio(seconds(cell, label), seconds(cell, ETCD + label), new Random(SEED));
   }
 
   private List<long[]> seconds(Cell cell, String label) {
@@ -117,19 +131,14 @@ final class CellResults {
     turn.put("value_bytes", cell.bytes());
     turn.put("proposal_bytes", result.proposalBytes());
     boolean complete = true;
-    for (Map.Entry<Side, Measurement> side : result.seen().entrySet()) {
-      complete &= side.getValue().complete();
-      if (side.getKey() == Side.FIO) {
-        put(turn.putObject("fio"), side.getValue().wal().syncs);
-        continue;
-      }
-      String label = side.getKey().label();
-      List<List<Sync>> syncs = side.getValue().wal().bySecond;
-      put(turn.putArray(label), syncs, seconds, Sync::micros);
-      put(turn.putArray(label + DISK), syncs, seconds, sync -> sync.micros() - sync.waited());
+    for (Map.Entry<Side, Pair> side : result.seen().entrySet()) {
+      Pair pair = side.getValue();
+      complete &= pair.own().complete() && pair.etcd().complete();
+      put(turn, side.getKey().label(), pair.own(), seconds);
+      put(turn, ETCD + side.getKey().label(), pair.etcd(), seconds);
       if (side.getKey() == Side.PROBE) {
-        put(turn.putObject("reported"), side.getValue().reported());
-        put(turn.putObject("kernel"), side.getValue().wal().syncs);
+        put(turn.putObject("reported"), pair.own().reported());
+        put(turn.putObject("kernel"), pair.own().wal().syncs);
       }
     }
     turn.put("complete", complete);
@@ -142,9 +151,15 @@ final class CellResults {
         StandardOpenOption.APPEND);
   }
 
+  private static void put(ObjectNode turn, String label, Measurement seen, int seconds) {
+    List<List<Sync>> syncs = seen.wal().bySecond;
+    put(turn.putArray(label), syncs, seconds, Sync::micros);
+    put(turn.putArray(label + DISK), syncs, seconds, sync -> sync.micros() - sync.waited());
+  }
+
   /**
    * Writes the fdatasync times as one JSON array per second. Missing seconds get an empty array,
-   * because etcd and the probe must have the same number of seconds.
+   * because both programs of a pair must have the same number of seconds.
    */
   private static void put(
       ArrayNode node, List<List<Sync>> bySecond, int seconds, ToLongFunction<Sync> metric) {

@@ -1,7 +1,7 @@
 package io.etcdprobe.lab.bench.fidelity;
 
 import io.etcdprobe.lab.bench.fidelity.FidelityRound.Load;
-import io.etcdprobe.lab.bench.fidelity.FidelityRound.Measurement;
+import io.etcdprobe.lab.bench.fidelity.FidelityRound.Pair;
 import io.etcdprobe.lab.bench.fidelity.FidelityRound.Side;
 import io.etcdprobe.lab.bench.parts.TraceFs;
 import io.etcdprobe.lab.cluster.Group;
@@ -37,8 +37,8 @@ final class CellRound {
    *
    * @param directory the directory for the backing files of the loop devices. A setup ({@link
    *     Cell}) without a loop device stores its data directly in this directory.
-   * @param trace the kernel trace for etcd and fio
-   * @param probeTrace the kernel trace for the disk probe
+   * @param trace the kernel trace for etcd
+   * @param probeTrace the kernel trace for the disk probe or fio
    * @param etcd the etcd executable
    */
   CellRound(Path directory, TraceFs trace, TraceFs probeTrace, String etcd) {
@@ -54,19 +54,17 @@ final class CellRound {
    * @param proposalBytes the size of the disk probe's simulated Raft proposals. With this size, the
    *     probe writes as much data as etcd. Later rounds reuse it if their puts have the same value
    *     size.
-   * @param seen the kernel's measurements for each program. fio runs only in the first round of a
-   *     benchmark setup ({@link Cell}).
+   * @param seen the kernel's measurements for the disk probe and for fio
    */
-  record Result(int proposalBytes, Map<Side, Measurement> seen) {}
+  record Result(int proposalBytes, Map<Side, Pair> seen) {}
 
   /**
    * Runs one round.
    *
-   * @param first whether this is the first round for this benchmark setup ({@link Cell})
    * @param proposalBytes the size of the disk probe's simulated Raft proposals. It comes from an
    *     earlier round whose puts had the same value size. If it is 0, this round finds the size.
    */
-  Result run(Cell cell, boolean first, int seconds, int proposalBytes) throws Exception {
+  Result run(Cell cell, int seconds, int proposalBytes) throws Exception {
     try (Cleanup cleanup = new Cleanup("bench")) {
       Scratch scratch = cleanup.own(new Scratch(directory));
       Group group = cleanup.own(new Group(scratch.name(), "sides"));
@@ -108,9 +106,9 @@ final class CellRound {
       } else {
         round.calibrated(proposalBytes);
       }
-      Map<Side, Measurement> seen = new EnumMap<>(round.together(probeTrace));
-      if (first) {
-        seen.put(Side.FIO, round.alone());
+      Map<Side, Pair> seen = new EnumMap<>(Side.class);
+      for (Side side : Cells.COMPARED) {
+        seen.put(side, round.besideEtcd(side, probeTrace));
       }
       cleanup.own(() -> Cleanup.removeTree(work));
       return new Result(round.calibration().proposalBytes(), seen);

@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Random;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -24,7 +23,7 @@ import picocli.CommandLine.Option;
  */
 @Command(
     name = "fidelity-cells",
-    description = "Compares the probe's fdatasyncs with etcd's, side by side, in twenty setups.")
+    description = "Compares the probe and fio with etcd, side by side, in twenty setups.")
 public final class Cells extends Benchmark {
 
   /**
@@ -42,7 +41,8 @@ public final class Cells extends Benchmark {
   private static final PairedRatio.Estimate NOTHING =
       new PairedRatio.Estimate(Double.NaN, Double.NaN, Double.NaN);
 
-  private static final long SEED = 29;
+  /** The programs that take turns beside etcd. */
+  static final List<Side> COMPARED = List.of(Side.PROBE, Side.FIO);
 
   @Option(names = "--rounds", description = "number of rounds; 0 only prints earlier results")
   int rounds = 1;
@@ -84,28 +84,19 @@ public final class Cells extends Benchmark {
     if (rounds > 0) {
       runRounds(directory, cells, results, out);
     }
-    Table fdatasync = table("WAL fdatasync, probe / etcd", "etcd's p50 µs", "mean", "p50", "p99");
-    Table disk = table("the same without waits for a processor", "mean", "p50", "p99");
-    Table shares =
-        table("share of fdatasyncs over a limit, probe / etcd", "over 1 ms", "4 ms", "8 ms");
-    Table others =
-        new Table(
-            "in the first turn",
-            "cell",
-            "fio / etcd p50",
-            "p99",
-            "reported / kernel mean",
-            "p50",
-            "p99");
-    for (Cell cell : cells) {
-      if (!results.of(cell).isEmpty()) {
-        compare(cell, results, fdatasync, disk, shares, others);
-      }
+    cells.removeIf(cell -> results.of(cell).isEmpty());
+    for (Side side : COMPARED) {
+      compare(side, cells, results, out);
     }
-    out.table(fdatasync);
-    out.table(disk);
-    out.table(shares);
-    out.table(others);
+    Table reported =
+        new Table("the probe's own histogram / the kernel's", "cell", "mean", "p50", "p99");
+    for (Cell cell : cells) {
+      JsonNode first = results.of(cell).getFirst();
+      reported.row(
+          cell.name(), reported(first, "mean"), reported(first, "p50"), reported(first, "p99"));
+    }
+    out.table(reported);
+    out.table(summary(cells, results));
     out.end();
   }
 
@@ -127,10 +118,7 @@ public final class Cells extends Benchmark {
           }
           out.progress("round %d of %d: %s".formatted(number, rounds, cell.name()));
           CellRound turn = new CellRound(directory, trace, probeTrace, cell.next() ? next : "etcd");
-          results.add(
-              cell,
-              turn.run(cell, number == 1, seconds, results.proposalBytes(cell.bytes())),
-              seconds);
+          results.add(cell, turn.run(cell, seconds, results.proposalBytes(cell.bytes())), seconds);
         }
       }
     }
@@ -148,46 +136,60 @@ public final class Cells extends Benchmark {
     return new Table(title, columns.toArray(String[]::new));
   }
 
-  private static void compare(
-      Cell cell, CellResults results, Table fdatasync, Table disk, Table shares, Table others) {
-    List<long[]> ours = results.seconds(cell, Side.PROBE);
-    List<long[]> theirs = results.seconds(cell, Side.ETCD);
-    PairedRatio pairs = new PairedRatio(ours, theirs, new Random(SEED));
-    long[] etcd = theirs.stream().flatMapToLong(Arrays::stream).sorted().toArray();
-    double middle = etcd[etcd.length / 2];
-    List<Object> row = new ArrayList<>(List.of(cell.name(), ours.size(), middle));
+  private static void compare(Side side, List<Cell> cells, CellResults results, Output out) {
+    String ratio = side.label() + " / etcd";
+    Table fdatasync = table("WAL fdatasync, " + ratio, "etcd's p50 µs", "mean", "p50", "p99");
+    Table disk = table("the same without waits for a CPU", "mean", "p50", "p99");
+    Table shares = table("share of fdatasyncs over a limit, " + ratio, "over 1ms", "4ms", "8ms");
+    for (Cell cell : cells) {
+      List<long[]> seconds = results.etcdBeside(cell, side);
+      long[] etcd = seconds.stream().flatMapToLong(Arrays::stream).sorted().toArray();
+      PairedRatio pairs = results.ratio(cell, side);
+      fdatasync.row(row(pairs, cell.name(), seconds.size(), (double) etcd[etcd.length / 2]));
+      disk.row(row(results.ratioWithoutCpuWait(cell, side), cell.name(), seconds.size()));
+      List<Object> row = new ArrayList<>(List.of(cell.name(), seconds.size()));
+      for (long limit : OVER_MICROS) {
+        long events = Arrays.stream(etcd).filter(time -> time > limit).count();
+        add(row, events < ENOUGH_EVENTS ? NOTHING : pairs.sharesOver(limit));
+      }
+      shares.row(row.toArray());
+    }
+    out.table(fdatasync);
+    out.table(disk);
+    out.table(shares);
+  }
+
+  private static Object[] row(PairedRatio pairs, Object... start) {
+    List<Object> row = new ArrayList<>(List.of(start));
     add(row, pairs.means());
     add(row, pairs.quantiles(0.5));
     add(row, pairs.quantiles(0.99));
-    fdatasync.row(row.toArray());
+    return row.toArray();
+  }
 
-    row = new ArrayList<>(List.of(cell.name(), ours.size()));
-    PairedRatio ofDisk =
-        new PairedRatio(
-            results.secondsWithoutCpuWait(cell, Side.PROBE),
-            results.secondsWithoutCpuWait(cell, Side.ETCD),
-            new Random(SEED));
-    add(row, ofDisk.means());
-    add(row, ofDisk.quantiles(0.5));
-    add(row, ofDisk.quantiles(0.99));
-    disk.row(row.toArray());
-
-    row = new ArrayList<>(List.of(cell.name(), ours.size()));
-    for (long limit : OVER_MICROS) {
-      long events = Arrays.stream(etcd).filter(time -> time > limit).count();
-      add(row, events < ENOUGH_EVENTS ? NOTHING : pairs.sharesOver(limit));
+  private static Table summary(List<Cell> cells, CellResults results) {
+    Table table =
+        new Table("ratio to etcd, all cells", "", "median", "lowest", "highest", "close", "of");
+    for (Side side : COMPARED) {
+      List<PairedRatio> all = cells.stream().map(cell -> results.ratio(cell, side)).toList();
+      summarize(table, side.label() + " p50", all, 0.5, 0.9, 1.1);
+      summarize(table, side.label() + " p99", all, 0.99, 0.8, 1.25);
     }
-    shares.row(row.toArray());
+    return table;
+  }
 
-    JsonNode first = results.of(cell).getFirst();
-    double last = etcd[(int) (etcd.length * 0.99)];
-    others.row(
-        cell.name(),
-        first.path("fio").path("p50").asDouble(Double.NaN) / 1000 / middle,
-        first.path("fio").path("p99").asDouble(Double.NaN) / 1000 / last,
-        reported(first, "mean"),
-        reported(first, "p50"),
-        reported(first, "p99"));
+  /** Adds a row for one quantile. A ratio between {@code low} and {@code high} counts as close. */
+  private static void summarize(
+      Table table, String name, List<PairedRatio> cells, double quantile, double low, double high) {
+    double[] ratios =
+        cells.stream().mapToDouble(cell -> cell.quantiles(quantile).ratio()).toArray();
+    table.row(
+        name,
+        RatioMedian.median(ratios),
+        Arrays.stream(ratios).min().orElse(Double.NaN),
+        Arrays.stream(ratios).max().orElse(Double.NaN),
+        Arrays.stream(ratios).filter(ratio -> ratio >= low && ratio <= high).count(),
+        ratios.length);
   }
 
   private static double reported(JsonNode turn, String metric) {

@@ -18,7 +18,6 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.HdrHistogram.Histogram;
 
@@ -68,6 +67,12 @@ final class FidelityRound {
       return proposals == 0 ? 0 : (double) wal.writtenBytes / proposals;
     }
   }
+
+  /** The measurements of the disk probe or fio, and those of etcd during the same seconds. */
+  record Pair(Measurement own, Measurement etcd) {}
+
+  /** A measurement with its start and end on the monotonic clock. */
+  private record Window(Measurement seen, long fromNanos, long toNanos) {}
 
   /** The put load and the duration of one run. */
   record Load(int rate, int valueBytes, int seconds, int warmupSeconds) {}
@@ -142,7 +147,7 @@ final class FidelityRound {
   void calibrate() throws Exception {
     Load shortly = new Load(load.rate, load.valueBytes, CALIBRATION_SECONDS, 2);
     double wanted = etcd(shortly).walBytesPerProposal();
-    double had = probe(shortly).walBytesPerProposal();
+    double had = probe(shortly, trace).seen.walBytesPerProposal();
     calibration =
         new Calibration(
             Math.max(1, (int) Math.round(load.valueBytes + wanted - had)), calibration.busy);
@@ -155,17 +160,18 @@ final class FidelityRound {
     }
     try (BackgroundMember _ =
         cleanup.own(new BackgroundMember(surroundings.etcd(), load, calibration.busy))) {
-      return side == Side.PROBE ? probe(load) : fio();
+      return side == Side.PROBE ? probe(load, trace).seen : fio();
     }
   }
 
   /**
-   * Runs etcd and the disk probe at the same time and measures each of them separately.
+   * Runs the disk probe or fio at the same time as etcd, and measures each of them separately. Both
+   * programs get the same rate, write size, warm-up and duration.
    *
-   * @param probeTrace the kernel trace that records the disk probe. A separate kernel trace records
+   * @param sideTrace the kernel trace that records that program. A separate kernel trace records
    *     etcd.
    */
-  Map<Side, Measurement> together(TraceFs probeTrace) throws Exception {
+  Pair besideEtcd(Side side, TraceFs sideTrace) throws Exception {
     settle();
     try (EtcdMember member =
         cleanup.own(EtcdMember.prepare(EtcdBuild.of(surroundings.etcd()), directory))) {
@@ -174,29 +180,16 @@ final class FidelityRound {
       member.start();
       try (DescriptorWatch etcds = new DescriptorWatch(member.pid());
           LowPriority lowPriority = new LowPriority();
-          Clients clients = cleanup.own(new Clients(member.url(), load));
-          ProbeProcess probe = cleanup.own(new ProbeProcess(job(load)));
-          DescriptorWatch probes = new DescriptorWatch(probe.pid())) {
+          Clients clients = cleanup.own(new Clients(member.url(), load))) {
         lowPriority.renew();
-        surroundings.admit(probe.pid());
-        probeTrace.follow(Set.of(probe.pid()));
-        ProbeResult result = probe.run(load.warmupSeconds + load.seconds + 60L);
-        SyncStatistics ours = account(probeTrace, result.fromNanos(), result.toNanos(), probes);
-        SyncStatistics theirs = account(trace, result.fromNanos(), result.toNanos(), etcds);
+        Window own = side == Side.PROBE ? probe(load, sideTrace) : pacedFio(sideTrace);
+        SyncStatistics theirs = account(trace, own.fromNanos, own.toNanos, etcds);
         clients.check();
-        return Map.of(
-            Side.ETCD,
-            seen(theirs, (long) load.rate * load.seconds, LatencyRecorder.emptyHistogram()),
-            Side.PROBE,
-            seen(ours, result.proposals(), result.of(Phase.WAL_FSYNC)));
+        return new Pair(
+            own.seen,
+            seen(theirs, (long) load.rate * load.seconds, LatencyRecorder.emptyHistogram()));
       }
     }
-  }
-
-  /** Measures fio with nothing else running, which is how users run it before they install etcd. */
-  Measurement alone() throws Exception {
-    settle();
-    return fio();
   }
 
   /**
@@ -245,20 +238,39 @@ final class FidelityRound {
         load.warmupSeconds * 1_000_000_000L);
   }
 
-  private Measurement probe(Load load) throws Exception {
+  private Window probe(Load load, TraceFs trace) throws Exception {
     try (ProbeProcess probe = cleanup.own(new ProbeProcess(job(load)));
         DescriptorWatch descriptors = new DescriptorWatch(probe.pid())) {
-      surroundings.admit(probe.pid());
+      admit(probe.pid());
       trace.follow(Set.of(probe.pid()));
       ProbeResult result = probe.run(load.warmupSeconds + load.seconds + 60L);
       SyncStatistics account = account(trace, result.fromNanos(), result.toNanos(), descriptors);
-      return seen(account, result.proposals(), result.of(Phase.WAL_FSYNC));
+      return new Window(
+          seen(account, result.proposals(), result.of(Phase.WAL_FSYNC)),
+          result.fromNanos(),
+          result.toNanos());
+    }
+  }
+
+  private Window pacedFio(TraceFs trace) throws Exception {
+    int seconds = load.warmupSeconds + load.seconds;
+    try (FioRecipe fio =
+        cleanup.own(new FioRecipe(directory, load.rate, calibration.proposalBytes, seconds))) {
+      admit(fio.pid());
+      trace.follow(Set.of(fio.pid()));
+      long from = System.nanoTime() + load.warmupSeconds * 1_000_000_000L;
+      long to = from + load.seconds * 1_000_000_000L;
+      FioRecipe.Syncs reported = fio.run(seconds + 60L);
+      SyncStatistics account = new SyncStatistics(from, to, (fd, at) -> Role.WAL);
+      trace.stop(account::accept);
+      return new Window(
+          seen(account, reported.count(), LatencyRecorder.emptyHistogram()), from, to);
     }
   }
 
   private Measurement fio() throws Exception {
     try (FioRecipe fio = cleanup.own(new FioRecipe(directory))) {
-      surroundings.admit(fio.pid());
+      admit(fio.pid());
       trace.follow(Set.of(fio.pid()));
       long from = System.nanoTime();
       FioRecipe.Syncs reported = fio.run(600);
@@ -267,6 +279,12 @@ final class FidelityRound {
       trace.stop(account::accept);
       return seen(account, reported.count(), LatencyRecorder.emptyHistogram());
     }
+  }
+
+  /** Gives the disk probe or fio the same CPU priority and cgroups as etcd. */
+  private void admit(long pid) throws IOException {
+    LowPriority.exempt(pid);
+    surroundings.admit(pid);
   }
 
   private static SyncStatistics account(

@@ -6,6 +6,7 @@ import io.etcdprobe.lab.process.GatedProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -21,23 +22,37 @@ public final class FioRecipe implements AutoCloseable {
   /** The fdatasync count and latencies that fio reports. Latencies are in nanoseconds. */
   public record Syncs(long count, double mean, double p50, double p99, double max) {}
 
+  /** Prepares the usual command, which writes as fast as it can. */
   public FioRecipe(Path directory) throws IOException {
-    this.directory = directory;
-    output = Files.createTempFile("etcd-probe-bench-", ".json");
-    process = new GatedProcess(command(directory), output);
+    this(directory, List.of("--size=22m", "--bs=2300"));
   }
 
-  static List<String> command(Path directory) {
-    return List.of(
-        "fio",
-        "--name=bench",
-        "--rw=write",
-        "--ioengine=sync",
-        "--fdatasync=1",
-        "--size=22m",
-        "--bs=2300",
-        "--directory=" + directory,
-        "--output-format=json");
+  /**
+   * Prepares the same command with a given load. The file is large enough for all writes, because
+   * overwriting is faster than appending.
+   *
+   * @param rate writes per second
+   * @param bytes the size of a write
+   */
+  public FioRecipe(Path directory, int rate, int bytes, int seconds) throws IOException {
+    this(
+        directory,
+        List.of(
+            "--size=" + Math.max(22L << 20, (seconds + 1L) * rate * bytes),
+            "--bs=" + bytes,
+            "--rate_iops=" + rate,
+            "--runtime=" + seconds));
+  }
+
+  private FioRecipe(Path directory, List<String> load) throws IOException {
+    this.directory = directory;
+    output = Files.createTempFile("etcd-probe-bench-", ".json");
+    List<String> command =
+        new ArrayList<>(
+            List.of("fio", "--name=bench", "--rw=write", "--ioengine=sync", "--fdatasync=1"));
+    command.addAll(load);
+    command.addAll(List.of("--directory=" + directory, "--output-format=json"));
+    process = new GatedProcess(command, output);
   }
 
   public long pid() {

@@ -26,10 +26,20 @@ public final class LowPriority implements AutoCloseable {
     renice(LOWEST);
   }
 
+  /** Restores the normal priority of a child process, which has inherited the lowest one. */
+  public static void exempt(long pid) throws IOException {
+    renice(NORMAL, pid);
+  }
+
   private static void renice(int niceness) throws IOException {
+    renice(niceness, ProcessHandle.current().pid());
+  }
+
+  private static void renice(int niceness, long pid) throws IOException {
     List<String> command =
         new ArrayList<>(List.of("renice", "-n", Integer.toString(niceness), "-p"));
-    try (DirectoryStream<Path> threads = Files.newDirectoryStream(Path.of("/proc/self/task"))) {
+    try (DirectoryStream<Path> threads =
+        Files.newDirectoryStream(Path.of("/proc/" + pid, "task"))) {
       for (Path thread : threads) {
         command.add(String.valueOf(thread.getFileName()));
       }
