@@ -26,6 +26,8 @@ import io.etcdprobe.core.disk.WritePattern;
 import io.etcdprobe.export.monitor.CheckResult;
 import io.etcdprobe.fsync.disk.DiskOptions;
 import io.etcdprobe.fsync.disk.DiskRun;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -277,6 +279,11 @@ public final class DiskCommand extends ProbeCommand {
     boolean live = false;
     DefaultDirectory found =
         target == null ? DefaultDirectory.find() : DefaultDirectory.insteadOf(target);
+    if (found != null && target != null && deniesWrites(found.path())) {
+      throw new UsageException(
+          "%s does not exist yet, and this user can't write to %s. Run with sudo."
+              .formatted(target, found.path()));
+    }
     if (found != null) {
       if (!new OutputAudience(format.get()).monitors()) {
         System.err.println(found.reason());
@@ -300,6 +307,10 @@ public final class DiskCommand extends ProbeCommand {
         voters,
         limits.bounds(used),
         !noBurst && !live && ratePerSecond() != RateText.MAX);
+  }
+
+  private static boolean deniesWrites(Path directory) throws IOException {
+    return !Files.isWritable(directory) && !Files.getFileStore(directory).isReadOnly();
   }
 
   /**
