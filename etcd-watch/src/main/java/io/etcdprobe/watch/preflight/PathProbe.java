@@ -22,12 +22,13 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Probes one address of another member. Call {@link #reach}, {@link #probeSizeLimits}, {@link
- * #begin}, {@link #end} and {@link #bulk} in this order. If a step fails, the remaining steps are
- * skipped, and the result of {@link #record} contains the reason.
+ * Probes one address of another member. Call {@link #reach} first. Then call either {@link
+ * #probeSizeLimits} and {@link #bulk}, or {@link #begin} and {@link #end}. If a step fails, the
+ * remaining steps are skipped, and the result of {@link #record} contains the reason.
  */
 final class PathProbe implements AutoCloseable {
 
@@ -45,12 +46,14 @@ final class PathProbe implements AutoCloseable {
   /** The number of simulated Raft append messages per heartbeat. */
   private static final int APPENDS = 2;
 
+  /** The first bulk transfer takes the planned time divided by this number. */
+  private static final int SHORT_BULK_DIVISOR = 4;
+
   private static final int HEARTBEAT_BYTES = 100 - MessageEcho.HEADER_BYTES;
   private static final double MAX_SIZE_EXPONENT = 14;
 
   private final String host;
   private final ProbeConnections connections;
-  private final Message.Probe plan;
   private final NanoClock clock;
   private final InstantSource time;
   private final long startTick;
@@ -75,10 +78,9 @@ final class PathProbe implements AutoCloseable {
   private HostLoad remoteLoad = HostLoad.UNKNOWN;
   private String remoteRecordsError = "";
 
-  PathProbe(String host, Token token, Message.Probe plan, NanoClock clock, InstantSource time) {
+  PathProbe(String host, Token token, NanoClock clock, InstantSource time) {
     this.host = host;
     this.connections = new ProbeConnections(token);
-    this.plan = plan;
     this.clock = clock;
     this.time = time;
     startTick = clock.nanoTime();
@@ -91,15 +93,15 @@ final class PathProbe implements AutoCloseable {
   }
 
   /** Resolves the host and connects to each port. */
-  void reach() throws InterruptedException {
-    NameLookup names = NameLookup.of(host, clock, true);
+  void reach(List<Integer> wanted, boolean withReverseLookup) throws InterruptedException {
+    NameLookup names = NameLookup.of(host, clock, withReverseLookup);
     lookup = names.lookup();
     InetAddress found = names.address();
     if (found == null) {
       failure = lookup.failure();
       return;
     }
-    for (int port : plan.ports()) {
+    for (int port : wanted) {
       InetSocketAddress tried = new InetSocketAddress(found, port);
       long start = clock.nanoTime();
       try {
@@ -149,7 +151,7 @@ final class PathProbe implements AutoCloseable {
    *
    * @param count the number of datagrams that will be sent
    */
-  void begin(int count) {
+  void begin(Message.ProbeLatency plan, int count) {
     attempt((connection, to) -> {
       AuthenticatedConnection first = echo(to);
       AuthenticatedConnection second = echo(to);
@@ -206,7 +208,7 @@ final class PathProbe implements AutoCloseable {
   }
 
   /** Stops all streams and collects their records. */
-  void end() throws InterruptedException, IOException {
+  void end(Message.ProbeLatency plan) throws InterruptedException, IOException {
     if (heartbeats != null) {
       beats = heartbeats.end();
     }
@@ -234,7 +236,7 @@ final class PathProbe implements AutoCloseable {
   }
 
   /** Measures the bandwidth in each direction. */
-  void bulk() {
+  void bulk(Message.ProbeCapacity plan) {
     if (plan.bulkNanos() <= 0) {
       bulkUp = Transfer.SKIPPED;
       bulkDown = Transfer.SKIPPED;
@@ -244,13 +246,29 @@ final class PathProbe implements AutoCloseable {
       Duration within = Duration.ofNanos(plan.bulkNanos()).plusSeconds(10);
       // An earlier step sent as much data as etcd's largest request in each direction. Skip a
       // direction in which that transfer failed, because bulk data would get stuck too.
-      bulkUp =
-          requestUp.complete() ? up(to, Long.MAX_VALUE, plan.bulkNanos(), within) : Transfer.NONE;
-      bulkDown =
-          requestDown.complete()
-              ? down(to, Long.MAX_VALUE, plan.bulkNanos(), within)
-              : Transfer.NONE;
+      if (requestUp.complete()) {
+        bulkUp = bulk(plan, nanos -> up(to, Long.MAX_VALUE, nanos, within));
+      }
+      if (requestDown.complete()) {
+        bulkDown = bulk(plan, nanos -> down(to, Long.MAX_VALUE, nanos, within));
+      }
     });
+  }
+
+  /**
+   * Starts with a short transfer, and repeats it for the full time unless it was fast enough. TCP
+   * starts slowly on a distant link, so a short transfer cannot show that a link is slow.
+   *
+   * @param transfer sends data for the given number of nanoseconds
+   */
+  static Transfer bulk(Message.ProbeCapacity plan, LongFunction<Transfer> transfer) {
+    if (Double.isFinite(plan.enoughBytesPerSecond())) {
+      Transfer first = transfer.apply(plan.bulkNanos() / SHORT_BULK_DIVISOR);
+      if (!first.intact() || first.bytesPerSecond() >= plan.enoughBytesPerSecond()) {
+        return first;
+      }
+    }
+    return transfer.apply(plan.bulkNanos());
   }
 
   private Transfer up(InetSocketAddress to, long bytes, long nanos, Duration within) {

@@ -48,21 +48,17 @@ final class Prober {
   List<PathRecord> probe(Message.Probe plan, SessionHandler.Progress progress)
       throws IOException, InterruptedException {
     List<PathProbe> paths =
-        plan.hosts().stream().map(host -> new PathProbe(host, token, plan, clock, time)).toList();
+        plan.hosts().stream().map(host -> new PathProbe(host, token, clock, time)).toList();
     progress.onDisconnect(() -> paths.forEach(PathProbe::cancel));
     try {
-      for (PathProbe path : paths) {
-        String host = path.host();
-        progress.doing("connecting to " + host);
-        path.reach();
-        progress.doing("finding the path MTU to " + host);
-        path.probeSizeLimits();
-      }
-      HostLoad localLoad = stream(paths, plan, progress);
-      for (PathProbe path : paths) {
-        progress.doing("sending bulk data");
-        path.bulk();
-      }
+      HostLoad localLoad =
+          switch (plan) {
+            case Message.ProbeCapacity capacity -> {
+              fill(paths, capacity, progress);
+              yield HostLoad.UNKNOWN;
+            }
+            case Message.ProbeLatency latency -> stream(paths, latency, progress);
+          };
       return paths.stream().map(path -> path.record(localLoad)).toList();
     } finally {
       for (PathProbe path : paths) {
@@ -71,14 +67,31 @@ final class Prober {
     }
   }
 
-  private HostLoad stream(
-      List<PathProbe> paths, Message.Probe plan, SessionHandler.Progress progress)
+  private static void fill(
+      List<PathProbe> paths, Message.ProbeCapacity plan, SessionHandler.Progress progress)
       throws IOException, InterruptedException {
+    for (PathProbe path : paths) {
+      progress.doing("connecting to " + path.host());
+      path.reach(plan.ports(), true);
+      progress.doing("finding the path MTU to " + path.host());
+      path.probeSizeLimits();
+      progress.doing("sending bulk data");
+      path.bulk(plan);
+    }
+  }
+
+  private HostLoad stream(
+      List<PathProbe> paths, Message.ProbeLatency plan, SessionHandler.Progress progress)
+      throws IOException, InterruptedException {
+    for (PathProbe path : paths) {
+      progress.doing("connecting to " + path.host());
+      path.reach(plan.ports(), false);
+    }
     int count = (int) (plan.durationNanos() / plan.datagramNanos());
     HostCounters before = HostCounters.read(ProcFs.SYSTEM, clock);
     try (PauseHistogram pauseMeter = HostCounters.startPauseMeter()) {
       for (PathProbe path : paths) {
-        path.begin(count);
+        path.begin(plan, count);
       }
       List<DatagramStream> streams = new ArrayList<>();
       for (PathProbe path : paths) {
@@ -94,14 +107,17 @@ final class Prober {
       HostLoad localLoad =
           HostCounters.read(ProcFs.SYSTEM, clock).since(before, ProcFs.SYSTEM, pauseMeter);
       for (PathProbe path : paths) {
-        path.end();
+        path.end(plan);
       }
       return localLoad;
     }
   }
 
   private void send(
-      List<DatagramStream> streams, int count, Message.Probe plan, SessionHandler.Progress progress)
+      List<DatagramStream> streams,
+      int count,
+      Message.ProbeLatency plan,
+      SessionHandler.Progress progress)
       throws IOException, InterruptedException {
     long start = clock.nanoTime();
     long reported = start - SECOND_NANOS;

@@ -17,10 +17,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Manages the UDP test sessions of a listener. It also ensures that the listener runs only one
- * network test of another host at a time. This class is thread-safe.
+ * Manages the UDP test sessions of a listener. It also limits the tests of other hosts that the
+ * listener runs at the same time. This class is thread-safe.
  */
 final class Sessions {
+
+  /** The number of latency tests that a listener runs at the same time. */
+  static final int MAX_PROBES = 4;
 
   private static final int MAX_SESSIONS = 64;
 
@@ -37,7 +40,7 @@ final class Sessions {
   private final Map<Long, UdpSession> open = new ConcurrentHashMap<>();
   private final Semaphore openSessions = new Semaphore(MAX_SESSIONS);
   private final Semaphore openDatagrams = new Semaphore(MAX_DATAGRAMS);
-  private final Semaphore probing = new Semaphore(1);
+  private final Semaphore probing = new Semaphore(MAX_PROBES);
 
   Sessions(Token token, Consumer<String> log, NanoClock clock, InstantSource time) {
     this.token = token;
@@ -84,8 +87,8 @@ final class Sessions {
   }
 
   /**
-   * Runs a network test that a client requested. Only one test runs at a time. If another test is
-   * running, this method waits up to 20s and then refuses the request.
+   * Runs a network test that a client requested. A capacity test runs alone. If other tests are in
+   * the way, this method waits up to 20s and then refuses the request.
    */
   Message probe(
       AuthenticatedConnection connection, Message.Probe request, SessionHandler.Progress progress) {
@@ -93,10 +96,11 @@ final class Sessions {
     if (refusal != null) {
       return new Message.Refused(refusal);
     }
+    int permits = request instanceof Message.ProbeCapacity ? MAX_PROBES : 1;
     try {
       // Wait briefly. The previous network test may be about to stop because its client has
       // disconnected.
-      if (!probing.tryAcquire(HAND_OVER_SECONDS, TimeUnit.SECONDS)) {
+      if (!probing.tryAcquire(permits, HAND_OVER_SECONDS, TimeUnit.SECONDS)) {
         return new Message.Refused("is busy with another run. Try again when it has finished");
       }
     } catch (InterruptedException ended) {
@@ -108,7 +112,7 @@ final class Sessions {
     } catch (IOException | InterruptedException ended) {
       return new Message.Refused("the probe was aborted");
     } finally {
-      probing.release();
+      probing.release(permits);
     }
   }
 
@@ -120,12 +124,17 @@ final class Sessions {
     if (request.hosts().isEmpty() || request.hosts().size() > 4 || request.ports().size() > 8) {
       return "accepts only 1 to 4 addresses and at most 8 ports";
     }
-    if (request.datagramNanos() < 1_000_000
-        || request.heartbeatNanos() < 1_000_000
-        || request.durationNanos() < request.datagramNanos()
-        || request.durationNanos() / request.datagramNanos() > 360_000
-        || request.durationNanos() > Duration.ofHours(1).toNanos()
-        || request.bulkNanos() > Duration.ofSeconds(30).toNanos()) {
+    boolean excessive =
+        switch (request) {
+          case Message.ProbeCapacity plan -> plan.bulkNanos() > Duration.ofSeconds(30).toNanos();
+          case Message.ProbeLatency plan ->
+              plan.datagramNanos() < 1_000_000
+                  || plan.heartbeatNanos() < 1_000_000
+                  || plan.durationNanos() < plan.datagramNanos()
+                  || plan.durationNanos() / plan.datagramNanos() > 360_000
+                  || plan.durationNanos() > Duration.ofHours(1).toNanos();
+        };
+    if (excessive) {
       return "accepts at most 1h, 30s of bulk data, and 1000 UDP packets per second";
     }
     for (int port : request.ports()) {

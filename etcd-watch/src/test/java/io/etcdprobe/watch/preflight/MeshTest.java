@@ -11,6 +11,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -18,8 +19,8 @@ import org.junit.jupiter.api.Test;
 /** Runs the network test between two listeners. One of the listeners exits during the run. */
 class MeshTest {
 
-  private final List<String> steps = new ArrayList<>();
-  private final List<PathRecord> records = new ArrayList<>();
+  private final List<String> steps = new CopyOnWriteArrayList<>();
+  private final List<PathRecord> records = new CopyOnWriteArrayList<>();
   private Token token;
   private PreflightListener stays;
   private PreflightListener ends;
@@ -56,8 +57,8 @@ class MeshTest {
   }
 
   @Test
-  void reportsListenerThatExitedDuringEarlierProbe() throws Exception {
-    run(2, "s of 2s", "a=127.0.0.1,b=127.0.0.2");
+  void reportsListenerThatExitedAfterTheFirstContact() throws Exception {
+    run(2, "link 1 of 2, a to b: connecting to 127.0.0.1", "a=127.0.0.1,b=127.0.0.2");
 
     assertThat(records.getLast().failure())
         .startsWith("no etcd-probe preflight listen with this token responds on b: ");
@@ -69,10 +70,10 @@ class MeshTest {
 
     assertThat(steps)
         .contains(
-            "a to b: connecting to c",
-            "a to b: connecting to d",
-            "b to a: connecting to c",
-            "b to a: connecting to d");
+            "link 1 of 4, a to b: connecting to c",
+            "link 1 of 4, a to b: connecting to d",
+            "link 2 of 4, b to a: connecting to c",
+            "link 2 of 4, b to a: connecting to d");
   }
 
   /**
@@ -95,14 +96,15 @@ class MeshTest {
                 Duration.ofMillis(10),
                 Duration.ofMillis(100),
                 Duration.ZERO,
+                Double.POSITIVE_INFINITY,
                 "1.0"),
             System::nanoTime,
             Clock.systemUTC())
         .run(
             new Mesh.Observer() {
               @Override
-              public void doing(PreflightMember from, PreflightMember to, String what) {
-                steps.add(from.name() + " to " + to.name() + ": " + what);
+              public void doing(String what) {
+                steps.add(what);
                 if (what.endsWith(last)) {
                   ends.close();
                 }

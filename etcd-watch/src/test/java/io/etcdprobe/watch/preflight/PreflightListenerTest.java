@@ -78,13 +78,8 @@ class PreflightListenerTest {
     try (AuthenticatedConnection caller = AuthenticatedConnection.call(address, token, 5_000)) {
       long minute = Duration.ofMinutes(1).toNanos();
       caller.send(
-          new Message.Probe(
-              List.of("127.0.0.1"),
-              List.of(address.getPort()),
-              minute,
-              10_000_000,
-              100_000_000,
-              minute / 4));
+          new Message.ProbeLatency(
+              List.of("127.0.0.1"), List.of(address.getPort()), minute, 10_000_000, 100_000_000));
       // The listener reports progress every second while it probes.
       assertThat(caller.receive(10_000)).isInstanceOf(Message.Step.class);
     }
@@ -137,13 +132,14 @@ class PreflightListenerTest {
                 Duration.ofMillis(10),
                 Duration.ofMillis(100),
                 Duration.ofMillis(200),
+                Double.POSITIVE_INFINITY,
                 version),
             System::nanoTime,
             Clock.systemUTC());
     mesh.run(
         new Mesh.Observer() {
           @Override
-          public void doing(PreflightMember from, PreflightMember to, String what) {
+          public void doing(String what) {
             assertThat(what).isNotEmpty();
           }
 
@@ -408,13 +404,12 @@ class PreflightListenerTest {
         AuthenticatedConnection.call(address, token, TIMEOUT_MILLIS)) {
       assertThatThrownBy(() ->
               connection.request(
-                  new Message.Probe(
+                  new Message.ProbeLatency(
                       List.of("127.0.0.1"),
                       List.of(address.getPort()),
                       Duration.ofHours(2).toNanos(),
                       10_000_000,
-                      100_000_000,
-                      0),
+                      100_000_000),
                   Message.Records.class,
                   TIMEOUT_MILLIS))
           .isInstanceOf(PreflightException.class)

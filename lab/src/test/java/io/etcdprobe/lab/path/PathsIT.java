@@ -132,7 +132,6 @@ class PathsIT {
                   "run",
                   "--members=" + play.members,
                   "--token-file=" + scratch.resolve("token"),
-                  "--bulk=500ms",
                   "--output=" + json));
       run.addAll(play.options);
       Process mesh = net.start("a", directory.resolve("run"), run);

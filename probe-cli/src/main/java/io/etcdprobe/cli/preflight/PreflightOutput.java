@@ -57,12 +57,9 @@ final class PreflightOutput implements Mesh.Observer, AutoCloseable {
   }
 
   @Override
-  public void doing(PreflightMember from, PreflightMember to, String what) {
+  public void doing(String what) {
     if (live) {
-      String line =
-          OneLine.of(
-              "pair %s of %s, %s to %s: %s"
-                  .formatted(done + 1, planned, from.name(), to.name(), what));
+      String line = OneLine.of(what);
       err.print(CLEAR_LINE + line.substring(0, Math.min(line.length(), style.width() - 1)));
       err.flush();
     }

@@ -36,6 +36,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -47,7 +48,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "run",
     description = {
-      "Test the network between all nodes, one pair at a time.",
+      "Test the network between all nodes.",
       "etcd-probe preflight listen must run on every node."
     },
     footer = {"A LIMIT is WARNING or WARNING,CRITICAL, for example 10ms,50ms."},
@@ -66,6 +67,11 @@ import picocli.CommandLine.Option;
 final class PreflightRun extends ProbeCommand {
 
   private static final Duration DATAGRAM_INTERVAL = Duration.ofMillis(10);
+  private static final Duration DEFAULT_BULK = Duration.ofSeconds(2);
+
+  /** A short transfer is enough at this multiple of the bandwidth's warning limit. */
+  private static final double BANDWIDTH_MARGIN = 1.1;
+
   private static final Duration SHORTEST = Duration.ofSeconds(3);
   private static final Duration LONGEST = Duration.ofMinutes(30);
   private static final Duration LONGEST_BULK = Duration.ofSeconds(30);
@@ -104,18 +110,17 @@ final class PreflightRun extends ProbeCommand {
       paramLabel = "TIME",
       converter = DurationText.class,
       defaultValue = "30s",
-      description = "time to measure each pair (default: ${DEFAULT-VALUE})")
+      description = "time to measure latency and loss (default: ${DEFAULT-VALUE})")
   private Duration duration;
 
   @Option(
       names = "--bulk",
       paramLabel = "TIME",
       converter = DurationText.class,
-      defaultValue = "2s",
       description =
-          "time to measure the bandwidth in each direction, or 0s to skip it (default:"
-              + " ${DEFAULT-VALUE})")
-  private Duration bulk;
+          "time to measure the bandwidth in each direction, or 0s to skip it (default: 2s, or 500ms"
+              + " on a fast link)")
+  private @Nullable Duration bulk;
 
   @Mixin private final TimingOptions given = new TimingOptions();
 
@@ -165,7 +170,7 @@ final class PreflightRun extends ProbeCommand {
       }
       needs.add(DiskNeed.of(disk.toString(), forecast, preflight.timing()));
     }
-    Mesh.Options options = options(members, preflight.timing());
+    Mesh.Options options = options(members, preflight);
     Mesh mesh = new Mesh(options, System::nanoTime, Clock.systemUTC());
     Instant start = Instant.now();
     try (ResultOutput<PreflightReport> file = output.open();
@@ -252,7 +257,7 @@ final class PreflightRun extends ProbeCommand {
     return new Preflight(timing, limits.limits(timing), waivers);
   }
 
-  private Mesh.Options options(List<List<PreflightMember>> members, ElectionTiming timing)
+  private Mesh.Options options(List<List<PreflightMember>> members, Preflight preflight)
       throws UsageException {
     if (ports.isEmpty()) {
       throw new UsageException("--ports is empty. Pass at least one port.");
@@ -265,7 +270,7 @@ final class PreflightRun extends ProbeCommand {
     if (duration.compareTo(SHORTEST) < 0 || duration.compareTo(LONGEST) > 0) {
       throw new UsageException("--duration must be between 3s and 30m.");
     }
-    if (bulk.compareTo(LONGEST_BULK) > 0) {
+    if (bulk != null && bulk.compareTo(LONGEST_BULK) > 0) {
       throw new UsageException("--bulk must be at most 30s.");
     }
     try {
@@ -275,8 +280,11 @@ final class PreflightRun extends ProbeCommand {
           Token.read(tokenFile),
           duration,
           DATAGRAM_INTERVAL,
-          timing.heartbeat(),
-          bulk,
+          preflight.timing().heartbeat(),
+          bulk == null ? DEFAULT_BULK : bulk,
+          bulk == null
+              ? BANDWIDTH_MARGIN * preflight.limits().bandwidth().soft()
+              : Double.POSITIVE_INFINITY,
           Version.number());
     } catch (PreflightException wrong) {
       throw new UsageException("--token-file: " + wrong.getMessage());

@@ -43,8 +43,8 @@ public record PathRecord(
    * @param mtuDown the largest packet to the probing host
    * @param requestUp a request of etcd's maximum size from the probing host
    * @param requestDown a request of etcd's maximum size to the probing host
-   * @param bulkUp a bulk transfer of a few seconds from the probing host
-   * @param bulkDown a bulk transfer of a few seconds to the probing host
+   * @param bulkUp a bulk transfer from the probing host
+   * @param bulkDown a bulk transfer to the probing host
    */
   public record Capacity(
       PathMtu mtuUp,
@@ -53,6 +53,30 @@ public record PathRecord(
       Transfer requestDown,
       Transfer bulkUp,
       Transfer bulkDown) {}
+
+  /**
+   * Completes this record of a capacity test with the record of the same link's latency test. If
+   * the capacity test failed, this record is returned unchanged.
+   */
+  public PathRecord withLatency(PathRecord latency) {
+    if (!failure.isEmpty()) {
+      return this;
+    }
+    return new PathRecord(
+        address,
+        startEpochMillis,
+        elapsedNanos + latency.elapsedNanos,
+        latency.failure,
+        lookup,
+        ports,
+        latency.udp,
+        latency.heartbeats,
+        latency.appends,
+        capacity,
+        latency.near,
+        latency.far,
+        latency.notesLost);
+  }
 
   /** Returns the record of a failed measurement. */
   public static PathRecord failed(

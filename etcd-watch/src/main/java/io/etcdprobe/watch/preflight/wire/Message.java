@@ -19,25 +19,40 @@ public sealed interface Message {
    */
   record Identity(String version, String hostName) implements Message {}
 
+  /** Asks a listener to test the network path to another listener. */
+  sealed interface Probe {
+
+    /** Returns the names or addresses of the target. */
+    List<String> hosts();
+
+    /** Returns the ports to try. The first one is the peer port. */
+    List<Integer> ports();
+  }
+
   /**
-   * Asks a listener to test the network path to another listener.
+   * Requests the tests that fill a link, together with those of the names, ports and MTU.
    *
-   * @param hosts the names or addresses of the target. All of them are tested during the same
-   *     period.
-   * @param ports the ports to try. The first one is the peer port.
+   * @param bulkNanos how long bulk data is sent in each direction, or 0 to skip the bandwidth test
+   * @param enoughBytesPerSecond the bandwidth at which a shorter transfer is enough
+   */
+  record ProbeCapacity(
+      List<String> hosts, List<Integer> ports, long bulkNanos, double enoughBytesPerSecond)
+      implements Message, Probe {}
+
+  /**
+   * Requests the tests of latency and loss. All hosts are tested during the same period.
+   *
    * @param durationNanos how long datagrams and TCP messages are sent
    * @param datagramNanos the time between two datagrams
    * @param heartbeatNanos the time between two simulated heartbeats
-   * @param bulkNanos how long bulk data is sent in each direction, or 0 to skip the bandwidth test
    */
-  record Probe(
+  record ProbeLatency(
       List<String> hosts,
       List<Integer> ports,
       long durationNanos,
       long datagramNanos,
-      long heartbeatNanos,
-      long bulkNanos)
-      implements Message {}
+      long heartbeatNanos)
+      implements Message, Probe {}
 
   /** Tells the client which step of the network test is running. It is sent once per second. */
   record Step(String text) implements Message {}

@@ -38,7 +38,8 @@ class RecordCodecTest {
             SEEN,
             RECORDED,
             new Message.Identify(),
-            new Message.Probe(List.of("a", ""), List.of(2380, 2379), 1, 2, 3, 4),
+            new Message.ProbeLatency(List.of("a", ""), List.of(2380, 2379), 1, 2, 3),
+            new Message.ProbeCapacity(List.of("a"), List.of(2380), 1, Double.POSITIVE_INFINITY),
             new Message.BulkReceived(1L << 62, 3, true))) {
       assertThat(RecordCodec.decode(RecordCodec.encode(message))).isEqualTo(message);
     }

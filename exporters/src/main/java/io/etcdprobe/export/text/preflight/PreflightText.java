@@ -15,6 +15,7 @@ import io.etcdprobe.export.text.StepText;
 import io.etcdprobe.export.text.Style;
 import io.etcdprobe.export.text.TextWidth;
 import io.etcdprobe.export.text.preflight.PreflightSummary.Problem;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -35,6 +36,7 @@ public final class PreflightText {
   private static final int MATRIX_MEMBERS = 5;
 
   private static final int GAP = 2;
+  private static final Duration LONG_RUN = Duration.ofMinutes(5);
 
   private final PreflightReport report;
   private final Page page;
@@ -75,6 +77,23 @@ public final class PreflightText {
     }
     page.footer("Impact", impact);
     page.footer("Next", next);
+    blindSpot();
+  }
+
+  /** Says what a short run without findings cannot rule out. */
+  private void blindSpot() {
+    if (report.status() != Status.OK || report.pairs().isEmpty()) {
+      return;
+    }
+    long nanos =
+        report.pairs().getFirst().tcp().heartbeats().sent() * report.timing().heartbeatNanos();
+    if (nanos < LONG_RUN.toNanos()) {
+      page.blank();
+      page.text(
+          "A test of "
+              + LatencyText.of(nanos)
+              + " can miss rare loss and stalls. To find them, add --duration 10m.");
+    }
   }
 
   /** Prints a matrix with the worst status and the p99 round-trip time of each pair of members. */
