@@ -14,7 +14,6 @@ import java.net.NetworkInterface;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
-import java.net.UnknownHostException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -74,7 +73,7 @@ public final class PreflightListener implements AutoCloseable {
   private PreflightListener(
       Options options, Consumer<String> log, NanoClock clock, InstantSource time) {
     this.token = options.token();
-    this.identity = new Message.Identity(options.version(), ownName());
+    this.identity = new Message.Identity(options.version());
     this.log = log;
     this.clock = clock;
     this.sessions = new Sessions(token, log, clock, time);
@@ -312,13 +311,5 @@ public final class PreflightListener implements AutoCloseable {
     return address.getAddress().isAnyLocalAddress()
         ? "port " + address.getPort()
         : address.getAddress().getHostAddress() + ":" + address.getPort();
-  }
-
-  private static String ownName() {
-    try {
-      return InetAddress.getLocalHost().getHostName();
-    } catch (UnknownHostException nameless) {
-      return "";
-    }
   }
 }

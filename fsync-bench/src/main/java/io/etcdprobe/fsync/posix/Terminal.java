@@ -32,21 +32,12 @@ public enum Terminal {
 
   /** Returns the terminal's width in columns, or 0 if unknown. */
   public int columns() {
-    return size(1);
-  }
-
-  /** Returns the terminal's height in lines, or 0 if unknown. */
-  public int rows() {
-    return size(0);
-  }
-
-  private int size(int index) {
     // struct winsize has four 2-byte fields, starting with rows and columns.
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment size = arena.allocate(8, 2);
       MemorySegment state = LibC.newState();
       int result = (int) LibC.IOCTL.call(state, descriptor, GET_WINDOW_SIZE, size.address());
-      return result == 0 ? Short.toUnsignedInt(size.getAtIndex(JAVA_SHORT, index)) : 0;
+      return result == 0 ? Short.toUnsignedInt(size.getAtIndex(JAVA_SHORT, 1)) : 0;
     }
   }
 }

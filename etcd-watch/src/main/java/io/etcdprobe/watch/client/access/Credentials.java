@@ -164,11 +164,6 @@ public final class Credentials {
     return loadError;
   }
 
-  /** Returns the expiry time of the client certificate, or null if there is no certificate. */
-  public @Nullable Instant certificateExpiry() {
-    return identity.expiry();
-  }
-
   /**
    * Appends the current problems with the credential files to a TLS or authentication error,
    * because they may be its cause. Other errors are returned unchanged.

@@ -15,9 +15,8 @@ public sealed interface Message {
    * Identifies a listener.
    *
    * @param version the listener's etcd-probe version
-   * @param hostName the name of the listener's host, as that host reports it
    */
-  record Identity(String version, String hostName) implements Message {}
+  record Identity(String version) implements Message {}
 
   /** Asks a listener to test the network path to another listener. */
   sealed interface Probe {

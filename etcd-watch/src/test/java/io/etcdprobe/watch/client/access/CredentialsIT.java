@@ -213,8 +213,6 @@ class CredentialsIT {
     copy(brief.key(), "tls.key");
     Credentials credentials = read();
     assertThat(credentials.notices()).isEmpty();
-    assertThat(Objects.requireNonNull(credentials.certificateExpiry()).getEpochSecond())
-        .isEqualTo(end.getEpochSecond());
     wallClock = end.plusSeconds(1);
     assertThat(credentials.notices().toString()).contains("tls.crt expired at 2");
     ReadError refused = new ReadError(Kind.TLS, "the member refuses");

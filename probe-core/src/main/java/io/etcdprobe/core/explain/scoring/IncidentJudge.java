@@ -81,12 +81,6 @@ public final class IncidentJudge {
     this.excerpt = excerpt;
   }
 
-  /** Returns the incidents that etcd's own logs and metrics show, the earliest first. */
-  public List<Incident> judge(
-      EventStore store, List<MemberCoverage> members, List<UnreadMember> others) {
-    return judge(store, members, others, List.of());
-  }
-
   /**
    * Returns the incidents, oldest first.
    *
