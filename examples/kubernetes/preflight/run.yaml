@@ -1,5 +1,5 @@
-# Measures the links between the listeners, one pair at a time, and prints a matrix. It tests the host network first,
-# then the pod network. Three nodes have 12 pairs, which take less than three minutes.
+# Measures the links between the listeners and prints a matrix. It tests the host network first, then the pod network.
+# Three nodes take about a minute.
 apiVersion: batch/v1
 kind: Job
 metadata:

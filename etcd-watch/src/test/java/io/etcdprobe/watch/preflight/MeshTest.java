@@ -76,6 +76,24 @@ class MeshTest {
             "link 2 of 4, b to a: connecting to d");
   }
 
+  @Test
+  void measuresEveryLinkOfSixMembersInTwoTurns() throws Exception {
+    List<PreflightListener> others = new ArrayList<>();
+    try {
+      for (int host = 3; host <= 6; host++) {
+        others.add(open("127.0.0." + host, stays.ports().getFirst()));
+      }
+      run(30, "never", "127.0.0.1,127.0.0.2,127.0.0.3,127.0.0.4,127.0.0.5,127.0.0.6");
+    } finally {
+      others.forEach(PreflightListener::close);
+    }
+
+    assertThat(records).hasSize(30).allSatisfy(path -> assertThat(path.failure()).isEmpty());
+    assertThat(steps)
+        .anyMatch(step -> step.startsWith("links 1 to 24 of 30, latency and loss"))
+        .anyMatch(step -> step.startsWith("links 25 to 30 of 30, latency and loss"));
+  }
+
   /**
    * Probes the given number of member pairs.
    *
