@@ -111,7 +111,7 @@ class VerifyIT {
         .singleElement()
         .asString()
         .startsWith("verify: missing prometheus ")
-        .endsWith("Some tests need them. Run: sudo build/install-test-tools");
+        .endsWith("To install them, run as root: build/install-test-tools");
     assertThat(result.output()).contains("BUILD SUCCESS");
     assertThat(result.status()).isZero();
   }

@@ -15,8 +15,7 @@ class WatchUsageTest {
 
   @Test
   void exitsWithStatusUnknownWhenConnectionIsRefused() {
-    Result result =
-        ProbeProcess.inside("check", "--duration=3s", "--timeout=1s", "--endpoints=127.0.0.1:1");
+    Result result = ProbeProcess.inside("check", "--timeout=20s", "--endpoints=127.0.0.1:1");
 
     assertThat(result.status()).isEqualTo(3);
     assertThat(result.out()).isEmpty();
