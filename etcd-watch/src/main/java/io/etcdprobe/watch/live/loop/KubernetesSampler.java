@@ -99,8 +99,9 @@ final class KubernetesSampler implements AutoCloseable {
 
   private boolean due(MemberSource source, boolean onDemand) {
     KubernetesReadings last = readings;
-    // The source changes when its member turns out to hang, and that member's keys are out of date.
-    if (last == null || (last.served() && !source.equals(lastSource))) {
+    // The source changes when its member turns out to hang. Its keys are then out of date, or the
+    // read timed out.
+    if (last == null || !source.equals(lastSource)) {
       return true;
     }
     ReadError error = last.error();

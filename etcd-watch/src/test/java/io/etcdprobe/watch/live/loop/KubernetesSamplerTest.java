@@ -98,6 +98,19 @@ class KubernetesSamplerTest {
   }
 
   @Test
+  void readsFromAnotherMemberAtOnceWhenTheFirstReadFailed() {
+    member.down = true;
+    seconds(1, false);
+    ScriptedMember working = new ScriptedMember(clock, "2", _ -> member);
+    working.apiServers = keys("10.0.0.2", "10.0.0.3");
+
+    sampler.update(listed, working, false);
+    clock.run(SECOND);
+
+    assertThat(seconds(0, false).keys()).hasSize(2);
+  }
+
+  @Test
   void reportsNoKubernetesDataWithoutPermission() {
     KubernetesReadings readings = seconds(1, false);
 
