@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
 /** The lab command, which runs fault scenarios and prints the scoreboard. */
@@ -93,6 +95,11 @@ public final class Lab {
         throw new IOException("--defrag " + lacking.get());
       }
       System.out.print(new DefragComparison(options, options.defragMib(), System.err).run().text());
+      return EXIT_OK;
+    }
+    if (options.soakMinutes() > 0) {
+      SidecarSoak soak = new SidecarSoak(options, new Random(1), System.err);
+      System.out.print(soak.run(Duration.ofMinutes(options.soakMinutes())).text());
       return EXIT_OK;
     }
     if (options.protect() != null) {

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  *     measures the effect of that option. If it is null, the lab scores the monitoring tool's
  *     findings.
  * @param defragMib the database size for the comparison of defragmentations, or 0 for none
+ * @param soakMinutes the length of the sidecars' soak, or 0 for none
  * @param output the files to keep from each run
  * @param list whether to list the scenarios instead of running them
  * @param earlier the results of earlier runs to evaluate instead of running scenarios
@@ -45,6 +46,7 @@ public record LabOptions(
     int settleSeconds,
     @Nullable String protect,
     int defragMib,
+    int soakMinutes,
     PlayOutput output,
     boolean list,
     EarlierPlays earlier) {
@@ -103,6 +105,7 @@ public record LabOptions(
     Path alertRules = null;
     String protect = null;
     int defragMib = 0;
+    int soakMinutes = 0;
     boolean list = false;
     Path next = null;
     List<Path> explained = new ArrayList<>();
@@ -132,6 +135,7 @@ public record LabOptions(
         }
         case "--protect" -> protect = value;
         case "--defrag" -> defragMib = number(option, value, 2);
+        case "--soak" -> soakMinutes = number(option, value, 1);
         case "--probe" -> probe = value;
         case "--scenarios" -> scenarios = Path.of(value);
         case "--plays" -> plays = number(option, value, 1);
@@ -170,6 +174,7 @@ public record LabOptions(
         settle,
         protect,
         defragMib,
+        soakMinutes,
         new PlayOutput(json, keep, prometheus, alertRules, traces),
         list,
         new EarlierPlays(List.copyOf(explained), probe));

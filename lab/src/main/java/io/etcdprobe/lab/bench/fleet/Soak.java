@@ -4,8 +4,6 @@ import io.etcdprobe.lab.bench.fleet.ReplayedMembers.Address;
 import io.etcdprobe.lab.bench.parts.ProcessUsage;
 import io.etcdprobe.lab.report.Table;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -13,7 +11,6 @@ import java.util.Iterator;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
 
 /**
  * Runs a soak test to check that the resource usage of etcd-probe does not grow over time. For
@@ -80,7 +77,7 @@ final class Soak {
           now.residentKib() * 1024 / 1e6,
           now.anonymousKib() * 1024 / 1e6,
           now.threads(),
-          descriptors(pid));
+          now.descriptors());
     }
     return table;
   }
@@ -109,11 +106,5 @@ final class Soak {
       }
     }
     troubled.put(member, now + TimeUnit.SECONDS.toNanos(TROUBLE_SECONDS));
-  }
-
-  private static long descriptors(long pid) throws IOException {
-    try (Stream<Path> open = Files.list(Path.of("/proc", Long.toString(pid), "fd"))) {
-      return open.count();
-    }
   }
 }

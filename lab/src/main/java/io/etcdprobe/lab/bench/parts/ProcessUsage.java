@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The resources that a process has used.
@@ -14,7 +15,12 @@ import java.util.List;
  * @param writtenBytes the bytes that the process caused to be written to disk
  */
 public record ProcessUsage(
-    long anonymousKib, long residentKib, long threads, double cpuSeconds, long writtenBytes) {
+    long anonymousKib,
+    long residentKib,
+    long threads,
+    long descriptors,
+    double cpuSeconds,
+    long writtenBytes) {
 
   /**
    * The value of {@code sysconf(_SC_CLK_TCK)}, which is 100 on every Linux platform that Java
@@ -35,8 +41,15 @@ public record ProcessUsage(
         number(status, "RssAnon:"),
         number(status, "VmRSS:"),
         number(status, "Threads:"),
+        descriptors(proc),
         ticks / TICKS_PER_SECOND,
         number(Files.readAllLines(proc.resolve("io")), "write_bytes:"));
+  }
+
+  private static long descriptors(Path proc) throws IOException {
+    try (Stream<Path> open = Files.list(proc.resolve("fd"))) {
+      return open.count();
+    }
   }
 
   private static long number(List<String> lines, String key) throws IOException {
