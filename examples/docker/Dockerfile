@@ -18,7 +18,7 @@ RUN mkdir -p /opt/etcd-probe && \
 # The launcher needs a shell, so for `kubectl exec POD -- etcd-probe`, the jar itself becomes the command. Java ignores
 # a line in front of a jar. Older kernels read only 127 characters of that line.
 RUN cd /opt/etcd-probe && \
-  { cat lib/common.args lib/command.args && echo "-XX:AOTCache=$PWD/lib/cluster.aot -jar"; } >lib/exec.args && \
+  { cat lib/common.args lib/command.args && echo "-XX:AOTCache=$PWD/lib/command.aot -jar"; } >lib/exec.args && \
   { echo "#!$PWD/bin/env -S -uJAVA_TOOL_OPTIONS -uJDK_JAVA_OPTIONS -u_JAVA_OPTIONS java @$PWD/lib/exec.args" && \
     cat lib/etcd-probe.jar; } >lib/new.jar && \
   chmod 755 lib/new.jar && mv lib/new.jar lib/etcd-probe.jar && mkdir /opt/commands && \
@@ -55,7 +55,7 @@ STOPSIGNAL SIGTERM
 FROM runtime AS tool
 ENTRYPOINT ["/opt/etcd-probe/bin/env", "-u", "JAVA_TOOL_OPTIONS", "-u", "JDK_JAVA_OPTIONS", "-u", "_JAVA_OPTIONS", \
   "/opt/etcd-probe/runtime/bin/java", "@/opt/etcd-probe/lib/common.args", "@/opt/etcd-probe/lib/command.args", \
-  "-XX:AOTCache=/opt/etcd-probe/lib/disk.aot", "-jar", "/opt/etcd-probe/lib/etcd-probe.jar"]
+  "-XX:AOTCache=/opt/etcd-probe/lib/command.aot", "-jar", "/opt/etcd-probe/lib/etcd-probe.jar"]
 CMD ["--help"]
 
 # For hundreds of clusters, with the sidecar's entry point and another default command.
@@ -64,7 +64,7 @@ ENV MALLOC_ARENA_MAX=1
 EXPOSE 9579
 ENTRYPOINT ["/opt/etcd-probe/bin/env", "-u", "JAVA_TOOL_OPTIONS", "-u", "JDK_JAVA_OPTIONS", "-u", "_JAVA_OPTIONS", \
   "/opt/etcd-probe/runtime/bin/java", "@/opt/etcd-probe/lib/common.args", "@/opt/etcd-probe/lib/sidecar.args", \
-  "-XX:AOTCache=/opt/etcd-probe/lib/cluster.aot", "-jar", "/opt/etcd-probe/lib/etcd-probe.jar"]
+  "-XX:AOTCache=/opt/etcd-probe/lib/sidecar.aot", "-jar", "/opt/etcd-probe/lib/etcd-probe.jar"]
 CMD ["sidecar", "--fleet=/etc/etcd-probe/clusters"]
 
 # There is no HEALTHCHECK, because the image has no HTTP client. Check /-/healthy from outside the container.
@@ -73,5 +73,5 @@ ENV MALLOC_ARENA_MAX=1
 EXPOSE 9579
 ENTRYPOINT ["/opt/etcd-probe/bin/env", "-u", "JAVA_TOOL_OPTIONS", "-u", "JDK_JAVA_OPTIONS", "-u", "_JAVA_OPTIONS", \
   "/opt/etcd-probe/runtime/bin/java", "@/opt/etcd-probe/lib/common.args", "@/opt/etcd-probe/lib/sidecar.args", \
-  "-XX:AOTCache=/opt/etcd-probe/lib/cluster.aot", "-jar", "/opt/etcd-probe/lib/etcd-probe.jar"]
+  "-XX:AOTCache=/opt/etcd-probe/lib/sidecar.aot", "-jar", "/opt/etcd-probe/lib/etcd-probe.jar"]
 CMD ["sidecar"]

@@ -244,7 +244,7 @@ final class Distribution {
    * times of the jars, and two builds of one version can have the same values.
    */
   private void emptyCaches() throws IOException {
-    for (String cache : List.of("lib/disk.aot", "lib/cluster.aot")) {
+    for (String cache : List.of("lib/command.aot", "lib/sidecar.aot")) {
       Files.createFile(home.resolve(cache));
     }
   }

@@ -4,11 +4,10 @@ import io.etcdprobe.cli.disk.DiskCommand;
 import io.etcdprobe.cli.settings.Settings;
 import io.etcdprobe.cli.sidecar.Sidecar;
 import io.etcdprobe.export.server.HttpListener;
+import io.etcdprobe.watch.training.TrainingCluster;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
@@ -33,19 +33,27 @@ public final class Training {
   /**
    * Runs typical commands, so that the JVM can store their classes in an ahead-of-time cache.
    *
-   * @param arguments the name of the cache ({@code disk} or {@code cluster}), followed by a working
-   *     directory. The build cleans up that directory afterward
+   * @param arguments the name of the cache ({@code command} or {@code sidecar}), followed by a
+   *     working directory. The build cleans up that directory afterward
    */
   public static void main(String[] arguments) throws Exception {
     Path work = Path.of(arguments[1]);
     run("--version");
     run("--help");
-    System.exit(
-        switch (arguments[0]) {
-          case "disk" -> disk(work);
-          case "cluster" -> cluster(work);
-          default -> throw new IllegalArgumentException(arguments[0]);
-        });
+    int status;
+    try (TrainingCluster cluster = new TrainingCluster(work)) {
+      // Nothing listens at this address, which loads the code that handles errors.
+      status = run("check", "--duration=1s", "--timeout=200ms", "--endpoints=127.0.0.1:1");
+      switch (arguments[0]) {
+        case "command" -> {
+          diagnose(cluster, work);
+          status = disk(work);
+        }
+        case "sidecar" -> sidecar(cluster, work);
+        default -> throw new IllegalArgumentException(arguments[0]);
+      }
+    }
+    System.exit(status);
   }
 
   private static int disk(Path work) {
@@ -68,34 +76,39 @@ public final class Training {
     return status;
   }
 
-  private static int cluster(Path work) throws Exception {
-    // Nothing listens on this address, so the code that handles responses is not loaded. That is
-    // acceptable, because it is only a small part of the code that the cache needs.
-    int status = run("check", "--duration=1s", "--timeout=200ms", "--endpoints=127.0.0.1:1");
-    run("top", "--duration=1s", "--timeout=200ms", "--endpoints=127.0.0.1:1");
-    // The disk probe runs only while something listens at the endpoint.
-    try (ServerSocket silent = new ServerSocket(0, 0, InetAddress.ofLiteral("127.0.0.1"))) {
-      sidecar(work, silent.getLocalPort());
+  private static void diagnose(TrainingCluster cluster, Path work) throws IOException {
+    List<String> access =
+        List.of(
+            "--endpoints=" + String.join(",", cluster.endpoints()),
+            "--metrics-endpoints=" + String.join(",", cluster.metricsEndpoints()),
+            "--cacert=" + cluster.credentials(),
+            "--cert=" + cluster.credentials(),
+            "--key=" + cluster.credentials());
+    for (String command : List.of("check --duration=4s", "can-stop m2", "top --duration=1s")) {
+      run(Stream.concat(Stream.of(command.split(" ", -1)), access.stream()).toArray(String[]::new));
     }
     explain(work);
-    return status;
   }
 
-  private static void sidecar(Path work, int port) throws Exception {
+  private static void sidecar(TrainingCluster cluster, Path work) throws Exception {
     Path config = work.resolve("probe.yaml");
     Files.writeString(
         config,
         """
-        endpoints: [127.0.0.1:%d]
-        timeout: 200ms
+        endpoints: %s
+        metrics-endpoints: %s
+        cacert: %s
+        cert: %3$s
+        key: %3$s
         listen: 127.0.0.1:0
         probe:
           interval: 200ms
-        probe-dir: %s
-        events: %s
-        history: %s
+        probe-dir: %4$s
+        events: %4$s/events.jsonl
+        history: %4$s/history
         """
-            .formatted(port, work, work.resolve("events.jsonl"), work.resolve("history")));
+            .formatted(
+                cluster.endpoints(), cluster.metricsEndpoints(), cluster.credentials(), work));
     run("sidecar", "--check-config", "--config=" + config);
     Sidecar.Configuration source = () -> Settings.of(config, Map.of(), Map.of());
     try (Sidecar sidecar = Sidecar.open(source)) {
@@ -104,7 +117,6 @@ public final class Training {
               .start(() -> {
                 LockSupport.parkNanos(3_000_000_000L);
                 scrape(sidecar.listening());
-                run("check", "--sidecar=" + sidecar.listening());
                 sidecar.requestStop();
               });
       sidecar.run();

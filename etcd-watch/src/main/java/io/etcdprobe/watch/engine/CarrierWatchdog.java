@@ -1,6 +1,8 @@
 package io.etcdprobe.watch.engine;
 
 import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadInfo;
+import java.lang.management.ThreadMXBean;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import jdk.management.VirtualThreadSchedulerMXBean;
@@ -24,7 +26,7 @@ public final class CarrierWatchdog {
    */
   private static final Duration CARRIER_TIMEOUT = Duration.ofSeconds(2);
 
-  /** The JDK's own limit on carrier threads. Idle carriers exit. */
+  /** The JDK's own limit on carrier threads. */
   private static final int MAX_CARRIERS = 256;
 
   /**
@@ -40,7 +42,7 @@ public final class CarrierWatchdog {
 
   /**
    * Starts the watchdog thread, if it is not running yet. The watchdog ends a deadlock of virtual
-   * threads within about 8s.
+   * threads within about 9s.
    */
   public static void start() {
     if (!STARTED.getAndSet(true)) {
@@ -65,7 +67,13 @@ public final class CarrierWatchdog {
    * block.
    */
   static synchronized void check(Duration timeout) throws InterruptedException {
-    if (Thread.startVirtualThread(() -> {}).join(timeout)) {
+    Thread canary = Thread.startVirtualThread(() -> {});
+    if (canary.join(timeout)) {
+      return;
+    }
+    long used = carrierCpuNanos();
+    if (canary.join(timeout.dividedBy(2)) || carrierCpuNanos() != used) {
+      // The carriers are only slow. More of them would use memory, and they rarely exit.
       return;
     }
     VirtualThreadSchedulerMXBean scheduler =
@@ -86,5 +94,16 @@ public final class CarrierWatchdog {
     } finally {
       scheduler.setParallelism(usual);
     }
+  }
+
+  private static long carrierCpuNanos() {
+    ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+    long nanos = 0;
+    for (ThreadInfo thread : threads.getThreadInfo(threads.getAllThreadIds())) {
+      if (thread != null && thread.getThreadName().startsWith("ForkJoinPool-")) {
+        nanos += threads.getThreadCpuTime(thread.getThreadId());
+      }
+    }
+    return nanos;
   }
 }

@@ -73,6 +73,7 @@ public final class ClusterProbe implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterProbe.class);
 
   private static final Duration INTERVAL = Duration.ofSeconds(1);
+  private static final Duration EXPEDITED_INTERVAL = Duration.ofMillis(150);
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
   private static final long STOP_CHECK_NANOS = Duration.ofMillis(100).toNanos();
 
@@ -303,7 +304,7 @@ public final class ClusterProbe implements AutoCloseable {
     return builder.onNode(LocalEndpoint.isLocal(ClientUrl.of(options.endpoints().getFirst())));
   }
 
-  /** Waits until the report is {@linkplain #conclusive conclusive}, which takes 4 to 20 seconds. */
+  /** Waits until the report is {@linkplain #conclusive conclusive}, which takes 2 to 20 seconds. */
   public WatchReport awaitVerdict() throws InterruptedException {
     return awaitVerdict(null, () -> false);
   }
@@ -317,6 +318,7 @@ public final class ClusterProbe implements AutoCloseable {
   public WatchReport awaitVerdict(@Nullable Duration duration, BooleanSupplier stop)
       throws InterruptedException {
     long start = setup.clock.nanoTime();
+    watch.expedite();
     while (true) {
       WatchReport report = next(() -> stop.getAsBoolean() || expired(start, duration));
       if (stop.getAsBoolean()
@@ -332,18 +334,26 @@ public final class ClusterProbe implements AutoCloseable {
   }
 
   /**
-   * Returns the next report, a second after the previous one or as soon as {@code stop} is true.
+   * Returns the next report, an {@linkplain #interval interval} after the previous one or as soon
+   * as {@code stop} is true.
    */
   public WatchReport next(BooleanSupplier stop) throws InterruptedException {
     SleepClock clock = setup.clock;
     while (due - clock.nanoTime() > 0 && !stop.getAsBoolean()) {
       clock.sleep(Math.min(due - clock.nanoTime(), STOP_CHECK_NANOS));
     }
-    due = clock.nanoTime() + INTERVAL.toNanos();
+    due = clock.nanoTime() + interval().toNanos();
     return evaluate();
   }
 
-  /** Evaluates the readings so far, without waiting. Call this at most twice per second. */
+  /** Returns the time between reports. It is a second, except just before a first verdict. */
+  public Duration interval() {
+    return watch.expediting() ? EXPEDITED_INTERVAL : INTERVAL;
+  }
+
+  /**
+   * Evaluates the readings so far, without waiting. Call this at most twice per {@link #interval}.
+   */
   public WatchReport evaluate() {
     if (host != null) {
       LocalHostPoller machine = host.machine();
@@ -428,6 +438,7 @@ public final class ClusterProbe implements AutoCloseable {
    * compares hashes of the data, which delays writes, so never call it for a remote client.
    */
   public WatchReport evaluateForStop() {
+    watch.expedite();
     watch.inspect();
     watch.compareHashes();
     return evaluateWithFreeSpace();
@@ -463,7 +474,12 @@ public final class ClusterProbe implements AutoCloseable {
 
   /** Returns whether the latest report is the first verdict or a later one. */
   public boolean conclusive() {
-    return settled(USUAL) || watch.age().compareTo(undecided() ? LONGEST : USUAL) >= 0;
+    return settled() || watch.age().compareTo(undecided() ? LONGEST : USUAL) >= 0;
+  }
+
+  /** Returns whether all responses were normal, and are enough for every rule. */
+  public boolean settled() {
+    return settled(USUAL);
   }
 
   private boolean settled(Duration planned) {

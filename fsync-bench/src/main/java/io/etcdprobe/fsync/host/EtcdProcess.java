@@ -13,7 +13,6 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -127,11 +126,13 @@ public final class EtcdProcess {
   private static boolean isEtcd(Path process) {
     String head = SmallFile.head(process.resolve("cmdline"), PATH_BYTES);
     String program = head == null ? "" : fileName(head.split("\0", 2)[0]);
+    if (!program.equals("etcd") && !program.startsWith("k3s")) {
+      return false;
+    }
     // Also check the executable. Any user can start a setuid program such as su under the name
     // etcd, and that program runs as root.
     String executable = fileName(target(process.resolve("exe")));
-    return (program.equals("etcd") || program.startsWith("k3s"))
-        && (executable.isEmpty() || executable.startsWith("etcd") || executable.startsWith("k3s"));
+    return executable.isEmpty() || executable.startsWith("etcd") || executable.startsWith("k3s");
   }
 
   private static String fileName(String path) {
@@ -404,26 +405,28 @@ public final class EtcdProcess {
    * returns a path below {@link #root()}.
    */
   public Path ourPath(Path path) {
-    Path ourRoot = procDirectory.resolve("../..").normalize();
-    List<Path> candidates = new ArrayList<>(List.of(path));
-    if (!isRootless()) {
-      candidates.addAll(
-          Mount.translate(
-              path,
-              ProcFs.mountsOf(procDirectory),
-              ProcFs.mountsOf(procDirectory.resolveSibling("self"))));
+    Path same = ours(path, path);
+    if (same != null || isRootless()) {
+      return Objects.requireNonNullElse(same, inRoot(path));
     }
-    for (Path candidate : candidates) {
-      try {
-        Path ours = Path.of(ourRoot + "/" + candidate);
-        if (Files.isSameFile(inRoot(path), ours)) {
-          return ours;
-        }
-      } catch (IOException notThere) {
-        // Try the next candidate path.
-      }
+    return Mount.translate(
+            path,
+            ProcFs.mountsOf(procDirectory),
+            ProcFs.mountsOf(procDirectory.resolveSibling("self")))
+        .stream()
+        .flatMap(candidate -> Stream.ofNullable(ours(candidate, path)))
+        .findFirst()
+        .orElse(inRoot(path));
+  }
+
+  /** Returns a path below our root if it leads to the process's file, or else null. */
+  private @Nullable Path ours(Path candidate, Path file) {
+    Path ours = Path.of(procDirectory.resolve("../..").normalize() + "/" + candidate);
+    try {
+      return Files.isSameFile(inRoot(file), ours) ? ours : null;
+    } catch (IOException notThere) {
+      return null;
     }
-    return inRoot(path);
   }
 
   /**

@@ -30,7 +30,7 @@ class CopyIT {
     assertThat(output(careless, directory))
         .contains(
             "ended with 0",
-            COMPLAINT + careless.resolve("lib/cluster.aot"),
+            COMPLAINT + careless.resolve("lib/sidecar.aot"),
             "To rebuild it, run: " + careless.resolve("lib/make-caches"));
   }
 
@@ -44,7 +44,7 @@ class CopyIT {
             "-euc",
             """
             mkdir -p "$2/lib"
-            echo "from an older build" | tee "$2/lib/disk.aot" >"$2/lib/cluster.aot"
+            echo "from an older build" | tee "$2/lib/command.aot" >"$2/lib/sidecar.aot"
             tar -xzf "$1" -C "${2%/*}"
             cat "$2"/lib/*.aot
             "$2/bin/etcd-probe" --version

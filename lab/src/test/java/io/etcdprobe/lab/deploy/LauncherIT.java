@@ -79,9 +79,9 @@ class LauncherIT {
   }
 
   @Test
-  void startsCanStopWithTheCacheOfTheClusterCommands() throws Exception {
+  void startsCanStopWithTheCacheOfTheCommands() throws Exception {
     assertThat(run(Map.of(), "sh", "-x", launcher(), "can-stop", "--help").err)
-        .contains("lib/cluster.aot");
+        .contains("lib/command.aot");
   }
 
   @Test

@@ -84,7 +84,7 @@ class PackagesIT {
             dpkg -V etcd-probe | sed 's/^/changed: /'
             use
             # What an installation leaves that was ended by force.
-            touch /usr/lib/etcd-probe/lib/disk.aot.config
+            touch /usr/lib/etcd-probe/lib/command.aot.config
             id etcd || useradd --system etcd
             install -d -o etcd /var/lib/etcd-probe /var/lib/etcd-probe/history
             dpkg -r etcd-probe

@@ -68,7 +68,7 @@ import picocli.CommandLine.Spec;
     name = "can-stop",
     description = {
       "Check whether a member can be stopped without losing quorum.",
-      "Takes 5 to 20 seconds. Only --hold stores anything in etcd."
+      "Takes 3 to 20 seconds. Only --hold stores anything in etcd."
     },
     exitCodeList = {
       "0:OK: the member can be stopped",
@@ -328,7 +328,7 @@ public final class CanStopCommand extends ProbeCommand {
     try (ClusterProbe probe = AccessOptions.probe(settings, options, sources).start();
         Holds holds = new Holds(sources, endpoints, holding.holder(), InstantSource.system())) {
       if (checksConnection) {
-        AccessOptions.checkConnection(settings, sources);
+        AccessOptions.checkConnection(settings, sources, probe.watch()::source);
       }
       AccessOptions.announce(settings);
       installation = probe.installation();

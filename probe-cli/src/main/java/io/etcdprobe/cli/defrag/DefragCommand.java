@@ -108,7 +108,7 @@ public final class DefragCommand extends ProbeCommand {
     MemberSources sources = access.sources(settings);
     try (ClusterProbe probe = AccessOptions.probe(settings, options, sources).start();
         DatabaseReader databases = new DatabaseReader(probe, sources, stop)) {
-      AccessOptions.checkConnection(settings, sources);
+      AccessOptions.checkConnection(settings, sources, probe.watch()::source);
       AccessOptions.announce(settings);
       DefragReport plan = plan(databases);
       Style style = display.style().fittedTo(probe.installation());

@@ -10,12 +10,17 @@ import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.engine.ClusterProbe;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 
 /**
  * Provides the cluster reports that {@code can-stop} uses for its answer. The command either
  * monitors the cluster itself or gets the reports from a running sidecar.
  */
 public interface Reports {
+
+  /** The usual time between two reports. */
+  Duration INTERVAL = Duration.ofMillis(500);
 
   /**
    * Returns the latest report, and starts collecting new data for later reports.
@@ -38,6 +43,16 @@ public interface Reports {
 
   /** Returns whether the cluster has been observed long enough to notice any problem. */
   boolean mature();
+
+  /** Returns whether an opening burst of requests got enough responses, all of them normal. */
+  default boolean settled() {
+    return false;
+  }
+
+  /** Returns how long to wait before the next call of {@link #next}. */
+  default Duration interval() {
+    return INTERVAL;
+  }
 
   /**
    * Provides reports from the engine in this process.
@@ -65,6 +80,16 @@ public interface Reports {
     @Override
     public boolean mature() {
       return probe.conclusive();
+    }
+
+    @Override
+    public boolean settled() {
+      return probe.watch().expediting() && probe.settled();
+    }
+
+    @Override
+    public Duration interval() {
+      return Collections.min(List.of(INTERVAL, probe.interval()));
     }
   }
 

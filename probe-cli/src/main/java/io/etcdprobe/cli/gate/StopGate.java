@@ -20,13 +20,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Polls cluster reports until it is certain whether a member can be stopped.
  *
- * <p>The stop is allowed only if two conditions are met. First, it has looked safe for 3s. Second,
- * fresh data confirms that it is safe. Data is fresh if it was read after polling started.
+ * <p>The stop is allowed only if two conditions are met. First, it has looked safe for 3s, or the
+ * first burst of requests showed nothing unusual. Second, fresh data confirms that it is safe. Data
+ * is fresh if it was read after polling started.
  */
 public final class StopGate {
 
   private static final long SECOND = 1_000_000_000L;
-  private static final long POLL_MILLIS = 500;
 
   /**
    * The minimum time to observe the cluster before a stop is allowed. It is this long because the
@@ -58,6 +58,9 @@ public final class StopGate {
   private @Nullable StopVerdict estimate;
 
   private long steadySince;
+
+  /** Whether any report has ruled out the stop. */
+  private boolean refused;
 
   /** The cluster report that was used for the latest can-stop answer. */
   private WatchReport report = WatchReport.unknown(Instant.EPOCH);
@@ -113,7 +116,7 @@ public final class StopGate {
     // The time when polling started. It is taken from the first new report and not from the local
     // clock, because the reports may come from another machine.
     Instant since = null;
-    while (!interrupt.await(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
+    while (!interrupt.await(reports.interval().toMillis(), TimeUnit.MILLISECONDS)) {
       report = reports.next();
       StopQuery query = query();
       if (reports.ready()) {
@@ -228,6 +231,7 @@ public final class StopGate {
   }
 
   private void see(StopVerdict verdict) {
+    refused |= verdict == StopVerdict.NO;
     if (verdict != estimate) {
       estimate = verdict;
       steadySince = clock.nanoTime();
@@ -254,8 +258,7 @@ public final class StopGate {
     boolean unreachable = cluster != null && cluster.listError() != null;
     return switch (answer.verdict()) {
       case YES ->
-          steady
-              && now - startNanos >= MIN_OBSERVATION_NANOS
+          ((steady && now - startNanos >= MIN_OBSERVATION_NANOS) || (!refused && reports.settled()))
               && reports.mature()
               && report.unconfirmed().isEmpty();
       case NO -> overdue || (steady && reports.ready());

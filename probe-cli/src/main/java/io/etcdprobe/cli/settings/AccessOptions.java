@@ -9,6 +9,7 @@ import io.etcdprobe.watch.client.access.Credentials;
 import io.etcdprobe.watch.discovery.LocalEtcd;
 import io.etcdprobe.watch.engine.ClusterProbe;
 import io.etcdprobe.watch.kubernetes.Workload;
+import io.etcdprobe.watch.live.loop.MemberSource;
 import io.etcdprobe.watch.live.loop.MemberSources;
 import io.etcdprobe.watch.live.loop.MetricsEndpoints;
 import io.etcdprobe.watch.live.loop.WatchOptions;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -264,6 +266,17 @@ public final class AccessOptions implements KubernetesOptions.User {
    */
   public static void checkConnection(Settings settings, MemberSources sources)
       throws InterruptedException, ProbeException, UsageException {
+    checkConnection(settings, sources, _ -> null);
+  }
+
+  /**
+   * Works like {@link #checkConnection(Settings, MemberSources)}, on connections that are open.
+   *
+   * @param open returns the client of an endpoint, or null if there is none
+   */
+  public static void checkConnection(
+      Settings settings, MemberSources sources, Function<URI, @Nullable MemberSource> open)
+      throws InterruptedException, ProbeException, UsageException {
     Workload pods = settings.pods();
     if (pods != null && !pods.lacking().isEmpty()) {
       throw new ProbeException(
@@ -271,7 +284,7 @@ public final class AccessOptions implements KubernetesOptions.User {
               + " This command needs credentials, so pass --cacert, --cert and --key, or --user.");
     }
     if (pods == null) {
-      new ConnectionCheck(settings, sources, uris(settings)).run(false);
+      new ConnectionCheck(settings, sources, uris(settings)).run(false, open);
     }
   }
 
@@ -279,10 +292,11 @@ public final class AccessOptions implements KubernetesOptions.User {
    * Works like {@link #checkConnection}, but also passes if a certificate has expired. Use it in a
    * command that reports this as a finding.
    */
-  public static void checkConnectionUnlessExpired(Settings settings, MemberSources sources)
+  public static void checkConnectionUnlessExpired(
+      Settings settings, MemberSources sources, Function<URI, @Nullable MemberSource> open)
       throws InterruptedException, ProbeException, UsageException {
     if (settings.pods() == null) {
-      new ConnectionCheck(settings, sources, uris(settings)).run(true);
+      new ConnectionCheck(settings, sources, uris(settings)).run(true, open);
     }
   }
 

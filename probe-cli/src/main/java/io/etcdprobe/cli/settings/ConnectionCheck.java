@@ -33,6 +33,7 @@ import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -106,9 +107,12 @@ final class ConnectionCheck {
    * Runs the check described in {@link AccessOptions#checkConnection}.
    *
    * @param allowExpired whether to pass if a certificate for one of the connections has expired
+   * @param open returns a client that is already connecting to an endpoint, or null if there is
+   *     none
    */
-  void run(boolean allowExpired) throws ProbeException, InterruptedException {
-    List<Reply> replies = query(given);
+  void run(boolean allowExpired, Function<URI, @Nullable MemberSource> open)
+      throws ProbeException, InterruptedException {
+    List<Reply> replies = query(given, open);
     if (replies.stream().noneMatch(Reply::reached) && rejected(replies.getFirst().url())) {
       throw new ProbeException(
           StepText.line(
@@ -279,10 +283,18 @@ final class ConnectionCheck {
    * correct.
    */
   private List<Reply> query(List<URI> endpoints) throws InterruptedException {
+    return query(endpoints, _ -> null);
+  }
+
+  private List<Reply> query(List<URI> endpoints, Function<URI, @Nullable MemberSource> open)
+      throws InterruptedException {
     BlockingQueue<Reply> queue = new LinkedBlockingQueue<>();
     for (URI endpoint : endpoints) {
-      MemberSource source = sources.source(endpoint);
-      Thread.ofPlatform().daemon().name("connect").start(() -> queue.add(query(endpoint, source)));
+      MemberSource shared = open.apply(endpoint);
+      Thread.ofPlatform()
+          .daemon()
+          .name("connect")
+          .start(() -> queue.add(shared == null ? query(endpoint) : query(endpoint, shared)));
     }
     List<Reply> replies = new ArrayList<>();
     List<URI> pending = new ArrayList<>(endpoints);
@@ -302,8 +314,14 @@ final class ConnectionCheck {
     return replies;
   }
 
+  private Reply query(URI endpoint) {
+    try (MemberSource source = sources.source(endpoint)) {
+      return query(endpoint, source);
+    }
+  }
+
   private static Reply query(URI endpoint, MemberSource source) {
-    try (source) {
+    try {
       ReadResult<StatusReading> status = source.status();
       ReadError error = status.error();
       if (error != null && HTTP_ONLY.contains(error.kind()) && source.metrics().ok()) {

@@ -78,7 +78,7 @@ public final class ClusterArguments {
             .apply(cluster.isOn(ClusterOptions.NO_KEYS) ? builder : builder.nameKeys(continuous))
             .start();
     try {
-      AccessOptions.checkConnectionUnlessExpired(settings, sources);
+      AccessOptions.checkConnectionUnlessExpired(settings, sources, probe.watch()::source);
       return probe;
     } catch (InterruptedException | UsageException | ProbeException failed) {
       probe.close();

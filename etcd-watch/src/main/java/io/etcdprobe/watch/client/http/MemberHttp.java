@@ -30,8 +30,10 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
@@ -64,6 +66,11 @@ public final class MemberHttp implements AutoCloseable {
 
   private final Connections connections = new Connections();
   private final DebugVarsParser variables = new DebugVarsParser();
+
+  private final AtomicBoolean used = new AtomicBoolean();
+
+  /** Opens when the first request has ended. */
+  private final CountDownLatch firstEnded = new CountDownLatch(1);
 
   private final ReentrantLock grpcCheckLock = new ReentrantLock();
 
@@ -226,12 +233,19 @@ public final class MemberHttp implements AutoCloseable {
     if (refusal != null) {
       throw new SourceException(refusal.kind(), refusal.reason());
     }
+    if (used.getAndSet(true) && endpoint.secure()) {
+      // The first request's connection can be reused, or its TLS session resumed. Either saves the
+      // CPU time of a full handshake.
+      var _ = firstEnded.await(timeout.toNanos() / 4, TimeUnit.NANOSECONDS);
+    }
     try {
       return answer(path, reading, System.nanoTime() + timeout.toNanos());
     } catch (SourceException fault) {
       throw fault.at(endpoint + path);
     } catch (IOException closed) {
       throw TransportFault.of(endpoint, closed).at(endpoint + path);
+    } finally {
+      firstEnded.countDown();
     }
   }
 

@@ -38,6 +38,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -47,12 +48,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Polls the members for a {@code ClusterProbe}. Samplers collect results in the background, and
  * {@link #judge} evaluates them and returns a report. Call that method from a single thread, at
- * most twice per second.
+ * most twice per second unless the watch is {@linkplain #expediting expediting}.
  */
 public final class Watch implements AutoCloseable {
 
   /** The least time before an OK. Most rules compare two responses that are a second apart. */
   private static final long SHORTEST_NANOS = 1_250_000_000L;
+
+  /** The longest burst of polling. Followers show within two seconds that they reach each other. */
+  private static final long BURST_NANOS = 3_000_000_000L;
 
   private final SleepClock clock;
   private final WatchOptions options;
@@ -93,6 +97,11 @@ public final class Watch implements AutoCloseable {
 
   private @Nullable LeaderProtection protection;
   private @Nullable NodeSampler node;
+
+  private boolean expediting;
+
+  /** When the burst of polling began, or null if it has not. */
+  private @Nullable Long burstBegan;
 
   /**
    * Creates a watch and starts polling.
@@ -302,6 +311,43 @@ public final class Watch implements AutoCloseable {
   }
 
   /**
+   * Gets the responses for the first verdict sooner. Once every member has responded, they are
+   * polled in a burst of up to 3s. The verdict needs as many responses as it does otherwise. A
+   * suspected problem ends the burst, so that a member in trouble gets no extra load. Only the
+   * first call has an effect. Call it from the thread that calls {@link #judge}.
+   */
+  public void expedite() {
+    expediting |= lastEvaluation == null;
+  }
+
+  /** Returns whether {@link #judge} should be called several times per second. */
+  public boolean expediting() {
+    return expediting;
+  }
+
+  private void updateBurst(long now) {
+    if (burstBegan == null && ready()) {
+      burstBegan = now;
+    }
+    expediting &=
+        now - Objects.requireNonNullElse(burstBegan, startedAt) < BURST_NANOS
+            && judge.tracker().causes().stream().allMatch(Cause::permanent);
+    quiet.burst(expediting && burstBegan != null);
+  }
+
+  /**
+   * Returns the client that polls an endpoint, or null if that endpoint is not watched. The watch
+   * closes it. Call this from the thread that calls {@link #judge}.
+   */
+  public @Nullable MemberSource source(URI endpoint) {
+    return members.samplers().stream()
+        .filter(sampler -> sampler.member.endpoint.equals(endpoint))
+        .map(sampler -> sampler.source)
+        .findFirst()
+        .orElse(null);
+  }
+
+  /**
    * Makes reports compare hashes of the members' data, if the database is small enough. A hash
    * delays the member's writes, so never call this for a remote client. Call it from the thread
    * that calls {@link #judge}.
@@ -402,6 +448,7 @@ public final class Watch implements AutoCloseable {
     lastEvaluation = evaluation;
     List<Finding> findings = evaluation.findings();
     quiet.found(findings);
+    updateBurst(now);
     local.saw(evaluation, localMember);
     if (judge.tracker().suspects()) {
       quiet.suspect();

@@ -79,12 +79,17 @@ public final class PollingThreads implements AutoCloseable {
 
   private void poll(SourceInterval interval, Request request, BooleanSupplier soon)
       throws InterruptedException {
-    // Send the first request within 500ms, even if the interval is long.
-    clock.sleep(clock.jitter(Math.min(interval.nanos(), SECOND) / 2));
+    if (rounds != null) {
+      // Spread the first requests to many clusters over 500ms, even if the interval is long.
+      clock.sleep(clock.jitter(Math.min(interval.nanos(), SECOND) / 2));
+    }
     PollingTimer timer = new PollingTimer(clock.nanoTime(), interval, rounds, clock::jitter);
     long sent = clock.nanoTime();
     while (!closed) {
-      await(timer, sent + interval.rounds() * SECOND);
+      await(
+          timer,
+          sent + interval.rounds() * SECOND,
+          sent + interval.nanos() / QuietPeriod.BURST_FACTOR);
       sent = clock.nanoTime();
       request.send();
       boolean eased = quiet.ease();
@@ -103,8 +108,10 @@ public final class PollingThreads implements AutoCloseable {
    *
    * @param dueIfHurrying the deadline for the next request. It applies only while all members are
    *     polled every second (see {@link QuietPeriod#hurrying}).
+   * @param dueInBurst the deadline during a {@linkplain QuietPeriod#burst burst}
    */
-  private void await(PollingTimer timer, long dueIfHurrying) throws InterruptedException {
+  private void await(PollingTimer timer, long dueIfHurrying, long dueInBurst)
+      throws InterruptedException {
     while (true) {
       long now = clock.nanoTime();
       boolean quietly = quiet.at(now);
@@ -115,6 +122,10 @@ public final class PollingThreads implements AutoCloseable {
       if (hurrying) {
         timer.dueBy(dueIfHurrying - now < 0 ? now : dueIfHurrying);
       }
+      boolean bursting = quiet.bursting();
+      if (bursting) {
+        timer.dueBy(dueInBurst - now < 0 ? now : dueInBurst);
+      }
       long left = timer.left(now);
       if (left <= 0) {
         return;
@@ -123,7 +134,8 @@ public final class PollingThreads implements AutoCloseable {
           left,
           () ->
               quiet.at(clock.nanoTime()) == quietly
-                  && quiet.hurrying(clock.nanoTime()) == hurrying);
+                  && quiet.hurrying(clock.nanoTime()) == hurrying
+                  && quiet.bursting() == bursting);
       long woken = clock.nanoTime();
       ownDelay.woke(now + left, woken);
       timer.woke(woken);

@@ -30,6 +30,9 @@ public final class QuietPeriod {
   /** How long faster polling lasts after the last call to {@code hurry} or {@code inspect}. */
   private static final long INSPECTION_NANOS = 5_000_000_000L;
 
+  /** How many times faster than usual the members are polled during a {@linkplain #burst burst}. */
+  public static final int BURST_FACTOR = 4;
+
   private final Set<Runnable> sleepers = ConcurrentHashMap.newKeySet();
   private final AtomicReference<Set<String>> known = new AtomicReference<>(Set.of());
   private final NanoClock clock;
@@ -39,6 +42,7 @@ public final class QuietPeriod {
   private volatile long disturbedAt;
   private volatile long inspectedAt;
   private volatile long hurriedAt;
+  private volatile boolean bursting;
   private volatile boolean nothingFound;
   private volatile boolean ended;
 
@@ -116,6 +120,23 @@ public final class QuietPeriod {
   /** Returns whether {@link #hurry} was called within the last 5s. */
   public boolean hurrying(long now) {
     return now - hurriedAt < INSPECTION_NANOS;
+  }
+
+  /**
+   * Starts or ends a burst, in which every request is sent {@link #BURST_FACTOR} times as often. It
+   * gets the responses that a verdict needs sooner.
+   */
+  public void burst(boolean on) {
+    boolean begins = on && !bursting;
+    bursting = on;
+    if (begins) {
+      sleepers.forEach(Runnable::run);
+    }
+  }
+
+  /** Returns whether a {@linkplain #burst burst} is in progress. */
+  public boolean bursting() {
+    return bursting;
   }
 
   /**

@@ -8,6 +8,7 @@ import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +34,11 @@ public record LinkHeartbeats(int atLeast, int atMost, long sinceNanos) {
 
   private static final double PERIOD_NANOS = 5e9 / 3;
   private static final int STREAMS = 2;
+
+  /**
+   * How long before the latest metrics a period may end. Only a burst of polling has such periods.
+   */
+  private static final long OVERLAP_NANOS = 800_000_000;
 
   /**
    * The value of the metric's {@code From} label for keepalive messages. These messages carry no
@@ -63,16 +69,36 @@ public record LinkHeartbeats(int atLeast, int atMost, long sinceNanos) {
    *     etcd version is unknown
    */
   public static @Nullable LinkHeartbeats of(MemberWindow member, int expected) {
-    ReadResult<MetricsReading> latest =
-        member.metrics().isEmpty() ? null : member.metrics().getLast();
-    MetricsReading last = latest == null ? null : latest.answer();
+    List<ReadResult<MetricsReading>> pages = member.metrics();
     Integer bytes = BYTES.get(EtcdVersion.seriesOf(member.version()));
-    if (latest == null || last == null || bytes == null) {
+    LinkHeartbeats latest = bytes == null || pages.isEmpty() ? null : count(pages, bytes, expected);
+    if (bytes == null || latest == null || latest.atMost < expected) {
+      return latest;
+    }
+    // The peers send at different moments, so only some short periods have messages from all.
+    for (int end = pages.size() - 1; latest.atLeast < expected && end > 1; end--) {
+      if (pages.getLast().startNanos() - pages.get(end - 1).endNanos() > OVERLAP_NANOS) {
+        break;
+      }
+      LinkHeartbeats earlier = count(pages.subList(0, end), bytes, expected);
+      if (earlier != null && earlier.atLeast >= expected) {
+        return new LinkHeartbeats(expected, latest.atMost, earlier.sinceNanos);
+      }
+    }
+    return latest;
+  }
+
+  /** Counts the links over the shortest period that ends with the last page and is clear. */
+  private static @Nullable LinkHeartbeats count(
+      List<ReadResult<MetricsReading>> pages, int bytes, int expected) {
+    ReadResult<MetricsReading> latest = pages.getLast();
+    MetricsReading last = latest.answer();
+    if (last == null) {
       return null;
     }
     LinkHeartbeats counted = null;
-    for (int i = member.metrics().size() - 2; i >= 0; i--) {
-      ReadResult<MetricsReading> earlier = member.metrics().get(i);
+    for (int i = pages.size() - 2; i >= 0; i--) {
+      ReadResult<MetricsReading> earlier = pages.get(i);
       MetricsReading first = earlier.answer();
       long longest = latest.endNanos() - earlier.startNanos();
       if (first == null
