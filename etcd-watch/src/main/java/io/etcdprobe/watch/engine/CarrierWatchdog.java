@@ -1,7 +1,6 @@
 package io.etcdprobe.watch.engine;
 
 import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadInfo;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -99,9 +98,9 @@ public final class CarrierWatchdog {
   private static long carrierCpuNanos() {
     ThreadMXBean threads = ManagementFactory.getThreadMXBean();
     long nanos = 0;
-    for (ThreadInfo thread : threads.getThreadInfo(threads.getAllThreadIds())) {
-      if (thread != null && thread.getThreadName().startsWith("ForkJoinPool-")) {
-        nanos += threads.getThreadCpuTime(thread.getThreadId());
+    for (Thread thread : Thread.getAllStackTraces().keySet()) {
+      if (thread.getClass().getSimpleName().equals("CarrierThread")) {
+        nanos += threads.getThreadCpuTime(thread.threadId());
       }
     }
     return nanos;

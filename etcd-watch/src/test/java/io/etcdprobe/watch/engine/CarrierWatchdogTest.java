@@ -6,8 +6,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
+@Isolated
 class CarrierWatchdogTest {
 
   private static final CountDownLatch RELEASE = new CountDownLatch(1);
@@ -26,6 +30,28 @@ class CarrierWatchdogTest {
     }
 
     static void use() {}
+  }
+
+  @Test
+  void addsNoCarrierThreadsWhileTheCarriersAreBusy() throws Exception {
+    AtomicBoolean busy = new AtomicBoolean(true);
+    AtomicInteger started = new AtomicInteger();
+    int waiting = Runtime.getRuntime().availableProcessors() + 20;
+    try {
+      for (int i = 0; i < waiting; i++) {
+        Thread.startVirtualThread(() -> {
+          started.incrementAndGet();
+          while (busy.get()) {
+            Thread.onSpinWait();
+          }
+        });
+      }
+      CarrierWatchdog.check(Duration.ofMillis(400));
+
+      assertThat(started.get()).isLessThan(waiting);
+    } finally {
+      busy.set(false);
+    }
   }
 
   @Test

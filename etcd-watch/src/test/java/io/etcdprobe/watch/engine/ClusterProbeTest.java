@@ -9,6 +9,7 @@ import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.MemberInfo;
+import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.client.access.Access;
 import io.etcdprobe.watch.live.loop.Canary;
@@ -74,6 +75,39 @@ class ClusterProbeTest {
   @Test
   void callsAHealthyClusterOk() throws Exception {
     assertThat(Headline.of(verdict(null)).title()).isEqualTo("All 3 members are healthy");
+  }
+
+  @Test
+  void callsAHealthyClusterOkWithinThreeSeconds() throws Exception {
+    long start = clock.nanoTime();
+
+    assertThat(verdict(null).status()).isEqualTo(Status.OK);
+    assertThat(clock.nanoTime() - start).isLessThan(3 * SECOND);
+    assertThat(members.values())
+        .allMatch(member -> member.metricsReads >= Thresholds.ENOUGH_SAMPLES);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {300, 600, 1500})
+  void waitsForAsManyResponsesFromADistantCluster(long millis) throws Exception {
+    List.of("1", "2", "3").forEach(id -> member(id).takes = millis * 1_000_000);
+
+    verdict(null);
+
+    assertThat(members.values())
+        .allMatch(member -> member.metricsReads >= Thresholds.ENOUGH_SAMPLES);
+  }
+
+  @Test
+  void endsTheBurstAndTakesTheFullTimeIfAMemberIsDown() throws Exception {
+    member("3").down = true;
+    long start = clock.nanoTime();
+
+    assertThat(verdict(null).status()).isNotEqualTo(Status.OK);
+    long seconds = (clock.nanoTime() - start) / SECOND;
+    assertThat(seconds).isGreaterThanOrEqualTo(10);
+    // A whole burst would add nine requests.
+    assertThat((long) member("2").metricsReads).isLessThan(seconds + 6);
   }
 
   @Test

@@ -11,6 +11,7 @@ import io.etcdprobe.lab.bench.forecast.Forecasts;
 import io.etcdprobe.lab.bench.past.CheckLog;
 import io.etcdprobe.lab.bench.past.ClusterLogs;
 import io.etcdprobe.lab.bench.past.Past;
+import io.etcdprobe.lab.bench.speed.Speed;
 import io.etcdprobe.lab.bench.verdict.Verdicts;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -34,6 +35,7 @@ import picocli.CommandLine.ScopeType;
       Footprint.class,
       Forecasts.class,
       Past.class,
+      Speed.class,
       Verdicts.class
     })
 public final class Bench {

@@ -40,6 +40,9 @@ final class ScriptedReports implements Reports {
   /** The time when the name of m3 appears in the member list, in milliseconds. */
   long namedAt;
 
+  /** When the opening burst has shown that all is well. */
+  long settledAt = Long.MAX_VALUE;
+
   @Nullable String listError;
 
   /** An action that runs before each report is built. */
@@ -145,5 +148,10 @@ final class ScriptedReports implements Reports {
   @Override
   public boolean mature() {
     return true;
+  }
+
+  @Override
+  public boolean settled() {
+    return millis >= settledAt;
   }
 }

@@ -28,6 +28,23 @@ class StopGateTest {
   }
 
   @Test
+  void allowsStopAsSoonAsTheOpeningBurstShowsThatAllIsWell() throws Exception {
+    reports.settledAt = 1500;
+
+    assertThat(ask("m2", Duration.ZERO)).startsWith("yes: m2");
+    assertThat(reports.millis).isEqualTo(1500);
+  }
+
+  @Test
+  void takesTheFullTimeIfTheStopWasRuledOutOnce() throws Exception {
+    reports.settledAt = 1500;
+    reports.third = time -> time < 1000 ? ServingState.DOWN : ServingState.SERVING;
+
+    assertThat(ask("m2", Duration.ZERO)).startsWith("yes: m2");
+    assertThat(reports.millis).isEqualTo(5000);
+  }
+
+  @Test
   void ignoresMemberStatesReadBeforeTheCheckStarted() throws Exception {
     reports.thirdReadAt = time -> 0;
     reports.third = time -> time < 8000 ? ServingState.SERVING : ServingState.DOWN;

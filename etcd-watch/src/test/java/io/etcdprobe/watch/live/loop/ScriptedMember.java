@@ -76,7 +76,7 @@ public final class ScriptedMember implements PollingOnlySource {
   public volatile int requestCount;
 
   /** The number of metrics requests received. */
-  volatile int metricsReads;
+  public volatile int metricsReads;
 
   /** The number of committed entries that are waiting for the member's disk. */
   volatile long backlog;

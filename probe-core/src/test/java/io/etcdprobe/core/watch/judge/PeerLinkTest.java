@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.member.EtcdMetric;
+import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.member.ReadError;
+import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.fact.LinkHeartbeats;
 import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import io.etcdprobe.testing.RecordBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -78,6 +82,27 @@ class PeerLinkTest {
     }
     if (cut && seconds >= 25) {
       assertThat(heard.atMost()).isEqualTo(live);
+    }
+  }
+
+  @Property(tries = 500)
+  void provesWorkingLinksAndOnlyThoseInABurstOfPolling(
+      @ForAll @IntRange(min = 2, max = 12) int pages, @ForAll boolean cut, @ForAll long seed) {
+    double[] phases = new Random(seed).doubles(2).toArray();
+    MemberWindow slowMotion = follower("m2", pages, cut ? 0 : 99, 4 * PERIOD, phases).window();
+    List<ReadResult<MetricsReading>> burst =
+        slowMotion.metrics().stream()
+            .map(page ->
+                new ReadResult<>(page.startNanos() / 4, page.endNanos() / 4, page.answer(), null))
+            .toList();
+
+    LinkHeartbeats heard =
+        Objects.requireNonNull(
+            LinkHeartbeats.of(RecordBuilder.from(slowMotion).with("metrics", burst).build(), 2));
+
+    assertThat(cut ? 1 : 2).isBetween(heard.atLeast(), heard.atMost());
+    if (!cut && pages >= 10) {
+      assertThat(heard.atLeast()).isEqualTo(2);
     }
   }
 

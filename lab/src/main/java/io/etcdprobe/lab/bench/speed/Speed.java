@@ -1,0 +1,278 @@
+package io.etcdprobe.lab.bench.speed;
+
+import io.etcdprobe.lab.bench.figures.Benchmark;
+import io.etcdprobe.lab.bench.figures.Output;
+import io.etcdprobe.lab.bench.figures.RatioMedian;
+import io.etcdprobe.lab.bench.parts.ProcessUsage;
+import io.etcdprobe.lab.cluster.Shell;
+import io.etcdprobe.lab.process.Cleanup;
+import io.etcdprobe.lab.report.Table;
+import io.etcdprobe.testing.EtcdBuild;
+import io.etcdprobe.testing.EtcdMember;
+import io.etcdprobe.testing.FreePorts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/**
+ * Compares two builds on a healthy cluster of three members with TLS: the wall time and CPU time of
+ * {@code check} and {@code can-stop}, and the CPU time that quiet sidecars cost an idle etcd.
+ */
+@Command(
+    name = "speed",
+    description = "Compares the cost of check, can-stop and sidecars with another build.")
+public final class Speed extends Benchmark {
+
+  /** A sidecar polls less after 30s without anything unusual. */
+  private static final Duration UNTIL_QUIET = Duration.ofSeconds(50);
+
+  @Option(names = "--probe", description = "the etcd-probe command to measure")
+  String probe = PROBE;
+
+  @Option(names = "--against", required = true, description = "etcd-probe of the other build")
+  String against = "";
+
+  @Option(names = "--rounds", description = "runs of each command, and periods of the sidecars")
+  int rounds = 7;
+
+  @Option(names = "--sidecar-seconds", description = "length of each period; 0 omits the sidecars")
+  int sidecarSeconds = 30;
+
+  private record Run(double seconds, double cpuSeconds, int status) {}
+
+  private record Cluster(List<String> endpoints, List<Process> members, List<String> access) {
+    List<String> command(String program, int member, String... words) {
+      return Stream.of(
+              List.of(program),
+              List.of(words),
+              List.of("--endpoints=" + endpoints.get(member)),
+              access)
+          .flatMap(List::stream)
+          .toList();
+    }
+  }
+
+  @Override
+  protected void run(Path directory) throws Exception {
+    requireAtLeast(1, "--rounds");
+    requireAtLeast(0, "--sidecar-seconds");
+    Output out = output(EtcdBuild.onPath());
+    try (Cleanup cleanup = new Cleanup("bench")) {
+      Cluster cluster = start(cleanup, directory);
+      Table table =
+          new Table(
+              "medians, in seconds",
+              "command",
+              "time",
+              "ours",
+              "theirs",
+              "ratio",
+              "ours not 0",
+              "theirs not 0");
+      compare(table, cluster, "check");
+      compare(table, cluster, "can-stop", follower(cluster));
+      out.table(table);
+      if (sidecarSeconds > 0) {
+        out.table(sidecars(cleanup, directory, cluster));
+      }
+    }
+    out.end();
+  }
+
+  /** Starts three members with 2048-bit RSA keys, as kubeadm makes them. */
+  private static Cluster start(Cleanup cleanup, Path directory)
+      throws IOException, InterruptedException {
+    Path work = cleanup.directoryIn(directory);
+    String certificate = work.resolve("etcd.crt").toString();
+    String key = work.resolve("etcd.key").toString();
+    Shell.run(
+        "openssl",
+        "req",
+        "-x509",
+        "-newkey",
+        "rsa:2048",
+        "-nodes",
+        "-days",
+        "365",
+        "-subj",
+        "/CN=etcd",
+        "-addext",
+        "subjectAltName=IP:127.0.0.1",
+        "-keyout",
+        key,
+        "-out",
+        certificate);
+    List<String> urls =
+        FreePorts.some(6).stream().map(port -> "https://127.0.0.1:" + port).toList();
+    String peers = "m1=%s,m2=%s,m3=%s".formatted(urls.get(3), urls.get(4), urls.get(5));
+    List<Process> members = new ArrayList<>();
+    for (int i = 0; i < 3; i++) {
+      String name = "m" + (i + 1);
+      List<String> command =
+          EtcdMember.command(
+              EtcdBuild.onPath(), name, work.resolve(name), urls.get(i), urls.get(3 + i), peers);
+      for (String use : List.of("--", "--peer-")) {
+        command.addAll(
+            List.of(
+                use + "cert-file=" + certificate,
+                use + "key-file=" + key,
+                use + "trusted-ca-file=" + certificate,
+                use + "client-cert-auth"));
+      }
+      members.add(launch(cleanup, command, work.resolve(name + ".log")));
+    }
+    Cluster cluster =
+        new Cluster(
+            urls.subList(0, 3),
+            members,
+            List.of("--cacert=" + certificate, "--cert=" + certificate, "--key=" + key));
+    for (int i = 0; i < 3; i++) {
+      etcdctl(cluster, i, "endpoint", "health", "--command-timeout=30s");
+    }
+    return cluster;
+  }
+
+  private static String etcdctl(Cluster cluster, int member, String... words) throws IOException {
+    return Shell.run(
+        cluster.command(EtcdBuild.onPath().ctl().toString(), member, words).toArray(String[]::new));
+  }
+
+  private static String follower(Cluster cluster) throws IOException {
+    return etcdctl(cluster, 0, "endpoint", "status", "-w", "simple").contains(", true, ")
+        ? "m2"
+        : "m1";
+  }
+
+  private static Process launch(Cleanup cleanup, List<String> command, Path log)
+      throws IOException {
+    ProcessBuilder builder =
+        new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
+    builder.environment().put("ETCD_PROBE_HISTORY", "off");
+    Process process = builder.start();
+    cleanup.own(() -> Cleanup.terminate(process));
+    return process;
+  }
+
+  private void compare(Table table, Cluster cluster, String... words)
+      throws IOException, InterruptedException {
+    List<Run> ours = new ArrayList<>();
+    List<Run> theirs = new ArrayList<>();
+    // In the first run, a program must read its files from disk.
+    measure(cluster.command(probe, 0, words));
+    measure(cluster.command(against, 0, words));
+    for (int run = 0; run < 2 * rounds; run++) {
+      boolean own = run % 4 == 0 || run % 4 == 3;
+      (own ? ours : theirs).add(measure(cluster.command(own ? probe : against, 0, words)));
+    }
+    row(table, words[0], "wall", ours, theirs, Run::seconds);
+    row(table, words[0], "CPU", ours, theirs, Run::cpuSeconds);
+  }
+
+  private static void row(
+      Table table,
+      String command,
+      String time,
+      List<Run> ours,
+      List<Run> theirs,
+      ToDoubleFunction<Run> value) {
+    double own = RatioMedian.median(ours.stream().mapToDouble(value).toArray());
+    double other = RatioMedian.median(theirs.stream().mapToDouble(value).toArray());
+    table.row(
+        command,
+        time,
+        own,
+        other,
+        own / other,
+        ours.stream().filter(run -> run.status() != 0).count(),
+        theirs.stream().filter(run -> run.status() != 0).count());
+  }
+
+  private static Run measure(List<String> command) throws IOException, InterruptedException {
+    double cpu = childrenCpuSeconds();
+    long begin = System.nanoTime();
+    int status =
+        new ProcessBuilder(command)
+            .redirectErrorStream(true)
+            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+            .start()
+            .waitFor();
+    return new Run((System.nanoTime() - begin) / 1e9, childrenCpuSeconds() - cpu, status);
+  }
+
+  /** Returns the CPU time of the children that have exited: fields 16 and 17 in proc(5). */
+  private static double childrenCpuSeconds() throws IOException {
+    String stat = Files.readString(Path.of("/proc/self/stat"));
+    String[] fromThird = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
+    return (Long.parseLong(fromThird[13]) + Long.parseLong(fromThird[14])) / 100.0;
+  }
+
+  /** Measures idle clusters at the same time, each with other sidecars. */
+  private Table sidecars(Cleanup cleanup, Path directory, Cluster alone)
+      throws IOException, InterruptedException {
+    Map<String, Cluster> clusters = new LinkedHashMap<>();
+    clusters.put("none", alone);
+    clusters.put("ours", withSidecars(cleanup, directory, probe, "--listen=off"));
+    clusters.put("theirs", withSidecars(cleanup, directory, against, "--listen=off"));
+    clusters.put(
+        "ours, --no-writes",
+        withSidecars(cleanup, directory, probe, "--listen=off", "--no-writes"));
+    Thread.sleep(UNTIL_QUIET);
+    Map<String, double[]> percent = new LinkedHashMap<>();
+    clusters.keySet().forEach(name -> percent.put(name, new double[rounds]));
+    for (int round = 0; round < rounds; round++) {
+      Map<String, Double> before = new HashMap<>();
+      for (Map.Entry<String, Cluster> each : clusters.entrySet()) {
+        before.put(each.getKey(), memberCpuSeconds(each.getValue()));
+      }
+      Thread.sleep(Duration.ofSeconds(sidecarSeconds));
+      for (Map.Entry<String, Cluster> each : clusters.entrySet()) {
+        double used =
+            memberCpuSeconds(each.getValue()) - Objects.requireNonNull(before.get(each.getKey()));
+        Objects.requireNonNull(percent.get(each.getKey()))[round] = 100 * used / sidecarSeconds;
+      }
+    }
+    Table table =
+        new Table("an idle member's CPU, medians, in % of a core", "sidecars", "used", "added");
+    double idle = RatioMedian.median(Objects.requireNonNull(percent.get("none")));
+    percent.forEach(
+        (name, used) -> table.row(name, RatioMedian.median(used), RatioMedian.median(used) - idle));
+    return table;
+  }
+
+  private static Cluster withSidecars(
+      Cleanup cleanup, Path directory, String program, String... flags)
+      throws IOException, InterruptedException {
+    Cluster cluster = start(cleanup, directory);
+    for (int member = 0; member < 3; member++) {
+      Path work = cleanup.directoryIn(directory);
+      List<String> command =
+          new ArrayList<>(cluster.command(program, member, "sidecar", "--probe-dir=" + work));
+      command.addAll(List.of(flags));
+      Path log = work.resolve("log");
+      if (launch(cleanup, command, log).waitFor(3, TimeUnit.SECONDS)) {
+        throw new IOException("a sidecar exited: " + Files.readString(log));
+      }
+    }
+    return cluster;
+  }
+
+  private static double memberCpuSeconds(Cluster cluster) throws IOException {
+    double seconds = 0;
+    for (Process member : cluster.members()) {
+      seconds += ProcessUsage.of(member.pid()).cpuSeconds();
+    }
+    return seconds / cluster.members().size();
+  }
+}
