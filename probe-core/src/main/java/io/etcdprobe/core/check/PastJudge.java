@@ -208,8 +208,9 @@ public record PastJudge(History history, LookbackPeriod period) {
     if (problem.kind() == CountedProblem.Kind.DISCONNECTS
         && peer != null
         && log.isOf(member)
-        && log.isOf(peer)) {
-      // The logs of both sides say whether it was planned.
+        && log.isOf(peer)
+        && !read.incidents().isEmpty()) {
+      // The logs of both sides say whether it was planned, unless the rules found nothing in them.
       return Stream.of(problem.asNote());
     }
     if (problem.kind().blamesMember()

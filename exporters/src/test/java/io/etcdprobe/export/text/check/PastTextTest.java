@@ -6,16 +6,23 @@ import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.check.PastJudge;
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.LookbackPeriod;
+import io.etcdprobe.core.explain.MemberLog;
+import io.etcdprobe.core.explain.event.TimeRange;
+import io.etcdprobe.core.explain.evidence.MemberCoverage;
 import io.etcdprobe.core.explain.evidence.ProcessTotals;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.export.Weeks;
 import io.etcdprobe.export.text.StepText;
+import io.etcdprobe.testing.RecordBuilder;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Tests what a remote check says about earlier trouble, for which it has only the counters. */
@@ -44,6 +51,10 @@ class PastTextTest {
   }
 
   private static CheckReport check(ProcessTotals... totals) {
+    return checkWith(null, totals);
+  }
+
+  private static CheckReport checkWith(@Nullable MemberLog log, ProcessTotals... totals) {
     CheckReport present =
         new CheckReport(
             Tool.version("test"),
@@ -59,8 +70,8 @@ class PastTextTest {
     return new PastText(present)
         .with(
             new PastJudge(History.empty(NOW), LookbackPeriod.DEFAULT)
-                .judge(List.of(totals), 3, null, List.of()),
-            null,
+                .judge(List.of(totals), 3, log, List.of()),
+            log,
             "");
   }
 
@@ -98,6 +109,30 @@ class PastTextTest {
     assertThat(report.items().getFirst().status()).isNull();
     assertThat(report.items().getFirst().text())
         .startsWith("counters cannot tell a crash from a planned restart");
+  }
+
+  @Test
+  void warnsAboutALostConnectionThatTheLogsOfBothSidesDoNotExplain() {
+    long now = NOW.getEpochSecond() * 1_000_000_000L;
+    TimeRange time = new TimeRange(now - 600_000_000_000L, now);
+    Explanation quiet =
+        RecordBuilder.of(Explanation.class)
+            .with(
+                "members",
+                Stream.of("m1", "m2")
+                    .map(name -> new MemberCoverage(name, name, time, null, List.of()))
+                    .toList())
+            .build();
+
+    CheckReport report =
+        checkWith(
+            new MemberLog("", quiet, null, ""),
+            member("m1", 600, 0, Map.of("m2", 1L)),
+            member("m2", 600, 0, Map.of()),
+            member("m3", 600, 0, Map.of()));
+
+    assertThat(report.status()).isEqualTo(Status.WARNING);
+    assertThat(report.headline()).contains("lost its connection to m2");
   }
 
   @Test

@@ -119,6 +119,11 @@ public record SpaceAdvice(
       return deleteEvents(stored, events.get());
     }
     List<Step> steps = new ArrayList<>();
+    String keys = stored.largest().map(StoredGroup::name).orElse("the keys");
+    if (alarm && !growing) {
+      // Its writes fail during the alarm, so no growth shows whether it still runs.
+      steps.add(Step.of("If a client keeps adding to " + keys + ", stop it first."));
+    }
     boolean relief = alarm && live <= (1 - WORTHWHILE) * quota;
     if (relief) {
       steps.add(
@@ -131,7 +136,6 @@ public record SpaceAdvice(
       steps.add(Step.run("Then disarm the alarm", DEFRAG));
     }
     if (!growing) {
-      String keys = stored.largest().map(StoredGroup::name).orElse("the keys");
       steps.add(
           Step.of("To keep it from filling again, have the owner of " + keys + " store less."));
     }

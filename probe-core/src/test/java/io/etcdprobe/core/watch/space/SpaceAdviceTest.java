@@ -77,6 +77,7 @@ class SpaceAdviceTest {
             stored(null, 95, group("events/*", null, 95)),
             stored("/registry", 95, group("secrets/*", null, 85), group("events/*", null, 10)))) {
       assertThat(text(alarm(100, 99).steps(stored)))
+          .startsWith("If a client keeps adding to " + stored.groups().getFirst().name())
           .containsSubsequence(
               "--quota-backend-bytes=200000000", "disarm", stored.groups().getFirst().name())
           .doesNotContain(" del ", "--compact");
