@@ -16,6 +16,7 @@ import io.etcdprobe.core.common.stall.StallOrigin;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.member.ReadError;
+import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
 import io.etcdprobe.core.watch.sidecar.HostReading;
@@ -334,6 +335,19 @@ class LocalMemberTest {
         .singleElement()
         .satisfies(
             one -> assertThat(Steps.flat(one.advice())).startsWith("Device vda " + expected));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 0.9, 0, true", "0.5, 0, 0, false", "0, 0, 0.5, false"})
+  void givesNoEarlyOkIfTheFirstReadingsOfTheMachineWouldCauseAWarning(
+      double steal, double cpu, double memory, boolean settled) {
+    Samples member = Samples.leader().healthy(7);
+    for (int second = 0; second < 2; second++) {
+      member.machine(lacking(second, steal, cpu, memory)).healthy(1);
+    }
+
+    assertThat(SettledVerdict.is(Facts.of(Samples.cluster(member)), true, 1_000_000_000L))
+        .isEqualTo(settled);
   }
 
   /**

@@ -28,8 +28,21 @@ public final class HostRule implements MemberRule {
 
   @Override
   public @Nullable Suspicion suspect(MemberWindow member, Facts facts) {
+    return suspect(member, facts, WINDOW_NANOS / 2);
+  }
+
+  /**
+   * Returns whether the readings so far would cause a warning if they went on. They may still be
+   * too few for {@link #suspect}.
+   */
+  public boolean mayWarn(MemberWindow member, Facts facts) {
+    Suspicion early = suspect(member, facts, 1);
+    return early != null && early.severity() != Severity.INFO;
+  }
+
+  private static @Nullable Suspicion suspect(MemberWindow member, Facts facts, long leastNanos) {
     ClusterWindow cluster = facts.window();
-    double stolen = ratio(member, cluster, HostReading::stealNanos, true);
+    double stolen = ratio(member, cluster, leastNanos, HostReading::stealNanos, true);
     if (stolen >= Thresholds.STEAL_RATIO) {
       return suspicion(member, Severity.WARNING)
           .text(
@@ -42,7 +55,8 @@ public final class HostRule implements MemberRule {
                       + member.name()
                       + " to a host that is not overcommitted, or give it dedicated CPUs."));
     }
-    double memory = ratio(member, cluster, host -> host.pressure().memoryNanos(), false);
+    double memory =
+        ratio(member, cluster, leastNanos, host -> host.pressure().memoryNanos(), false);
     if (memory >= Thresholds.MEMORY_PRESSURE_RATIO) {
       return suspicion(member, Severity.WARNING)
           .text(
@@ -53,7 +67,7 @@ public final class HostRule implements MemberRule {
               Step.run("Free or add memory. To see what uses it", HostCommand.MEMORY_USERS)
                   .on(member.name()));
     }
-    double cpu = ratio(member, cluster, host -> host.pressure().cpuNanos(), false);
+    double cpu = ratio(member, cluster, leastNanos, host -> host.pressure().cpuNanos(), false);
     return cpu < Thresholds.CPU_PRESSURE_RATIO
         ? null
         : suspicion(member, Severity.INFO)
@@ -63,10 +77,14 @@ public final class HostRule implements MemberRule {
             .under(facts.of(member).ownLoad());
   }
 
-  /** Returns the increase of a time counter as a fraction of the elapsed time, or 0 if unknown. */
+  /**
+   * Returns the increase of a time counter as a fraction of the elapsed time, or 0 if the readings
+   * cover less than {@code leastNanos}.
+   */
   private static double ratio(
       MemberWindow member,
       ClusterWindow cluster,
+      long leastNanos,
       Function<HostReading, @Nullable Long> total,
       boolean ofAllCpus) {
     ReadResult<HostReading> first = null;
@@ -78,7 +96,7 @@ public final class HostRule implements MemberRule {
         last = outcome;
       }
     }
-    if (first == null || last == null || last.endNanos() - first.endNanos() < WINDOW_NANOS / 2) {
+    if (first == null || last == null || last.endNanos() - first.endNanos() < leastNanos) {
       return 0;
     }
     HostReading before = first.answer();
