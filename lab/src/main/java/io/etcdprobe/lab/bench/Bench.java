@@ -12,6 +12,7 @@ import io.etcdprobe.lab.bench.past.CheckLog;
 import io.etcdprobe.lab.bench.past.ClusterLogs;
 import io.etcdprobe.lab.bench.past.Past;
 import io.etcdprobe.lab.bench.preflight.PreflightTime;
+import io.etcdprobe.lab.bench.speed.Speed;
 import io.etcdprobe.lab.bench.verdict.Verdicts;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -36,6 +37,7 @@ import picocli.CommandLine.ScopeType;
       Forecasts.class,
       Past.class,
       PreflightTime.class,
+      Speed.class,
       Verdicts.class
     })
 public final class Bench {
