@@ -18,8 +18,8 @@ class TimerTest {
   void doesNotRunCanceledTask() throws Exception {
     AtomicBoolean happened = new AtomicBoolean();
     CompletableFuture<Boolean> later = new CompletableFuture<>();
-    Future<?> off = Timer.after(50 * MILLI, () -> happened.set(true));
-    var _ = Timer.after(100 * MILLI, () -> later.complete(happened.get()));
+    Future<?> off = Timer.after(2000 * MILLI, () -> happened.set(true));
+    var _ = Timer.after(2050 * MILLI, () -> later.complete(happened.get()));
     off.cancel(false);
 
     assertThat(later.get(20, TimeUnit.SECONDS)).isFalse();
