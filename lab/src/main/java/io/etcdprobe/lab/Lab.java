@@ -95,6 +95,11 @@ public final class Lab {
       System.out.print(new DefragComparison(options, options.defragMib(), System.err).run().text());
       return EXIT_OK;
     }
+    if (options.campaign() != null) {
+      Campaign campaign = new Campaign(options, System.err);
+      System.out.print(campaign.run(options.campaign()).text());
+      return campaign.complete() ? EXIT_OK : EXIT_RUN_FAILED;
+    }
     if (options.protect() != null) {
       return measureProtection(options, options.protect(), scenarios);
     }

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  *     measures the effect of that option. If it is null, the lab scores the monitoring tool's
  *     findings.
  * @param defragMib the database size for the comparison of defragmentations, or 0 for none
+ * @param campaign the seeds of a random campaign, or null to run scenarios
  * @param output the files to keep from each run
  * @param list whether to list the scenarios instead of running them
  * @param earlier the results of earlier runs to evaluate instead of running scenarios
@@ -45,6 +46,7 @@ public record LabOptions(
     int settleSeconds,
     @Nullable String protect,
     int defragMib,
+    @Nullable Seeds campaign,
     PlayOutput output,
     boolean list,
     EarlierPlays earlier) {
@@ -77,6 +79,20 @@ public record LabOptions(
    */
   public record EarlierPlays(List<Path> explained, String probe) {}
 
+  /**
+   * The cases of a random campaign.
+   *
+   * @param parallel how many cases run at the same time
+   */
+  public record Seeds(int first, int last, int parallel) {
+
+    private static Seeds parse(String range, int parallel) {
+      String[] ends = range.split("-", 2);
+      int first = number("--campaign", ends[0], 1);
+      return new Seeds(first, number("--campaign", ends[ends.length - 1], first), parallel);
+    }
+  }
+
   private static final String SIDECAR = "lab/sidecar-watch {endpoints} {access}";
   private static final String WATCH =
       "./etcd-probe watch --format json --endpoints {endpoints} {access}";
@@ -103,6 +119,8 @@ public record LabOptions(
     Path alertRules = null;
     String protect = null;
     int defragMib = 0;
+    String campaign = null;
+    int parallel = 1;
     boolean list = false;
     Path next = null;
     List<Path> explained = new ArrayList<>();
@@ -132,6 +150,8 @@ public record LabOptions(
         }
         case "--protect" -> protect = value;
         case "--defrag" -> defragMib = number(option, value, 2);
+        case "--campaign" -> campaign = value;
+        case "--parallel" -> parallel = number(option, value, 1);
         case "--probe" -> probe = value;
         case "--scenarios" -> scenarios = Path.of(value);
         case "--plays" -> plays = number(option, value, 1);
@@ -170,6 +190,7 @@ public record LabOptions(
         settle,
         protect,
         defragMib,
+        campaign == null ? null : Seeds.parse(campaign, parallel),
         new PlayOutput(json, keep, prometheus, alertRules, traces),
         list,
         new EarlierPlays(List.copyOf(explained), probe));

@@ -33,7 +33,17 @@ public final class ClientLoad implements AutoCloseable {
   private final AtomicLong failed = new AtomicLong();
   private final AtomicLong notSent = new AtomicLong();
   private final Semaphore permits = new Semaphore(IN_FLIGHT);
+  private final List<Sent> record = new ArrayList<>();
+  private boolean recording;
   private @Nullable Thread thread;
+
+  /**
+   * A request of a recording client.
+   *
+   * @param sentNanos when it was sent, as a {@link System#nanoTime} value
+   * @param tookNanos the time until it succeeded or failed, or for how long it has waited so far
+   */
+  public record Sent(long sentNanos, long tookNanos, boolean pending, boolean failed) {}
 
   private interface Request {
     String body(long k);
@@ -59,6 +69,26 @@ public final class ClientLoad implements AutoCloseable {
         "/v3/kv/put",
         k -> "{\"key\":\"" + bodies.get((int) (k % KEYS)) + "\",\"value\":\"" + text + "\"}");
     return load;
+  }
+
+  /** Starts a client that writes or reads one key through one member, and records each request. */
+  public static ClientLoad recorded(Gateway gateway, String url, int rate, boolean writes) {
+    String key = "{\"key\":\"" + Gateway.base64("/lab/recorded") + "\"}";
+    ClientLoad load = new ClientLoad(gateway, List.of(url));
+    load.recording = true;
+    load.start(rate, writes ? "/v3/kv/put" : "/v3/kv/range", k -> key);
+    return load;
+  }
+
+  /** Returns the requests of a {@link #recorded} client, the oldest first. */
+  public List<Sent> requests() {
+    long now = System.nanoTime();
+    synchronized (record) {
+      return record.stream()
+          .map(each ->
+              each.pending ? new Sent(each.sentNanos, now - each.sentNanos, true, false) : each)
+          .toList();
+    }
   }
 
   /** Starts a load that reads all of the lab's keys with linearizable range requests. */
@@ -123,11 +153,25 @@ public final class ClientLoad implements AutoCloseable {
       "FutureReturnValueIgnored") // The future is not needed, because its callback counts the
   // request as successful or failed.
   private void send(String url, String path, String body) {
+    long sent = System.nanoTime();
+    int index;
+    synchronized (record) {
+      index = record.size();
+      if (recording) {
+        record.add(new Sent(sent, 0, true, false));
+      }
+    }
     gateway
         .send(url, path, body, TIMEOUT)
         .whenComplete((success, never) -> {
           permits.release();
-          (Boolean.TRUE.equals(success) ? answered : failed).incrementAndGet();
+          boolean succeeded = Boolean.TRUE.equals(success);
+          (succeeded ? answered : failed).incrementAndGet();
+          if (recording) {
+            synchronized (record) {
+              record.set(index, new Sent(sent, System.nanoTime() - sent, false, !succeeded));
+            }
+          }
         });
   }
 

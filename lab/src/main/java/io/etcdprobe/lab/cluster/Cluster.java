@@ -22,12 +22,14 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lab cluster with the members m1 to m3 and the proxies between them. A fault may add a fourth
- * member.
+ * A lab cluster with the members m1, m2 and so on, and the proxies between them. A fault may add
+ * one more member.
  */
 public final class Cluster {
 
-  private static final int SIZE = 3;
+  /** The password of the user root, if the cluster has authentication. */
+  public static final String PASSWORD = "lab";
+
   private static final int DISK_MIB = 600;
 
   /**
@@ -48,8 +50,23 @@ public final class Cluster {
    * @param layout the layout of the members' URLs
    * @param databaseMib the initial size of the database in MiB
    * @param etcd additional etcd arguments for each member
+   * @param size the number of members
+   * @param authentication whether clients must log in
+   * @param nodes whether each member gets a {@link NodeView}
    */
-  public record Plan(Layout layout, int databaseMib, List<String> etcd) {}
+  public record Plan(
+      Layout layout,
+      int databaseMib,
+      List<String> etcd,
+      int size,
+      boolean authentication,
+      boolean nodes) {
+
+    /** Creates a plan for three members without authentication. */
+    public Plan(Layout layout, int databaseMib, List<String> etcd) {
+      this(layout, databaseMib, etcd, 3, false, false);
+    }
+  }
 
   private final Map<String, Member> members = new ConcurrentSkipListMap<>();
   private final Links links = new Links();
@@ -72,9 +89,13 @@ public final class Cluster {
     this.scratch = scratch;
     this.etcd = etcd;
     this.plan = plan;
-    credentials = plan.layout().secured() ? new LabCertificates(scratch.directory()) : null;
+    // With authentication, etcd's JSON gateway rejects a certificate that has a common name.
+    credentials =
+        plan.layout().secured()
+            ? new LabCertificates(scratch.directory(), !plan.authentication())
+            : null;
     gateway = cleanup.own(new Gateway(credentials));
-    for (int i = 1; i <= SIZE; i++) {
+    for (int i = 1; i <= plan.size(); i++) {
       make(i);
     }
     cleanup.own(() -> members().forEach(member -> links.set(member.name(), Link.CLEAN)));
@@ -100,7 +121,16 @@ public final class Cluster {
     if (credentials != null) {
       more.addAll(credentials.memberArguments());
     }
+    if (plan.authentication()) {
+      // Unlike a simple token, a JWT stays valid when a member restarts.
+      Path key = Files.writeString(scratch.directory().resolve("token.key"), scratch.name());
+      more.add("--auth-token=jwt,sign-method=HS256,ttl=24h,priv-key=" + key);
+      more.add("--bcrypt-cost=4");
+    }
     Member member = new Member(name, etcd, scratch.directory(), disk, group, addresses, more);
+    if (plan.nodes()) {
+      member.placeOn(new NodeView(scratch.directory().resolve(name + "-node"), group));
+    }
     members.put(name, cleanup.own(member));
     return member;
   }
@@ -168,6 +198,15 @@ public final class Cluster {
   public void start() throws IOException, InterruptedException {
     startMembers();
     ClientLoad.fill(gateway, gateways(), "/fill/", plan.databaseMib());
+    if (plan.authentication()) {
+      Member first = member("m1");
+      String root = "{\"name\":\"root\",\"password\":\"" + PASSWORD + "\"}";
+      post(first, "/v3/auth/user/add", root);
+      post(first, "/v3/auth/role/add", "{\"name\":\"root\"}");
+      post(first, "/v3/auth/user/grant", "{\"user\":\"root\",\"role\":\"root\"}");
+      post(first, "/v3/auth/enable", "{}");
+      gateway.logIn(post(first, "/v3/auth/authenticate", root).path("token").asText());
+    }
   }
 
   private void startMembers() throws IOException, InterruptedException {
@@ -386,9 +425,9 @@ public final class Cluster {
     restart(member);
   }
 
-  /** Adds m4 as a learner and starts it. */
+  /** Adds a learner and starts it. */
   public Newcomer addLearner(Member through) throws IOException, InterruptedException {
-    Member learner = make(SIZE + 1);
+    Member learner = make(plan.size() + 1);
     String gate = through.addresses().pages();
     String id = add(gate, learner.addresses().advertisePeer(), true);
     restart(learner);

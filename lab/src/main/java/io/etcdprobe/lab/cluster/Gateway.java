@@ -19,6 +19,7 @@ final class Gateway implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final HttpClient http;
+  private volatile @Nullable String token;
 
   /**
    * Creates the HTTP client.
@@ -59,11 +60,18 @@ final class Gateway implements AutoCloseable {
     return http.send(request, HttpResponse.BodyHandlers.ofString()).body();
   }
 
-  private static HttpRequest request(String url, String path, String body, Duration timeout) {
-    return HttpRequest.newBuilder(URI.create(url + path))
-        .timeout(timeout)
-        .POST(HttpRequest.BodyPublishers.ofString(body))
-        .build();
+  /** Sends a token with all further POST requests. */
+  void logIn(String token) {
+    this.token = token;
+  }
+
+  private HttpRequest request(String url, String path, String body, Duration timeout) {
+    HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url + path)).timeout(timeout);
+    String current = token;
+    if (current != null) {
+      request.header("Authorization", current);
+    }
+    return request.POST(HttpRequest.BodyPublishers.ofString(body)).build();
   }
 
   static String base64(String text) {

@@ -26,8 +26,12 @@ public final class LabCertificates {
   private final Path key;
   private final SSLContext context;
 
-  /** Creates the keys and certificates as files in the given directory. */
-  LabCertificates(Path directory) throws IOException {
+  /**
+   * Creates the keys and certificates as files in the given directory.
+   *
+   * @param named whether the certificate has a common name
+   */
+  LabCertificates(Path directory, boolean named) throws IOException {
     ca = directory.resolve("ca.crt");
     certificate = directory.resolve("lab.crt");
     key = directory.resolve("lab.key");
@@ -47,7 +51,8 @@ public final class LabCertificates {
         """
             .formatted(String.join(",IP:", Layout.NODES)));
     openssl(
-        "req -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -subj /O=system:masters/CN=lab"
+        "req -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -subj /O=system:masters"
+            + (named ? "/CN=lab" : "")
             + " -keyout %s -out %s",
         key, request);
     openssl(

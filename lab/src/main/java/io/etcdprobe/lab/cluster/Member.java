@@ -7,11 +7,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a real etcd member with its own disk and cgroups. */
 public final class Member implements AutoCloseable {
+
+  private static final int STOP_SECONDS = 10;
 
   private final String name;
   private final Path log;
@@ -21,6 +25,10 @@ public final class Member implements AutoCloseable {
   private final List<String> extraArguments;
   private Path program;
   private @Nullable Process process;
+  private @Nullable NodeView node;
+
+  /** The etcd process, which is a child of {@link #process} if the member has a node. */
+  private @Nullable ProcessHandle etcd;
 
   /**
    * Creates a member without starting it.
@@ -59,6 +67,16 @@ public final class Member implements AutoCloseable {
     program = other;
   }
 
+  /** Lets the member run on its own node from its next start. */
+  synchronized void placeOn(NodeView view) {
+    node = view;
+  }
+
+  /** Returns the member's node, which exists only if the cluster's plan asks for nodes. */
+  public synchronized NodeView node() {
+    return Objects.requireNonNull(node);
+  }
+
   public LoopDisk disk() {
     return disk;
   }
@@ -69,7 +87,7 @@ public final class Member implements AutoCloseable {
 
   /** Returns the process ID, or -1 if the member is not running. */
   public synchronized long pid() {
-    return process != null && process.isAlive() ? process.pid() : -1;
+    return process != null && etcd != null && process.isAlive() ? etcd.pid() : -1;
   }
 
   /**
@@ -94,10 +112,11 @@ public final class Member implements AutoCloseable {
     command.addAll(extraArguments);
     process =
         group.start(
-            command,
+            node == null ? command : node.install(command, log),
             new ProcessBuilder()
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile())));
+    etcd = node == null ? process.toHandle() : NodeView.child(process);
   }
 
   /** Returns the WAL segment that etcd is currently writing. */
@@ -125,15 +144,18 @@ public final class Member implements AutoCloseable {
 
   /** Kills the etcd process and waits for it to exit. */
   public synchronized void kill() {
-    if (process != null) {
-      process.destroyForcibly().onExit().join();
+    if (process != null && etcd != null) {
+      etcd.destroyForcibly();
+      process.onExit().join();
     }
   }
 
   /** Stops the etcd process gracefully, as an administrator would. */
   public synchronized void stop() {
-    if (process != null && process.isAlive()) {
-      Cleanup.terminate(process);
+    if (process != null && etcd != null && process.isAlive()) {
+      etcd.destroy();
+      process.onExit().completeOnTimeout(process, STOP_SECONDS, TimeUnit.SECONDS).join();
+      kill();
     }
   }
 

@@ -110,6 +110,8 @@ final class PeerProxy implements AutoCloseable {
     open.add(memberSocket);
     Caller caller = new Caller(clientSocket.getPort());
     try {
+      // Connect first, because peers call a member that is down many times a second.
+      memberSocket.connect(target);
       if (links.clean()) {
         // Find out in the background which member is connecting. The lookup is slow, and the result
         // is needed only after a fault is injected. Use a platform thread, because reading /proc
@@ -120,7 +122,6 @@ final class PeerProxy implements AutoCloseable {
         caller.lookUp();
       }
       links.awaitOpen(caller.name, member);
-      memberSocket.connect(target);
       clientSocket.setTcpNoDelay(true);
       memberSocket.setTcpNoDelay(true);
       Thread back = pump(memberSocket, clientSocket, caller);

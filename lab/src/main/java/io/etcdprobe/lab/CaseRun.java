@@ -1,0 +1,367 @@
+package io.etcdprobe.lab;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.etcdprobe.lab.campaign.Answer;
+import io.etcdprobe.lab.campaign.Case;
+import io.etcdprobe.lab.campaign.MachineRecorder;
+import io.etcdprobe.lab.campaign.Observation;
+import io.etcdprobe.lab.campaign.Oracle;
+import io.etcdprobe.lab.cluster.ClientLoad;
+import io.etcdprobe.lab.cluster.Cluster;
+import io.etcdprobe.lab.cluster.Group;
+import io.etcdprobe.lab.cluster.Layout;
+import io.etcdprobe.lab.cluster.LeaderRecorder;
+import io.etcdprobe.lab.cluster.Member;
+import io.etcdprobe.lab.cluster.NodeView;
+import io.etcdprobe.lab.cluster.Shell;
+import io.etcdprobe.lab.fault.Fault;
+import io.etcdprobe.lab.fault.Injector;
+import io.etcdprobe.lab.process.Cleanup;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** Carries out one case of a random campaign on a new cluster. */
+final class CaseRun {
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final int WRITES_PER_SECOND = 2;
+  private static final int READS_PER_SECOND = 1;
+  private static final int VALUE_BYTES = 1024;
+  private static final int POLL_MILLIS = 250;
+  private static final int COMMAND_SECONDS = 90;
+
+  /** etcd refuses to change the members until they have been connected for 5s. */
+  private static final int CONNECTED_SECONDS = 6;
+
+  private static final int SETTLING_SECONDS = 4;
+
+  /** How long a member gets to hand over the leadership and exit, before it is killed. */
+  private static final int EXIT_SECONDS = 3;
+
+  /** How long the cluster gets to take writes again after that. */
+  private static final int RECOVERY_SECONDS = 8;
+
+  /** The time at which a fault that is never lifted ends. */
+  private static final double NEVER = 1e6;
+
+  private final Case drawn;
+  private final LabOptions options;
+  private final List<Observation.Injected> injected = new CopyOnWriteArrayList<>();
+  private final List<Member> ranks = new ArrayList<>();
+  private final Map<String, ClientLoad> writers = new HashMap<>();
+  private final Map<String, ClientLoad> readers = new HashMap<>();
+  private long begin;
+
+  CaseRun(Case drawn, LabOptions options) {
+    this.drawn = drawn;
+    this.options = options;
+  }
+
+  Observation run() throws IOException, InterruptedException {
+    Path etcd = drawn.newer() && options.next() != null ? options.next() : options.etcd();
+    Layout layout = drawn.layout();
+    if (layout.httpApart()
+        && !Shell.run(etcd.toString(), "--help").contains(Layout.CLIENT_HTTP_URLS)) {
+      layout = Layout.KUBEADM;
+    }
+    try (Testbed testbed = new Testbed(options.disks(), etcd);
+        MachineRecorder machine = new MachineRecorder();
+        Cleanup cleanup = new Cleanup("lab")) {
+      Testbed.Running running =
+          testbed.start(
+              new Cluster.Plan(layout, 0, List.of(), drawn.size(), drawn.authentication(), true));
+      Cluster cluster = running.cluster();
+      Path directory = cleanup.directoryIn(running.scratch().directory());
+      Group helpers = cleanup.own(new Group(running.scratch().name(), "helpers"));
+      LeaderRecorder leaders = settle(cluster, cleanup);
+      Member node = drawn.node() == Case.OUTSIDE ? null : ranks.get(drawn.node());
+      NodeView view =
+          node == null
+              ? new NodeView(running.scratch().directory().resolve("outside"), helpers)
+              : node.node();
+      User user = new User(view, access(cluster), helpers, directory);
+
+      Future<?> operation = act(new Injector(cluster, helpers, directory, etcd), cleanup);
+      Answer check = user.check();
+      await(operation);
+      Member stopped = drawn.stop() == Case.WATCH ? null : ranks.get(drawn.stop());
+      Answer second = stopped == null ? user.watch() : user.canStop(stopped);
+      // The stop that follows a yes is not part of what the answers had to know.
+      List<Observation.Harm> harm = harm();
+      List<Observation.Leader> led =
+          leaders.history().changes().stream()
+              .map(each -> new Observation.Leader(each.to(), seconds(each.ledNanos())))
+              .toList();
+      keep(directory, running.logs());
+      return new Observation(
+          drawn.seed(),
+          node == null ? "" : node.name(),
+          List.copyOf(injected),
+          harm,
+          led,
+          machine.worst(),
+          check,
+          second,
+          stopped == null ? "" : stopped.name(),
+          stopped != null && second.status().equals("yes") ? survives(stopped) : null);
+    }
+  }
+
+  /** Starts the clients and the recorders, and ranks the members. */
+  private LeaderRecorder settle(Cluster cluster, Cleanup cleanup)
+      throws IOException, InterruptedException {
+    begin = System.nanoTime();
+    LeaderRecorder leaders =
+        cleanup.own(
+            new LeaderRecorder(
+                cluster.members(), cluster.credentials(), Duration.ofSeconds(1)));
+    for (Member member : cluster.members()) {
+      String url = member.addresses().pages();
+      writers.put(
+          member.name(),
+          cleanup.own(ClientLoad.recorded(cluster.gateway(), url, WRITES_PER_SECOND, true)));
+      readers.put(
+          member.name(),
+          cleanup.own(ClientLoad.recorded(cluster.gateway(), url, READS_PER_SECOND, false)));
+    }
+    if (drawn.putsPerSecond() > 0) {
+      cleanup.own(
+          ClientLoad.puts(
+              cluster.gateway(), cluster.gateways(), drawn.putsPerSecond(), VALUE_BYTES));
+    }
+    TimeUnit.SECONDS.sleep(SETTLING_SECONDS);
+    String leader = leaders.history().leader().orElseThrow(() -> new IOException("no leader"));
+    ranks.addAll(cluster.members());
+    ranks.sort(Comparator.comparing(member -> !member.name().equals(leader)));
+    return leaders;
+  }
+
+  /**
+   * Carries out the actions up to the time when the user asks.
+   *
+   * @return the planned operation that is to run during the question, if there is one
+   */
+  private Future<?> act(Injector injector, Cleanup cleanup)
+      throws IOException, InterruptedException {
+    boolean during = drawn.when() == Case.When.DURING;
+    List<Future<?>> overlapping = new ArrayList<>();
+    for (int i = 0; i < drawn.actions().size(); i++) {
+      Case.Action action = drawn.actions().get(i);
+      boolean last = i == drawn.actions().size() - 1;
+      Member member = ranks.get(action.rank());
+      if (Case.planned(action.fault())) {
+        for (Future<?> fault : overlapping) {
+          await(fault);
+        }
+        TimeUnit.SECONDS.sleep(action.fault() instanceof Fault.Replace ? CONNECTED_SECONDS : 2);
+        if (during && last) {
+          return start(() -> {
+            TimeUnit.SECONDS.sleep(1);
+            return inject(injector, action.fault(), member, 0);
+          });
+        }
+        inject(injector, action.fault(), member, 0);
+        TimeUnit.SECONDS.sleep(last ? 0 : 2);
+      } else if (during) {
+        injected.add(new Observation.Injected(action.fault(), member.name(), now(), NEVER));
+        Injector.ActiveFault active = injector.begin(action.fault(), member);
+        // Lifting these two would start the member again.
+        if (!(action.fault() instanceof Fault.Kill || action.fault() instanceof Fault.FillDisk)) {
+          cleanup.own(active::lift);
+        }
+        TimeUnit.SECONDS.sleep(last ? drawn.seconds() : 0);
+      } else {
+        overlapping.add(start(() -> inject(injector, action.fault(), member, drawn.seconds())));
+      }
+    }
+    for (Future<?> fault : overlapping) {
+      await(fault);
+    }
+    TimeUnit.SECONDS.sleep(drawn.when().seconds);
+    return start(() -> true);
+  }
+
+  private boolean inject(Injector injector, Fault fault, Member member, int seconds)
+      throws IOException, InterruptedException {
+    double from = now();
+    Injector.ActiveFault active = injector.begin(fault, member);
+    TimeUnit.SECONDS.sleep(seconds);
+    active.lift();
+    return injected.add(new Observation.Injected(fault, member.name(), from, now()));
+  }
+
+  private static Future<?> start(Callable<?> work) {
+    FutureTask<?> task = new FutureTask<>(work);
+    Thread.ofPlatform().daemon().start(task);
+    return task;
+  }
+
+  private static void await(Future<?> work) throws IOException, InterruptedException {
+    try {
+      work.get();
+    } catch (ExecutionException failed) {
+      throw new IOException(failed.getMessage(), failed);
+    }
+  }
+
+  /** Returns the options that the user has to pass. On a node, that is only the login. */
+  private List<String> access(Cluster cluster) {
+    List<String> words = new ArrayList<>();
+    if (drawn.node() == Case.OUTSIDE) {
+      words.add("--endpoints=" + String.join(",", cluster.access().endpoints()));
+      words.addAll(cluster.access().options());
+    } else if (drawn.authentication() && cluster.credentials() == null) {
+      // A member that was only discovered gets no password without TLS.
+      words.add("--endpoints=" + ranks.get(drawn.node()).addresses().endpoint());
+    }
+    if (drawn.authentication()) {
+      words.add("--user=root:" + Cluster.PASSWORD);
+    }
+    return words;
+  }
+
+  /** Runs etcd-probe, and leaves its output in a directory. */
+  private final class User {
+    private final NodeView view;
+    private final List<String> access;
+    private final Group group;
+    private final Path directory;
+
+    User(NodeView view, List<String> access, Group group, Path directory) {
+      this.view = view;
+      this.access = access;
+      this.group = group;
+      this.directory = directory;
+    }
+
+    Answer check() throws IOException, InterruptedException {
+      Path json = directory.resolve("check.json");
+      List<String> words = new ArrayList<>(List.of("check", "--output=" + json));
+      if (drawn.when() == Case.When.AFTER_THE_FIX) {
+        words.add("--since=" + Oracle.SINCE_SECONDS + "s");
+      }
+      return ask(words, json);
+    }
+
+    Answer watch() throws IOException, InterruptedException {
+      String trace = "--trace=" + directory.resolve("watch.trace");
+      return ask(List.of("watch", "--format=json", "--duration=8s", trace), out("watch"));
+    }
+
+    Answer canStop(Member member) throws IOException, InterruptedException {
+      return ask(List.of("can-stop", member.name(), "--format=json"), out("can-stop"));
+    }
+
+    private Path out(String command) {
+      return directory.resolve(command + ".out");
+    }
+
+    /** Runs a command whose result is the last line of a file. */
+    private Answer ask(List<String> words, Path result) throws IOException, InterruptedException {
+      String name = words.getFirst();
+      Path err = directory.resolve(name + ".err");
+      List<String> command =
+          Stream.of(view.prefix(), List.of(options.earlier().probe()), words, access)
+              .flatMap(List::stream)
+              .toList();
+      ProcessBuilder builder =
+          new ProcessBuilder().redirectOutput(out(name).toFile()).redirectError(err.toFile());
+      builder.environment().keySet().removeIf(key -> key.startsWith("ETCD"));
+      double from = now();
+      Process process = group.start(command, builder);
+      int exit = process.waitFor(COMMAND_SECONDS, TimeUnit.SECONDS) ? process.exitValue() : -1;
+      double to = now();
+      JsonNode json = JSON.missingNode();
+      if (Files.exists(result)) {
+        for (JsonNode each : JSON.readerFor(JsonNode.class).<JsonNode>readValues(result.toFile()).readAll()) {
+          json = each;
+        }
+      }
+      String text =
+          (result.equals(out(name))
+                  ? String.join("\n", json.path("reasons").findValuesAsText("text"))
+                  : Files.readString(out(name)))
+              + (json.isMissingNode() ? Files.readString(err) : "");
+      return new Answer(name, from, to, exit, Answer.status(json), Answer.claims(json), text);
+    }
+  }
+
+  /** Stops a member, and returns whether another one then takes writes for a second. */
+  private boolean survives(Member member) throws IOException, InterruptedException {
+    member.signal("TERM");
+    double asked = now();
+    while (member.pid() > 0 && now() < asked + EXIT_SECONDS) {
+      Thread.sleep(POLL_MILLIS);
+    }
+    // A member whose disk hangs cannot exit yet, so this must not wait for it.
+    ProcessHandle.of(member.pid()).ifPresent(ProcessHandle::destroyForcibly);
+    double gone = now();
+    while (now() < gone + RECOVERY_SECONDS) {
+      Thread.sleep(POLL_MILLIS);
+      for (ClientLoad writer : writers.values()) {
+        int inARow = 0;
+        for (ClientLoad.Sent sent : writer.requests()) {
+          boolean fine = !sent.pending() && !sent.failed() && took(sent) < Oracle.DAMAGE_SECONDS;
+          inARow = fine && seconds(sent.sentNanos()) > gone ? inARow + 1 : 0;
+          if (inARow > WRITES_PER_SECOND) {
+            return true;
+          }
+        }
+      }
+    }
+    return false;
+  }
+
+  private List<Observation.Harm> harm() {
+    return Stream.concat(writers.entrySet().stream(), readers.entrySet().stream())
+        .flatMap(client ->
+            client.getValue().requests().stream()
+                .filter(sent -> sent.failed() || took(sent) >= Oracle.SLOW_SECONDS)
+                .map(sent ->
+                    new Observation.Harm(
+                        client.getKey(), seconds(sent.sentNanos()), took(sent), sent.failed())))
+        .sorted(Comparator.comparingDouble(Observation.Harm::sent))
+        .toList();
+  }
+
+  private void keep(Path directory, List<Path> logs) throws IOException {
+    if (options.output().keep() == null) {
+      return;
+    }
+    Path kept = Files.createDirectories(options.output().keep().resolve("seed-" + drawn.seed()));
+    try (Stream<Path> output = Files.list(directory)) {
+      for (Path file : Stream.concat(output, logs.stream()).toList()) {
+        Files.copy(file, kept.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+      }
+    }
+  }
+
+  private static double took(ClientLoad.Sent sent) {
+    return TimeUnit.NANOSECONDS.toMillis(sent.tookNanos()) / 1e3;
+  }
+
+  private double seconds(long nanos) {
+    return TimeUnit.NANOSECONDS.toMillis(nanos - begin) / 1e3;
+  }
+
+  private double now() {
+    return seconds(System.nanoTime());
+  }
+}

@@ -1,0 +1,84 @@
+package io.etcdprobe.lab.campaign;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What a command said.
+ *
+ * @param command check, watch or can-stop
+ * @param exit the exit status
+ * @param status the status or verdict in the JSON, or "unknown" if there is none
+ * @param claims the warnings that name a member or a cause
+ * @param text what it printed for people
+ */
+public record Answer(
+    String command,
+    double from,
+    double to,
+    int exit,
+    String status,
+    List<Claim> claims,
+    String text) {
+
+  /**
+   * A warning.
+   *
+   * @param member a member's name, or "cluster"
+   * @param present whether it is about the present, and not about an earlier time
+   */
+  public record Claim(String member, Cause cause, boolean critical, boolean present) {}
+
+  /** Returns the status in a command's JSON. */
+  public static String status(JsonNode json) {
+    return json.path(json.has("verdict") ? "verdict" : "status").asText("unknown");
+  }
+
+  /** Returns the warnings in the JSON of {@code check} or {@code watch}. */
+  public static List<Claim> claims(JsonNode json) {
+    List<Claim> claims = new ArrayList<>();
+    for (JsonNode finding : (json.has("watch") ? json.path("watch") : json).path("findings")) {
+      String severity = finding.path("severity").asText();
+      if (!severity.equals("info")) {
+        claims.add(claim(finding, severity.equals("critical"), true));
+      }
+    }
+    for (JsonNode problem : json.at("/earlier/logged")) {
+      JsonNode culprit = problem.at("/worst/culprit");
+      // For a partition in one log, check says that contact was lost and that the cause is unknown.
+      if (problem.path("warning").asBoolean()
+          && culprit.has("cause")
+          && !culprit.path("cause").asText().equals(Cause.NETWORK_PARTITION.key())) {
+        claims.add(claim(culprit, false, false));
+      }
+    }
+    for (JsonNode problem : json.at("/earlier/counted")) {
+      Cause cause =
+          switch (problem.path("kind").asText().replace('_', '-')) {
+            case "disk-stalls" -> Cause.DISK_STALL;
+            case "slow-fsyncs" -> Cause.DISK_SLOW;
+            case "slow-to-peers" -> Cause.UNRESPONSIVE;
+            default -> null;
+          };
+      if (problem.path("warning").asBoolean() && cause != null) {
+        claims.add(new Claim(problem.at("/totals/member").asText(), cause, false, false));
+      }
+    }
+    return claims;
+  }
+
+  private static Claim claim(JsonNode json, boolean critical, boolean present) {
+    return new Claim(
+        json.path("member").asText(Finding.CLUSTER),
+        Cause.of(json.path("cause").asText()).orElseThrow(),
+        critical,
+        present);
+  }
+
+  boolean warns() {
+    return status.equals("warning") || status.equals("critical");
+  }
+}

@@ -1,0 +1,46 @@
+package io.etcdprobe.lab.campaign;
+
+import io.etcdprobe.lab.fault.Fault;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What happened in a case, and what etcd-probe said. Times are seconds since the cluster was ready.
+ *
+ * @param node the member on whose node the user asked, or empty for outside
+ * @param harm the recording client's requests that failed or were slow
+ * @param leaders the first leader, and each later one
+ * @param second the answer of {@code can-stop} or {@code watch}
+ * @param stopped the member that {@code can-stop} was asked about, or empty
+ * @param survived whether writes went on after the stop; null unless the answer was yes
+ */
+public record Observation(
+    int seed,
+    String node,
+    List<Injected> injected,
+    List<Harm> harm,
+    List<Leader> leaders,
+    Machine machine,
+    Answer check,
+    Answer second,
+    String stopped,
+    @Nullable Boolean survived) {
+
+  /** A fault or planned operation, from its start until its member was back. */
+  public record Injected(Fault fault, String member, double from, double to) {}
+
+  /** A request through a member that failed, or that took {@link Oracle#SLOW_SECONDS} or more. */
+  public record Harm(String member, double sent, double took, boolean failed) {}
+
+  /** A member that was elected. */
+  public record Leader(String member, double at) {}
+
+  /**
+   * The worst that the machine did during a case.
+   *
+   * @param steal the share of CPU time that the hypervisor took in 5s
+   * @param pressure the share of 5s in which a task waited for a CPU
+   * @param late by how many seconds a sleeping thread of the lab woke up late
+   */
+  public record Machine(double steal, double pressure, double late) {}
+}

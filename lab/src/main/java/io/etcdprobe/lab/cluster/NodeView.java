@@ -1,0 +1,79 @@
+package io.etcdprobe.lab.cluster;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+
+/**
+ * Shows a command what it would see on one member's node. The member runs in its own PID namespace,
+ * so the other members' processes are hidden. Its flags and its log are where kubeadm keeps them,
+ * so they can be found while it is down.
+ */
+public final class NodeView {
+
+  private static final long START_WITHIN_NANOS = TimeUnit.SECONDS.toNanos(30);
+  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+  private static final String MOUNTS =
+      "mount -t overlay -o \"lowerdir=$0/etc:/etc\" overlay /etc && mount --bind \"$0/log\" /var/log"
+          + " && mount --bind \"$0/lib\" /var/lib && exec \"$@\"";
+
+  /** etcd needs the namespace's /proc, because its metrics read its start time from there. */
+  private static final String START = "unshare --mount-proc \"$@\" & wait 2>/dev/null";
+
+  private final Path root;
+  private final String namespace;
+
+  /**
+   * Creates a node without etcd.
+   *
+   * @param root a new directory for the node's files
+   * @param group the cgroups of the namespace's first process. Closing them removes the namespace
+   */
+  public NodeView(Path root, Group group) throws IOException {
+    this.root = root;
+    for (String directory : List.of("etc", "log", "lib")) {
+      Files.createDirectories(root.resolve(directory));
+    }
+    Process first =
+        group.start(List.of("unshare", "--pid", "--fork", "sleep", "inf"), new ProcessBuilder());
+    namespace = "--pid=/proc/" + child(first).pid() + "/ns/pid";
+  }
+
+  /** Writes a member's manifest, and returns the command that starts it as a child on this node. */
+  List<String> install(List<String> etcd, Path log) throws IOException {
+    Path manifests = Files.createDirectories(root.resolve("etc/kubernetes/manifests"));
+    Files.write(manifests.resolve("etcd.yaml"), etcd.stream().map(word -> "- " + word).toList());
+    Path pod = Files.createDirectories(root.resolve("log/pods/kube-system_etcd-lab_0/etcd"));
+    Files.deleteIfExists(pod.resolve("0.log"));
+    Files.createSymbolicLink(pod.resolve("0.log"), log);
+    // If nsenter were the parent, it would stop itself whenever etcd is paused.
+    return Stream.concat(
+            Stream.of("nsenter", "--no-fork", namespace, "sh", "-c", START, "sh"),
+            etcd.stream())
+        .toList();
+  }
+
+  /** Returns the words that run the command after them on this node. */
+  public List<String> prefix() {
+    return List.of(
+        "nsenter", namespace, "unshare", "--mount-proc", "sh", "-c", MOUNTS, root.toString());
+  }
+
+  /** Waits until a process has a child, and returns it. */
+  static ProcessHandle child(Process parent) throws IOException {
+    long deadline = System.nanoTime() + START_WITHIN_NANOS;
+    while (parent.isAlive() && deadline - System.nanoTime() > 0) {
+      Optional<ProcessHandle> child = parent.children().findAny();
+      if (child.isPresent()) {
+        return child.get();
+      }
+      LockSupport.parkNanos(POLL_NANOS);
+    }
+    throw new IOException("could not start a process in a PID namespace");
+  }
+}
