@@ -28,7 +28,8 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Set;
+import java.util.EnumSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
@@ -46,6 +47,7 @@ final class CaseRun {
   private static final int VALUE_BYTES = 1024;
   private static final int POLL_MILLIS = 250;
   private static final int COMMAND_SECONDS = 90;
+  private static final int LEADER_SECONDS = 30;
 
   /** etcd refuses to change the members until they have been connected for 5s. */
   private static final int CONNECTED_SECONDS = 6;
@@ -85,8 +87,7 @@ final class CaseRun {
         MachineRecorder machine = new MachineRecorder();
         Cleanup cleanup = new Cleanup("lab")) {
       Testbed.Running running =
-          testbed.start(
-              new Cluster.Plan(layout, 0, List.of(), drawn.size(), drawn.authentication(), true));
+          testbed.start(new Cluster.Plan(layout, 0, List.of(), drawn.size(), features()));
       Cluster cluster = running.cluster();
       Path directory = cleanup.directoryIn(running.scratch().directory());
       Group helpers = cleanup.own(new Group(running.scratch().name(), "helpers"));
@@ -124,6 +125,18 @@ final class CaseRun {
     }
   }
 
+  private Set<Cluster.Feature> features() {
+    Set<Cluster.Feature> features = EnumSet.of(Cluster.Feature.NODES);
+    if (drawn.authentication()) {
+      features.add(Cluster.Feature.AUTHENTICATION);
+    }
+    // The proxies use more CPU time than the members, so only link faults get them.
+    if (drawn.actions().stream().anyMatch(action -> Case.ofNetwork(action.fault()))) {
+      features.add(Cluster.Feature.PROXIES);
+    }
+    return features;
+  }
+
   /** Starts the clients and the recorders, and ranks the members. */
   private LeaderRecorder settle(Cluster cluster, Cleanup cleanup)
       throws IOException, InterruptedException {
@@ -147,6 +160,9 @@ final class CaseRun {
               cluster.gateway(), cluster.gateways(), drawn.putsPerSecond(), VALUE_BYTES));
     }
     TimeUnit.SECONDS.sleep(SETTLING_SECONDS);
+    while (leaders.history().leader().isEmpty() && now() < LEADER_SECONDS) {
+      Thread.sleep(POLL_MILLIS);
+    }
     String leader = leaders.history().leader().orElseThrow(() -> new IOException("no leader"));
     ranks.addAll(cluster.members());
     ranks.sort(Comparator.comparing(member -> !member.name().equals(leader)));

@@ -61,6 +61,13 @@ public record Case(
     return fault.instant();
   }
 
+  /** Returns whether a fault is on the links between members. */
+  public static boolean ofNetwork(Fault fault) {
+    return fault instanceof Fault.LinkDelay
+        || fault instanceof Fault.LinkLoss
+        || fault instanceof Fault.Partition;
+  }
+
   /** Draws a case. The result depends only on the seed. */
   public static Case draw(int seed) {
     // Random's algorithm is specified, but its first values are similar for consecutive seeds.
@@ -164,7 +171,7 @@ public record Case(
   private static int membersNeeded(Fault fault) {
     return fault instanceof Fault.Replace
         ? 3
-        : fault instanceof Fault.MoveLeader || Oracle.ofNetwork(fault) ? 2 : 1;
+        : fault instanceof Fault.MoveLeader || ofNetwork(fault) ? 2 : 1;
   }
 
   @SafeVarargs

@@ -229,7 +229,7 @@ public final class Oracle {
                 cluster
                     || action.member().equals(claim.member())
                     // Two members have only one link, which belongs to both.
-                    || (drawn.size() == 2 && ofNetwork(action.fault())))
+                    || (drawn.size() == 2 && Case.ofNetwork(action.fault())))
             .toList();
     boolean byMachine = OF_MACHINE.contains(claim.cause());
     String text = claim.member() + " " + claim.cause().key() + (claim.present() ? "" : " earlier");
@@ -249,12 +249,6 @@ public final class Oracle {
     return cause == Cause.SHARED_STALL
         || (cause == Cause.DOWN_TOGETHER
             && actions.stream().allMatch(each -> causes(each.fault()).contains(Cause.MEMBER_DOWN)));
-  }
-
-  static boolean ofNetwork(Fault fault) {
-    return fault instanceof Fault.LinkDelay
-        || fault instanceof Fault.LinkLoss
-        || fault instanceof Fault.Partition;
   }
 
   /** Returns the causes that may be named for the member that has a fault. */

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -51,21 +52,32 @@ public final class Cluster {
    * @param databaseMib the initial size of the database in MiB
    * @param etcd additional etcd arguments for each member
    * @param size the number of members
-   * @param authentication whether clients must log in
-   * @param nodes whether each member gets a {@link NodeView}
    */
   public record Plan(
       Layout layout,
       int databaseMib,
       List<String> etcd,
       int size,
-      boolean authentication,
-      boolean nodes) {
+      Set<Feature> features) {
 
-    /** Creates a plan for three members without authentication. */
+    /** Creates a plan for three members with proxies. */
     public Plan(Layout layout, int databaseMib, List<String> etcd) {
-      this(layout, databaseMib, etcd, 3, false, false);
+      this(layout, databaseMib, etcd, 3, Set.of(Feature.PROXIES));
     }
+
+    boolean has(Feature feature) {
+      return features.contains(feature);
+    }
+  }
+
+  /** An optional part of a cluster. */
+  public enum Feature {
+    /** Peers connect through proxies, which link faults need. */
+    PROXIES,
+    /** Clients must log in. */
+    AUTHENTICATION,
+    /** Each member gets a {@link NodeView}. */
+    NODES
   }
 
   private final Map<String, Member> members = new ConcurrentSkipListMap<>();
@@ -92,7 +104,7 @@ public final class Cluster {
     // With authentication, etcd's JSON gateway rejects a certificate that has a common name.
     credentials =
         plan.layout().secured()
-            ? new LabCertificates(scratch.directory(), !plan.authentication())
+            ? new LabCertificates(scratch.directory(), !plan.has(Feature.AUTHENTICATION))
             : null;
     gateway = cleanup.own(new Gateway(credentials));
     for (int i = 1; i <= plan.size(); i++) {
@@ -109,26 +121,29 @@ public final class Cluster {
     Group group = cleanup.own(new Group(scratch.name(), name));
     int peer = FreePorts.one();
     InetAddress host = InetAddress.getByName(plan.layout() == Layout.IPV6 ? "::1" : "127.0.0.1");
-    PeerProxy proxy =
-        cleanup.own(new PeerProxy(name, new InetSocketAddress(host, peer), links, this::owner));
+    InetSocketAddress target = new InetSocketAddress(host, peer);
+    int proxy =
+        plan.has(Feature.PROXIES)
+            ? cleanup.own(new PeerProxy(name, target, links, this::owner)).port()
+            : peer;
     Addresses addresses =
         plan.layout()
             .addresses(
                 index,
                 new Layout.Ports(
-                    FreePorts.one(), FreePorts.one(), FreePorts.one(), peer, proxy.port()));
+                    FreePorts.one(), FreePorts.one(), FreePorts.one(), peer, proxy));
     List<String> more = new ArrayList<>(plan.etcd());
     if (credentials != null) {
       more.addAll(credentials.memberArguments());
     }
-    if (plan.authentication()) {
+    if (plan.has(Feature.AUTHENTICATION)) {
       // Unlike a simple token, a JWT stays valid when a member restarts.
       Path key = Files.writeString(scratch.directory().resolve("token.key"), scratch.name());
       more.add("--auth-token=jwt,sign-method=HS256,ttl=24h,priv-key=" + key);
       more.add("--bcrypt-cost=4");
     }
     Member member = new Member(name, etcd, scratch.directory(), disk, group, addresses, more);
-    if (plan.nodes()) {
+    if (plan.has(Feature.NODES)) {
       member.placeOn(new NodeView(scratch.directory().resolve(name + "-node"), group));
     }
     members.put(name, cleanup.own(member));
@@ -198,7 +213,7 @@ public final class Cluster {
   public void start() throws IOException, InterruptedException {
     startMembers();
     ClientLoad.fill(gateway, gateways(), "/fill/", plan.databaseMib());
-    if (plan.authentication()) {
+    if (plan.has(Feature.AUTHENTICATION)) {
       Member first = member("m1");
       String root = "{\"name\":\"root\",\"password\":\"" + PASSWORD + "\"}";
       post(first, "/v3/auth/user/add", root);
