@@ -38,6 +38,7 @@ import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -106,6 +107,7 @@ public record PastText(CheckReport present) {
   public CheckReport with(PastReport past, @Nullable MemberLog log, String local) {
     List<Problem> problems = problems(past, log, local);
     boolean problemNow = present.status().compareTo(Status.WARNING) >= 0;
+    Problem restart = unexplainedRestart(past);
     List<Item> rows = new ArrayList<>();
     if (!problems.isEmpty()) {
       boolean guessed = heldUp() && past.recorded().stream().noneMatch(RecordedProblem::warning);
@@ -115,7 +117,8 @@ public record PastText(CheckReport present) {
               Status.WARNING,
               (guessed ? "possibly for the same reason: " : "") + details(problems, problemNow)));
     } else if (!problemNow) {
-      rows.add(withoutWarning(past));
+      Item row = withoutWarning(past);
+      rows.add(restart == null ? row : new Item(Topic.EARLIER, Status.UNKNOWN, row.text()));
     }
     List<Problem> risks =
         past.risks().stream().filter(this::isNew).map(risk -> risk(risk, local)).toList();
@@ -127,6 +130,9 @@ public record PastText(CheckReport present) {
       rows.add(new Item(Topic.LOG, null, log.problem()));
     }
     CheckReport report = withRows(rows, past);
+    if (restart != null && present.status() == Status.OK && report.status() == Status.UNKNOWN) {
+      return lead(report, restart.title + ". It is fine now", restart.impact, restart.next);
+    }
     if (problemNow || report.status() != Status.WARNING) {
       return report;
     }
@@ -189,6 +195,42 @@ public record PastText(CheckReport present) {
         Comparator.comparing((Problem each) -> each.last.isAfter(justNow) ? each.last : justNow)
             .reversed());
     return all;
+  }
+
+  /**
+   * Returns a restart that has just happened and may have been a crash, or null. Neither OK nor a
+   * warning is proven then, and only the member's log can decide.
+   */
+  private @Nullable Problem unexplainedRestart(PastReport past) {
+    Instant justNow = present.time().minus(JUST_NOW);
+    Stream<Map.Entry<String, Instant>> recorded =
+        past.recorded().stream()
+            .filter(RecordedProblem::undecided)
+            .map(each -> Map.entry(each.latest().finding().member(), each.last()));
+    Stream<Map.Entry<String, Instant>> counted =
+        past.counted().stream()
+            .filter(each -> each.kind() == CountedProblem.Kind.LATE_START && mayBeCrash(past))
+            .map(CountedProblem::totals)
+            .flatMap(each ->
+                Stream.ofNullable(each.uptime())
+                    .map(uptime -> Map.entry(each.member(), present.time().minus(uptime))));
+    return Stream.concat(recorded, counted)
+        .filter(each -> each.getValue().isAfter(justNow) && each.getValue().isAfter(past.from()))
+        .max(Map.Entry.comparingByValue())
+        .map(each -> {
+          String title = each.getKey() + " crashed or was restarted " + ago(each.getValue());
+          List<Step> next =
+              List.of(
+                  Step.readLog("See whether it crashed", each.getKey()),
+                  Step.of("After a planned restart, pass --since 0s to check only the present."));
+          return new Problem(each.getValue(), title, "", title, true, "", next);
+        })
+        .orElse(null);
+  }
+
+  private static boolean mayBeCrash(PastReport past) {
+    return past.logFrom() == null
+        && past.counted().stream().map(CountedProblem::kind).toList().containsAll(MAY_BE_CRASH);
   }
 
   /** Returns whether a recorded problem is more than the beginning of one in the present. */
@@ -382,8 +424,7 @@ public record PastText(CheckReport present) {
       return new Item(
           Topic.EARLIER, null, "counters have no dates, so this may be older or not: " + notes);
     }
-    if (past.counted().stream().map(CountedProblem::kind).toList().containsAll(MAY_BE_CRASH)
-        && past.logFrom() == null) {
+    if (mayBeCrash(past)) {
       return new Item(
           Topic.EARLIER, null, "counters cannot tell a crash from a planned restart: " + notes);
     }

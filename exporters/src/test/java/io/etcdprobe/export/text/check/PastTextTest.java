@@ -94,10 +94,23 @@ class PastTextTest {
             member("m2", 600, 1, Map.of("m1", 1L)),
             member("m3", 600, 0, Map.of("m1", 1L)));
 
-    assertThat(report.status()).isEqualTo(Status.OK);
-    assertThat(report.items().getFirst().status()).isNull();
+    assertThat(report.status()).isEqualTo(Status.UNKNOWN);
+    assertThat(report.headline()).startsWith("m1 crashed or was restarted 1m");
     assertThat(report.items().getFirst().text())
         .startsWith("counters cannot tell a crash from a planned restart");
+    assertThat(StepText.line(report.next())).contains("(on m1)", "--since 0s");
+  }
+
+  @Test
+  void onlyMentionsSuchARestartAfterFiveMinutes() {
+    CheckReport report =
+        check(
+            member("m1", 400, 0, Map.of()),
+            member("m2", 600, 1, Map.of("m1", 1L)),
+            member("m3", 600, 0, Map.of("m1", 1L)));
+
+    assertThat(report.status()).isEqualTo(Status.OK);
+    assertThat(report.items().getFirst().status()).isNull();
   }
 
   @Test

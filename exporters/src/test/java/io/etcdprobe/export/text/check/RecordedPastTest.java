@@ -194,6 +194,9 @@ class RecordedPastTest {
   void givesNoVerdictOnAMemberThatWasDownUntilEvenACrashWouldBeANote() {
     week.incident(WeekBuilder.finding("m1", Cause.MEMBER_DOWN, 3, 0));
 
+    assertThat(check(3.05).status()).isEqualTo(Status.UNKNOWN);
+    assertThat(check(3.05).headline())
+        .isEqualTo("m1 crashed or was restarted 2m30s ago. It is fine now");
     assertThat(rows(check(3.1)))
         .containsExactly(
             "null Earlier the history cannot tell a crash from a planned restart: m1: member down,"
