@@ -2,6 +2,7 @@ package io.etcdprobe.lab;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.etcdprobe.lab.campaign.Case;
+import io.etcdprobe.lab.campaign.MachineRecorder;
 import io.etcdprobe.lab.campaign.Observation;
 import io.etcdprobe.lab.campaign.Tally;
 import java.io.IOException;
@@ -13,6 +14,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Runs the cases of a random campaign. Each observation is one line of the {@code --json} file. A
@@ -22,10 +25,15 @@ final class Campaign {
 
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final int ATTEMPTS = 2;
+  private static final int SPACING_SECONDS = 4;
+
+  /** The CPU pressure below which another case may start. */
+  private static final double ROOM = 0.6;
 
   private final LabOptions options;
   private final PrintStream progress;
   private final Tally tally = new Tally();
+  private final AtomicInteger running = new AtomicInteger();
   private volatile boolean complete = true;
 
   Campaign(LabOptions options, PrintStream progress) {
@@ -33,7 +41,7 @@ final class Campaign {
     this.progress = progress;
   }
 
-  Tally run(LabOptions.Seeds seeds) throws IOException {
+  Tally run(LabOptions.Seeds seeds) throws IOException, InterruptedException {
     Map<Integer, Observation> earlier = new HashMap<>();
     Path file = options.output().json();
     if (file != null && Files.exists(file)) {
@@ -47,13 +55,32 @@ final class Campaign {
         Case drawn = Case.draw(seed);
         Observation seen = earlier.get(seed);
         if (seen == null) {
-          workers.execute(() -> run(drawn));
+          awaitRoom(seeds.parallel());
+          running.incrementAndGet();
+          workers.execute(() -> {
+            try {
+              run(drawn);
+            } finally {
+              running.decrementAndGet();
+            }
+          });
         } else {
           progress.println(tally.add(seen).text());
         }
       }
     }
     return tally;
+  }
+
+  /** Waits until no case runs, or until the machine has the CPU time for one more. */
+  private void awaitRoom(int parallel) throws IOException, InterruptedException {
+    while (running.get() > 0) {
+      // The pressure shows a new case only after a while.
+      TimeUnit.SECONDS.sleep(SPACING_SECONDS);
+      if (running.get() < parallel && MachineRecorder.recentPressure() < ROOM) {
+        return;
+      }
+    }
   }
 
   /** Repeats a case only if the lab could not carry it out, and never because of an answer. */

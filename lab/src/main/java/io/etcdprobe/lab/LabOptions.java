@@ -82,7 +82,7 @@ public record LabOptions(
   /**
    * The cases of a random campaign.
    *
-   * @param parallel how many cases run at the same time
+   * @param parallel how many cases may run at the same time
    */
   public record Seeds(int first, int last, int parallel) {
 

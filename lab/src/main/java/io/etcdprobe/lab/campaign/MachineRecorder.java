@@ -7,6 +7,8 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Records how much the machine itself disturbs a case. */
 public final class MachineRecorder implements AutoCloseable {
@@ -66,12 +68,23 @@ public final class MachineRecorder implements AutoCloseable {
             .limit(COLUMNS)
             .mapToLong(Long::parseLong)
             .toArray();
-    String some = Files.exists(PRESSURE) ? Files.readAllLines(PRESSURE).getFirst() : "0";
     return new Sample(
         System.nanoTime(),
         Arrays.stream(cpu).sum(),
         cpu[COLUMNS - 1],
-        Long.parseLong(some.substring(some.lastIndexOf('=') + 1)));
+        (long) pressure("total"));
+  }
+
+  /** Returns the share of the last 10s in which a task waited for a CPU. */
+  public static double recentPressure() throws IOException {
+    return pressure("avg10") / 100;
+  }
+
+  /** Returns a field of the kernel's CPU pressure, or 0 if the kernel does not measure it. */
+  private static double pressure(String field) throws IOException {
+    String text = Files.exists(PRESSURE) ? Files.readString(PRESSURE) : "";
+    Matcher value = Pattern.compile(field + "=([0-9.]+)").matcher(text);
+    return value.find() ? Double.parseDouble(value.group(1)) : 0;
   }
 
   @Override

@@ -139,9 +139,9 @@ public final class Oracle {
   private void verdict(Answer answer) {
     if (answer.status().equals("ok")) {
       damage(answer).findFirst().ifPresent(what -> add(Kind.FALSE_OK, answer, what, false));
-    } else if (healthy(answer)) {
+    } else if (relevant(answer).findAny().isEmpty()) {
       boolean byMachine =
-          answer.claims().stream().allMatch(claim -> OF_MACHINE.contains(claim.cause()));
+          harmed(answer) || answer.claims().stream().allMatch(claim -> OF_MACHINE.contains(claim.cause()));
       add(answer.warns() ? Kind.FALSE_ALARM : Kind.NO_ANSWER, answer, answer.status(), byMachine);
       return;
     } else if (answer.text().contains("No etcd found")) {
@@ -202,14 +202,13 @@ public final class Oracle {
         .anyMatch(action -> at >= action.from() && at <= action.to() + DAMAGE_SECONDS);
   }
 
-  /** Returns whether nothing in an answer's period justifies anything but OK or yes. */
-  private boolean healthy(Answer answer) {
+  /** Returns whether a request in an answer's period was harmed outside of planned operations. */
+  private boolean harmed(Answer answer) {
     double from = periodStart(answer);
-    return relevant(answer).findAny().isEmpty()
-        && seen.harm().stream()
+    return seen.harm().stream()
             .filter(Oracle::severe)
             .filter(harm -> harm.sent() + harm.took() >= from && harm.sent() <= answer.to())
-            .allMatch(harm -> planned(noticed(harm)));
+            .anyMatch(harm -> !planned(noticed(harm)));
   }
 
   /** Returns the faults in an answer's period, and the planned operations while it ran. */
@@ -281,7 +280,7 @@ public final class Oracle {
     }
     // On a k3s node, the other members' metrics are out of reach, which the documentation says.
     boolean blind = drawn.layout().httpApart() && !seen.node().isEmpty();
-    if (!yes && drawn.size() > 2 && faults().findAny().isEmpty() && healthy(answer)) {
+    if (!yes && drawn.size() > 2 && faults().findAny().isEmpty() && relevant(answer).findAny().isEmpty()) {
       if (answer.status().equals("no")) {
         add(Kind.FALSE_ALARM, answer, "no", true);
       } else if (!blind) {

@@ -1,0 +1,45 @@
+package io.etcdprobe.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.etcdprobe.lab.campaign.Case;
+import io.etcdprobe.lab.campaign.Tally;
+import io.etcdprobe.lab.campaign.Violation;
+import io.etcdprobe.lab.deploy.Tool;
+import io.etcdprobe.testing.EtcdBuild;
+import io.etcdprobe.testing.Require;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs a few cases of the random campaign, and checks what must hold even on a busy machine. */
+class CampaignIT {
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3})
+  @Timeout(value = 5, unit = TimeUnit.MINUTES)
+  void givesNoFalseOkAndNoFalseYes(int seed, @TempDir Path disks) throws Exception {
+    Require.root();
+    Require.programs("losetup", "mkfs.ext4", "mkfs.xfs", "openssl", "unshare", "nsenter");
+    Optional<String> missing = Lab.missing();
+    assumeTrue(missing.isEmpty(), () -> missing.orElse(""));
+    EtcdBuild.onPath().require();
+    String probe = Tool.distribution().resolve("bin/etcd-probe").toString();
+    LabOptions options =
+        LabOptions.parse(new String[] {"--probe", probe, "--disks", disks.toString()});
+
+    Tally.Judged judged = new Tally().add(new CaseRun(Case.draw(seed), options).run());
+
+    assertThat(judged.violations())
+        .as("%s%n%s", judged.text(), judged.seen())
+        .extracting(Violation::kind)
+        .doesNotContain(Violation.Kind.FALSE_OK, Violation.Kind.FALSE_YES);
+    assertThat(judged.seen().check().text()).doesNotContain("No etcd found").isNotBlank();
+    assertThat(disks).isEmptyDirectory();
+  }
+}
