@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  *     measures the effect of that option. If it is null, the lab scores the monitoring tool's
  *     findings.
  * @param defragMib the database size for the comparison of defragmentations, or 0 for none
+ * @param soakMinutes the length of the sidecars' soak, or 0 for none
  * @param campaign the seeds of a random campaign, or null to run scenarios
  * @param output the files to keep from each run
  * @param list whether to list the scenarios instead of running them
@@ -46,6 +47,7 @@ public record LabOptions(
     int settleSeconds,
     @Nullable String protect,
     int defragMib,
+    int soakMinutes,
     @Nullable Seeds campaign,
     PlayOutput output,
     boolean list,
@@ -119,6 +121,7 @@ public record LabOptions(
     Path alertRules = null;
     String protect = null;
     int defragMib = 0;
+    int soakMinutes = 0;
     String campaign = null;
     int parallel = 1;
     boolean list = false;
@@ -150,6 +153,7 @@ public record LabOptions(
         }
         case "--protect" -> protect = value;
         case "--defrag" -> defragMib = number(option, value, 2);
+        case "--soak" -> soakMinutes = number(option, value, 1);
         case "--campaign" -> campaign = value;
         case "--parallel" -> parallel = number(option, value, 1);
         case "--probe" -> probe = value;
@@ -190,6 +194,7 @@ public record LabOptions(
         settle,
         protect,
         defragMib,
+        soakMinutes,
         campaign == null ? null : Seeds.parse(campaign, parallel),
         new PlayOutput(json, keep, prometheus, alertRules, traces),
         list,
