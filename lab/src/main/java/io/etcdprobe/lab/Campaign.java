@@ -25,10 +25,10 @@ final class Campaign {
 
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final int ATTEMPTS = 2;
-  private static final int SPACING_SECONDS = 4;
+  private static final int SPACING_SECONDS = 9;
 
   /** The CPU pressure below which another case may start. */
-  private static final double ROOM = 0.6;
+  private static final double ROOM = 0.8;
 
   private final LabOptions options;
   private final PrintStream progress;
@@ -75,7 +75,7 @@ final class Campaign {
   /** Waits until no case runs, or until the machine has the CPU time for one more. */
   private void awaitRoom(int parallel) throws IOException, InterruptedException {
     while (running.get() > 0) {
-      // The pressure shows a new case only after a while.
+      // A case needs most of its CPU time only when the user asks.
       TimeUnit.SECONDS.sleep(SPACING_SECONDS);
       if (running.get() < parallel && MachineRecorder.recentPressure() < ROOM) {
         return;

@@ -47,6 +47,7 @@ final class CaseRun {
   private static final int VALUE_BYTES = 1024;
   private static final int POLL_MILLIS = 250;
   private static final int COMMAND_SECONDS = 90;
+  private static final int KILLED = 137;
   private static final int LEADER_SECONDS = 30;
 
   /** etcd refuses to change the members until they have been connected for 5s. */
@@ -110,6 +111,9 @@ final class CaseRun {
           leaders.history().changes().stream()
               .map(each -> new Observation.Leader(each.to(), seconds(each.ledNanos())))
               .toList();
+      if (check.status().equals("ok")) {
+        saveMetrics(cluster, directory);
+      }
       keep(directory, running.logs());
       return new Observation(
           drawn.seed(),
@@ -304,6 +308,9 @@ final class CaseRun {
       Process process = group.start(command, builder);
       int exit = process.waitFor(COMMAND_SECONDS, TimeUnit.SECONDS) ? process.exitValue() : -1;
       double to = now();
+      if (exit == KILLED) {
+        throw new IOException(name + " was killed, because the lab is being stopped");
+      }
       JsonNode json = JSON.missingNode();
       if (Files.exists(result)) {
         for (JsonNode each : JSON.readerFor(JsonNode.class).<JsonNode>readValues(result.toFile()).readAll()) {
@@ -355,6 +362,18 @@ final class CaseRun {
                         client.getKey(), seconds(sent.sentNanos()), took(sent), sent.failed())))
         .sorted(Comparator.comparingDouble(Observation.Harm::sent))
         .toList();
+  }
+
+  /** Saves the evidence that an OK may have missed. */
+  private static void saveMetrics(Cluster cluster, Path directory) throws InterruptedException {
+    for (Member member : cluster.members()) {
+      try {
+        String page = cluster.metrics(member, Duration.ofSeconds(1));
+        Files.writeString(directory.resolve(member.name() + ".metrics"), page);
+      } catch (IOException silent) {
+        // The missing file shows it.
+      }
+    }
   }
 
   private void keep(Path directory, List<Path> logs) throws IOException {

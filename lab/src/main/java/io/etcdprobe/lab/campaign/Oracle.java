@@ -147,6 +147,9 @@ public final class Oracle {
     } else if (answer.text().contains("No etcd found")) {
       add(Kind.NO_ANSWER, answer, "did not find the member", false);
     }
+    if (answer.text().replaceAll("\\s+", " ").contains("It is fine now") && stillHarmed(answer)) {
+      add(Kind.FALSE_OK, answer, "\"It is fine now\" during damage", false);
+    }
     answer.claims().forEach(claim -> blame(answer, claim));
   }
 
@@ -184,6 +187,16 @@ public final class Oracle {
                 .map(each -> "steadily slow requests through " + each.member()))
         .flatMap(descriptions -> descriptions)
         .map(what -> "OK after " + what);
+  }
+
+  /** Returns whether a lasting fault still did damage in the last seconds of an answer. */
+  private boolean stillHarmed(Answer answer) {
+    List<Harm> latest =
+        seen.harm().stream()
+            .filter(harm -> harm.sent() >= answer.to() - STEADY_SECONDS && harm.sent() < answer.to())
+            .toList();
+    return lasting(answer).findAny().isPresent()
+        && latest.stream().anyMatch(first -> steady(first, latest));
   }
 
   private static boolean steady(Harm first, List<Harm> harm) {

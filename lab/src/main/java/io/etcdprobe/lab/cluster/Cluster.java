@@ -246,12 +246,16 @@ public final class Cluster {
    * @param name the name of a metric that has no labels
    */
   public double metric(Member member, String name) throws IOException, InterruptedException {
-    String page = gateway.get(member.addresses().pages(), "/metrics", TIMEOUT);
-    return page.lines()
+    return metrics(member, TIMEOUT).lines()
         .filter(line -> line.startsWith(name + " "))
         .mapToDouble(line -> Double.parseDouble(line.substring(name.length() + 1)))
         .findFirst()
         .orElse(0);
+  }
+
+  /** Returns a member's metrics page. */
+  public String metrics(Member member, Duration timeout) throws IOException, InterruptedException {
+    return gateway.get(member.addresses().pages(), "/metrics", timeout);
   }
 
   private String peers() {

@@ -23,6 +23,8 @@ public record Doubt(Kind kind, String member, @Nullable Finding suspected) {
     NO_RESPONSE,
     /** The member responds, but test requests through it fail. */
     TESTS_FAIL,
+    /** Test requests through the member keep being very slow, and no finding says why. */
+    TESTS_SLOW,
     /** A problem has not yet lasted long enough to be a finding. */
     UNCONFIRMED,
     /** A voting member was added and has not started yet. */
@@ -36,7 +38,7 @@ public record Doubt(Kind kind, String member, @Nullable Finding suspected) {
 
     /** Returns whether measuring for longer is certain to resolve the doubt. */
     public boolean temporary() {
-      return this != PROXY && this != TUNNEL && this != NO_RESPONSE && this != TESTS_FAIL;
+      return compareTo(UNCONFIRMED) >= 0;
     }
   }
 

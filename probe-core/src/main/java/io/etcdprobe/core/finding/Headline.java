@@ -92,6 +92,7 @@ public record Headline(String title, Optional<Finding> finding) {
       case NO_RESPONSE ->
           report.respondingCount() == 0 ? "No member is responding" : member + " is not responding";
       case TESTS_FAIL -> failedTests(report.of(member));
+      case TESTS_SLOW -> "Requests through " + member + " are slow (cause unknown)";
       case UNCONFIRMED -> title(Objects.requireNonNull(doubt.suspected())) + " (not confirmed yet)";
       case NOT_STARTED -> member + " was added and has not started yet";
       case WAITING ->

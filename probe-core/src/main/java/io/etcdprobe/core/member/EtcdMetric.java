@@ -9,6 +9,10 @@ import java.util.Set;
 public final class EtcdMetric {
 
   public static final String WAL_FSYNC = "etcd_disk_wal_fsync_duration_seconds";
+
+  /** The write calls before an fsync. Only recent patch releases have it, such as 3.5.30. */
+  public static final String WAL_WRITE = "etcd_disk_wal_write_duration_seconds";
+
   public static final String WAL_BYTES = "etcd_disk_wal_write_bytes_total";
   public static final String BACKEND_COMMIT = "etcd_disk_backend_commit_duration_seconds";
   public static final String DEFRAG_INFLIGHT = "etcd_disk_defrag_inflight";
@@ -169,7 +173,7 @@ public final class EtcdMetric {
 
   /** Histograms without labels. */
   public static final Set<String> HISTOGRAMS =
-      Set.of(WAL_FSYNC, BACKEND_COMMIT, DEFRAG, COMPACTION, COMPACTION_PAUSE);
+      Set.of(WAL_FSYNC, WAL_WRITE, BACKEND_COMMIT, DEFRAG, COMPACTION, COMPACTION_PAUSE);
 
   /** Histograms with a label {@code To}. */
   public static final Set<String> HISTOGRAMS_BY_RECEIVER = Set.of(PEER_RTT);

@@ -102,8 +102,10 @@ final class Discovery {
             endpoints(member)
                 .filter(at -> !misled.containsKey(at) && !stay.contains(at))
                 // Prefer a unique URL, because one that several members advertise may belong to a
-                // load balancer.
-                .min(Comparator.comparing(at -> shared(at, listed)));
+                // load balancer. Then prefer the host at which its peers reach the member.
+                .min(
+                    Comparator.comparing((URI at) -> shared(at, listed))
+                        .thenComparing(at -> onHost(List.of(member), at).isEmpty()));
         endpoint.ifPresent(stay::add);
         endpoint.ifPresent(join::add);
       }

@@ -39,6 +39,15 @@ class DiscoveryTest {
   }
 
   @Test
+  void prefersTheHostAtWhichThePeersReachAMember() {
+    List<String> advertised = List.of("http://b.internal:2379", "http://10.0.0.2:2379");
+
+    follow(member("a"), new MemberInfo("b", "b", advertised, List.of("http://10.0.0.2:2380"), false));
+
+    assertThat(found()).containsExactly("http://10.0.0.2:2379");
+  }
+
+  @Test
   void followsMemberToItsNewUrl() {
     follow(member("a", "http://10.0.0.1:2379"), member("b", "http://10.0.0.2:2379"));
     ids.put(URI.create("http://10.0.0.2:2379"), "b");

@@ -287,6 +287,9 @@ public record ClusterChecklist(WatchReport watch) {
     if (watch.status() == UNKNOWN && doubts(Doubt.Kind.TESTS_FAIL)) {
       return new Item(Topic.QUORUM, UNKNOWN, text + "; test requests fail");
     }
+    if (watch.status() == UNKNOWN && doubts(Doubt.Kind.TESTS_SLOW)) {
+      return new Item(Topic.QUORUM, UNKNOWN, text + "; test requests are slow");
+    }
     if (doubts(Doubt.Kind.TUNNEL)) {
       return new Item(Topic.QUORUM, UNKNOWN, "late or missing responses through the port-forward");
     }
@@ -301,9 +304,17 @@ public record ClusterChecklist(WatchReport watch) {
             : switch (watch.status()) {
               case OK -> null;
               case UNKNOWN -> UNKNOWN;
-              case WARNING, CRITICAL -> Status.WARNING;
+              case WARNING, CRITICAL ->
+                  !leader.isEmpty() && silent == reachedByPeers() ? null : Status.WARNING;
             },
         text + unwatched + margin());
+  }
+
+  /** Returns the number of members that only this machine cannot reach. */
+  private long reachedByPeers() {
+    return watch.findings().stream()
+        .filter(found -> found.cause() == Cause.NOT_REACHABLE && found.severity() == Severity.INFO)
+        .count();
   }
 
   /** Names the members that do not respond, and says when no further member may fail. */

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * @param id the member ID in lowercase hexadecimal; null if unknown
  * @param since when the process started; null if unknown
  * @param time when the counters were read; null if unknown
- * @param stalls the number of WAL fsyncs or database commits that took over a second, whichever is
- *     higher; null if unknown
+ * @param stalls the number of WAL fsyncs, WAL writes or database commits that took over a second,
+ *     whichever is highest; null if unknown
  * @param fdatasyncs the slow and total WAL fdatasync calls; null if unknown
  * @param commits the slow and total database commits; null if unknown
  * @param leaderChanges the number of leader changes that the member saw; null if unknown
@@ -109,7 +109,8 @@ public record ProcessTotals(
         page.memberId().isEmpty() ? null : page.memberId(),
         start == null ? null : Instant.ofEpochSecond(start),
         time,
-        Stream.of(EtcdMetric.WAL_FSYNC, EtcdMetric.BACKEND_COMMIT)
+        // A frozen file system blocks the write, so the fsync after it is fast.
+        Stream.of(EtcdMetric.WAL_FSYNC, EtcdMetric.WAL_WRITE, EtcdMetric.BACKEND_COMMIT)
             .flatMap(family -> Stream.ofNullable(page.histogram(family)))
             .map(buckets -> buckets.surelyOver(STALL_SECONDS))
             .max(Comparator.naturalOrder())

@@ -68,6 +68,8 @@ final class Doubts {
                     ? Doubt.Kind.WAITING
                     : Doubt.Kind.TESTS_FAIL,
                 member.name()));
+      } else if (testsSlow(member, window)) {
+        doubts.add(new Doubt(Doubt.Kind.TESTS_SLOW, member.name()));
       }
     }
     for (UnwatchedMember member : readings.unwatched()) {
@@ -158,6 +160,18 @@ final class Doubts {
     return !member.learner()
         && Stream.of(member.canary().puts(), member.canary().linearizable())
             .anyMatch(Doubts::keepFailing);
+  }
+
+  /**
+   * Returns whether each of the latest test writes or reads took half as long as a stall that
+   * triggers an election. Each rule may have a reason to stay silent, but that is not healthy.
+   */
+  private static boolean testsSlow(MemberWindow member, ClusterWindow window) {
+    long limit = member.distanceNanos() + window.timing(member).leadershipAtRiskNanos() / 2;
+    return Stream.of(member.canary().puts(), member.canary().linearizable())
+        .anyMatch(results ->
+            results.reversed().stream().limit(FAILURES).filter(each -> each.nanos() >= limit).count()
+                == FAILURES);
   }
 
   /**

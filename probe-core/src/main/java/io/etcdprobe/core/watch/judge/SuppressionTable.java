@@ -111,8 +111,11 @@ public final class SuppressionTable {
               .when(CAUSE_IS_WARNING)
               .lingering()
               .because("requests and entries wait for a member that is slow or down"),
-          row(WAITING, union(BACKLOG, SOME_SLOW))
+          row(WAITING, with(BACKLOG, NETWORK_LOSS))
               .because("even one short stall delays some requests"),
+          row(WAITING, Set.of(SLOW_REQUESTS))
+              .when(EFFECT_IS_INFERRED)
+              .because("one short stall delays some requests, but not all"),
           row(
                   Set.of(OTHER_CLUSTER),
                   Set.of(MEMBER_DOWN, NOT_REACHABLE, NOT_SERVING, NETWORK_PARTITION))

@@ -339,6 +339,7 @@ public record PodJudge(PodReadings readings, ClusterWindow window, Duration look
             open,
             doubt ->
                 doubt.kind() == Doubt.Kind.NO_RESPONSE
+                    || doubt.kind() == Doubt.Kind.TESTS_SLOW
                     || (doubt.suspected() != null && timed(doubt.suspected())));
     boolean late = Finding.worst(dropped) != Status.OK || !unsure.isEmpty() || failed(member);
     if (late && (sidecar == null || sidecar.local().status() == Status.UNKNOWN)) {

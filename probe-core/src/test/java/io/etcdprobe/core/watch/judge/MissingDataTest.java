@@ -223,6 +223,34 @@ class MissingDataTest {
     assertThat(report.of("m1").status()).isEqualTo(Status.UNKNOWN);
   }
 
+  /** The leader's links are delayed by 300ms, and it had one short stall. */
+  @Test
+  void reportsSteadilySlowRequestsBesideANote() {
+    Samples leader = Samples.leader().healthy(10).fsync(0.25);
+    Samples follower = Samples.follower("m2").healthy(10);
+    for (int i = 0; i < 10; i++) {
+      leader.fsync(0.001).second(2 * MS, 600 * MS, 600 * MS, MS);
+      follower.fsync(0.001).second(2 * MS, 1200 * MS, 1200 * MS, MS);
+    }
+
+    assertThat(Samples.judge(Samples.cluster(leader, follower.withoutMetrics("gRPC alone"))))
+        .extracting(Suspicion::cause, Suspicion::severity)
+        .contains(
+            tuple(Cause.DISK_STALL, Severity.INFO), tuple(Cause.SLOW_REQUESTS, Severity.WARNING));
+  }
+
+  @Test
+  void statusIsUnknownWhileTestRequestsKeepBeingSlowAndNoCauseIsFound() {
+    Samples member = Samples.leader().healthy(5);
+    member.second(2 * MS, 600 * MS, 600 * MS, MS).second(2 * MS, 600 * MS, 600 * MS, MS);
+    assertThat(report(Samples.cluster(member)).status()).isEqualTo(Status.OK);
+
+    WatchReport report = report(Samples.cluster(member.second(2 * MS, 600 * MS, 600 * MS, MS)));
+
+    assertThat(report.status()).isEqualTo(Status.UNKNOWN);
+    assertThat(Headline.of(report).title()).isEqualTo("Requests through m1 are slow (cause unknown)");
+  }
+
   @Test
   void statusStaysOkAfterASingleTimeout() {
     assertThat(report(Samples.cluster(Samples.leader().healthy(5).hanging(1))).status())

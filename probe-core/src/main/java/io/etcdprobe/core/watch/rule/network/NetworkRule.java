@@ -317,10 +317,13 @@ public final class NetworkRule implements Rule {
                 + ValueText.nanos(slowest)
                 + " while most are fast"
                 + (disksSeen ? ", which points to retransmissions" : "");
-    return Suspicion.of(
+    Suspicion found =
+        Suspicion.of(
             suspect,
             disksSeen ? cause : Cause.SLOW_REQUESTS,
-            causedByDistance ? Severity.INFO : Severity.WARNING)
+            causedByDistance ? Severity.INFO : Severity.WARNING);
+    // That all requests are slow is a measurement, which a note about a short stall must not hide.
+    return (!disksSeen && cause == Cause.NETWORK_SLOW ? found.asMeasured() : found)
         .text(
             what
                 + (suspect.is(seen) ? "" : " (measured through " + seen.name() + ")")
