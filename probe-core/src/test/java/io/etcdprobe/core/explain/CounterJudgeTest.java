@@ -2,6 +2,10 @@ package io.etcdprobe.core.explain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.member.MetricsReading;
+import io.etcdprobe.core.member.EtcdMetric;
+import io.etcdprobe.core.member.Buckets;
+import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.explain.CountedProblem.Kind;
 import io.etcdprobe.core.explain.evidence.ProcessTotals;
 import java.time.Duration;
@@ -67,6 +71,28 @@ class CounterJudgeTest {
         .filter(CountedProblem::warning)
         .map(CountedProblem::kind)
         .toList();
+  }
+
+  @Test
+  void countsAWriteThatAFrozenFileSystemBlocked() {
+    double[] bounds = {0.128, 1.024, 2.048, Double.POSITIVE_INFINITY};
+    Buckets fast = Buckets.of(bounds, new long[] {50, 50, 50, 50}, 0.1);
+    Buckets frozen = Buckets.of(bounds, new long[] {49, 49, 50, 50}, 1.7);
+    MetricsReading page =
+        new MetricsReading(
+            Map.of(EtcdMetric.PROCESS_START, NOW.getEpochSecond() - 60.0),
+            Map.of(),
+            Map.of(
+                EtcdMetric.WAL_FSYNC, fast,
+                EtcdMetric.BACKEND_COMMIT, fast,
+                EtcdMetric.WAL_WRITE, frozen),
+            Map.of(),
+            null);
+    ProcessTotals totals = ProcessTotals.of("m1", page, ElectionTiming.DEFAULT, NOW);
+
+    assertThat(CounterJudge.judge(List.of(totals), 1, LookbackPeriod.DEFAULT))
+        .containsExactly(new CountedProblem(Kind.DISK_STALLS, null, 1, true, totals));
+    assertThat(totals.text()).contains("0 of 50 fdatasyncs", "1 WAL write took over 1s");
   }
 
   @Test

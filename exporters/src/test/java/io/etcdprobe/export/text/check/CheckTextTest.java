@@ -108,6 +108,30 @@ class CheckTextTest {
         .containsExactly(Topic.DISK, Topic.CPU);
   }
 
+  @Test
+  void doesNotWarnAboutTheQuorumBecauseOnlyThisMachineCannotReachAMember() {
+    List<MemberReport> members = new ArrayList<>(WatchReports.healthy().members());
+    members.add(RecordBuilder.from(members.removeLast()).with("reachable", false).build());
+    Instant now = WatchReports.NOW;
+    List<Finding> findings =
+        List.of(
+            new Finding("m1", Cause.DISK_SLOW, Severity.WARNING, now, "", List.of(), List.of()),
+            new Finding("m3", Cause.NOT_REACHABLE, Severity.INFO, now, "", List.of(), List.of()));
+
+    CheckReport report =
+        cluster(
+            RecordBuilder.from(WatchReports.healthy())
+                .with("status", Status.WARNING)
+                .with("members", members)
+                .with("findings", findings)
+                .build());
+
+    assertThat(report.items())
+        .filteredOn(item -> item.status() == Status.WARNING)
+        .extracting(CheckReport.Item::topic)
+        .containsExactly(Topic.DISK);
+  }
+
   @ParameterizedTest(name = "{0}")
   @MethodSource("results")
   void fitsOneScreen(String name, CheckReport report) {

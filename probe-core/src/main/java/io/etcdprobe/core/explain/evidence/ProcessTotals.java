@@ -171,6 +171,12 @@ public record ProcessTotals(
     if (commits != null) {
       parts.add(commits.text("commits"));
     }
+    if (stalls != null
+        && fdatasyncs != null
+        && commits != null
+        && stalls > Math.max(fdatasyncs.slow, commits.slow)) {
+      parts.add(stalls + (stalls == 1 ? " WAL write" : " WAL writes") + " took over 1s");
+    }
     add(parts, leaderChanges, "leader change");
     add(parts, failedProposals, "failed proposal");
     add(parts, lateHeartbeats, "late heartbeat");
