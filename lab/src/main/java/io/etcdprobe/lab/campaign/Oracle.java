@@ -243,7 +243,12 @@ public final class Oracle {
                     // Two members have only one link, which belongs to both.
                     || (drawn.size() == 2 && Case.ofNetwork(action.fault())))
             .toList();
-    boolean byMachine = OF_MACHINE.contains(claim.cause());
+    // A stall in the log or the counters took a second, which a merely busy machine does not cause.
+    boolean byMachine =
+        OF_MACHINE.contains(claim.cause())
+            && (claim.present()
+                || claim.cause() != Cause.DISK_STALL
+                || seen.machine().late() >= DAMAGE_SECONDS / 2);
     String text = claim.member() + " " + claim.cause().key() + (claim.present() ? "" : " earlier");
     if (CONSEQUENCES.contains(claim.cause()) || (cluster && actions.isEmpty())) {
       return;

@@ -422,6 +422,11 @@ public final class Cluster {
   public void replace(Member member) throws IOException, InterruptedException {
     List<Member> others = new ArrayList<>(members());
     others.remove(member);
+    JsonNode status = status(member);
+    if (status.path("leader").equals(status.at("/header/member_id"))) {
+      // A change that is sent to a leader that has just been removed is lost, and never times out.
+      moveLeader(others.getFirst());
+    }
     String through = others.getFirst().addresses().pages();
     JsonNode list = gateway.post(through, "/v3/cluster/member/list", "{}", TIMEOUT);
     String id = "";

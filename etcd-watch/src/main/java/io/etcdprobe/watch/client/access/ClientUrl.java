@@ -1,6 +1,7 @@
 package io.etcdprobe.watch.client.access;
 
 import io.etcdprobe.core.common.text.OneLine;
+import java.util.List;
 import java.net.InetAddress;
 import java.net.URI;
 import java.util.Locale;
@@ -180,5 +181,10 @@ public record ClientUrl(boolean secure, String host, int port) {
   @Override
   public String toString() {
     return (secure ? "https://" : "http://") + authority();
+  }
+
+  /** Returns whether one of the URLs has this URL's host. Unusable URLs are ignored. */
+  public boolean atHostOf(List<String> urls) {
+    return urls.stream().anyMatch(url -> unusable(url) == null && of(url).host().equals(host()));
   }
 }

@@ -22,6 +22,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
@@ -62,18 +63,21 @@ public final class StoredMembers {
   }
 
   /**
-   * Returns the first usable client URL of each member, or none if the database is missing,
+   * Returns one usable client URL of each member, or none if the database is missing,
    * unreadable or damaged.
    */
   public static List<URI> clientUrls(Path dataDirectory) {
     return clientUrls(members(dataDirectory));
   }
 
-  /** Returns the first usable client URL of each member. */
+  /** Returns one usable client URL of each member, if possible at the host of its peer URL. */
   public static List<URI> clientUrls(List<MemberInfo> members) {
     return members.stream()
         .flatMap(member ->
-            member.clientUrls().stream().filter(url -> ClientUrl.unusable(url) == null).limit(1))
+            member.clientUrls().stream()
+                .filter(url -> ClientUrl.unusable(url) == null)
+                .min(Comparator.comparing(url -> !ClientUrl.of(url).atHostOf(member.peerUrls())))
+                .stream())
         .map(URI::create)
         .distinct()
         .toList();

@@ -105,7 +105,7 @@ final class Discovery {
                 // load balancer. Then prefer the host at which its peers reach the member.
                 .min(
                     Comparator.comparing((URI at) -> shared(at, listed))
-                        .thenComparing(at -> onHost(List.of(member), at).isEmpty()));
+                        .thenComparing(at -> !ClientUrl.of(at).atHostOf(member.peerUrls())));
         endpoint.ifPresent(stay::add);
         endpoint.ifPresent(join::add);
       }
@@ -203,14 +203,9 @@ final class Discovery {
 
   /** Returns the member whose peer URL has the endpoint's host, if there is exactly one. */
   static Optional<MemberInfo> onHost(List<MemberInfo> members, URI endpoint) {
-    String host = ClientUrl.of(endpoint).host();
+    ClientUrl url = ClientUrl.of(endpoint);
     List<MemberInfo> found =
-        members.stream()
-            .filter(member ->
-                member.peerUrls().stream()
-                    .anyMatch(url ->
-                        ClientUrl.unusable(url) == null && ClientUrl.of(url).host().equals(host)))
-            .toList();
+        members.stream().filter(member -> url.atHostOf(member.peerUrls())).toList();
     return found.size() == 1 ? Optional.of(found.getFirst()) : Optional.empty();
   }
 
