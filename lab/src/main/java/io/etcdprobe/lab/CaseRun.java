@@ -25,11 +25,11 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.EnumSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
@@ -147,8 +147,7 @@ final class CaseRun {
     begin = System.nanoTime();
     LeaderRecorder leaders =
         cleanup.own(
-            new LeaderRecorder(
-                cluster.members(), cluster.credentials(), Duration.ofSeconds(1)));
+            new LeaderRecorder(cluster.members(), cluster.credentials(), Duration.ofSeconds(1)));
     for (Member member : cluster.members()) {
       String url = member.addresses().pages();
       writers.put(
@@ -313,7 +312,8 @@ final class CaseRun {
       }
       JsonNode json = JSON.missingNode();
       if (Files.exists(result)) {
-        for (JsonNode each : JSON.readerFor(JsonNode.class).<JsonNode>readValues(result.toFile()).readAll()) {
+        for (JsonNode each :
+            JSON.readerFor(JsonNode.class).<JsonNode>readValues(result.toFile()).readAll()) {
           json = each;
         }
       }

@@ -8,6 +8,7 @@ import io.etcdprobe.lab.campaign.Tally;
 import io.etcdprobe.lab.campaign.Violation;
 import io.etcdprobe.lab.deploy.Tool;
 import io.etcdprobe.testing.EtcdBuild;
+import io.etcdprobe.testing.MemoryDirectory;
 import io.etcdprobe.testing.Require;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -20,10 +21,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Runs a few cases of the random campaign, and checks what must hold even on a busy machine. */
 class CampaignIT {
 
+  /**
+   * The seeds draw a leader that is down, a healthy cluster with TLS and authentication, and a disk
+   * that hung for 8s.
+   */
   @ParameterizedTest
-  @ValueSource(ints = {1, 2, 3})
+  @ValueSource(ints = {109, 216, 599})
   @Timeout(value = 5, unit = TimeUnit.MINUTES)
-  void givesNoFalseOkAndNoFalseYes(int seed, @TempDir Path disks) throws Exception {
+  void givesNoFalseOkAndNoFalseYes(int seed, @TempDir(factory = MemoryDirectory.class) Path disks)
+      throws Exception {
     Require.root();
     Require.programs("losetup", "mkfs.ext4", "mkfs.xfs", "openssl", "unshare", "nsenter");
     Optional<String> missing = Lab.missing();

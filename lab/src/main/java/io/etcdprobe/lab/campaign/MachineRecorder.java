@@ -47,7 +47,8 @@ public final class MachineRecorder implements AutoCloseable {
           Sample old = window.remove();
           steal = Math.max(steal, (double) (now.stolen - old.stolen) / (now.ticks - old.ticks));
           pressure =
-              Math.max(pressure, 1e3 * (now.waitedMicros - old.waitedMicros) / (now.nanos - old.nanos));
+              Math.max(
+                  pressure, 1e3 * (now.waitedMicros - old.waitedMicros) / (now.nanos - old.nanos));
         }
         for (int i = 0; i < SLEEPS_PER_SAMPLE; i++) {
           long due = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(SLEEP_MILLIS);
@@ -69,10 +70,7 @@ public final class MachineRecorder implements AutoCloseable {
             .mapToLong(Long::parseLong)
             .toArray();
     return new Sample(
-        System.nanoTime(),
-        Arrays.stream(cpu).sum(),
-        cpu[COLUMNS - 1],
-        (long) pressure("total"));
+        System.nanoTime(), Arrays.stream(cpu).sum(), cpu[COLUMNS - 1], (long) pressure("total"));
   }
 
   /** Returns the share of the last 10s in which a task waited for a CPU. */

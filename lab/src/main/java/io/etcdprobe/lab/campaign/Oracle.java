@@ -141,7 +141,8 @@ public final class Oracle {
       damage(answer).findFirst().ifPresent(what -> add(Kind.FALSE_OK, answer, what, false));
     } else if (relevant(answer).findAny().isEmpty()) {
       boolean byMachine =
-          harmed(answer) || answer.claims().stream().allMatch(claim -> OF_MACHINE.contains(claim.cause()));
+          harmed(answer)
+              || answer.claims().stream().allMatch(claim -> OF_MACHINE.contains(claim.cause()));
       add(answer.warns() ? Kind.FALSE_ALARM : Kind.NO_ANSWER, answer, answer.status(), byMachine);
       return;
     } else if (answer.text().contains("No etcd found")) {
@@ -193,7 +194,8 @@ public final class Oracle {
   private boolean stillHarmed(Answer answer) {
     List<Harm> latest =
         seen.harm().stream()
-            .filter(harm -> harm.sent() >= answer.to() - STEADY_SECONDS && harm.sent() < answer.to())
+            .filter(
+                harm -> harm.sent() >= answer.to() - STEADY_SECONDS && harm.sent() < answer.to())
             .toList();
     return lasting(answer).findAny().isPresent()
         && latest.stream().anyMatch(first -> steady(first, latest));
@@ -219,9 +221,9 @@ public final class Oracle {
   private boolean harmed(Answer answer) {
     double from = periodStart(answer);
     return seen.harm().stream()
-            .filter(Oracle::severe)
-            .filter(harm -> harm.sent() + harm.took() >= from && harm.sent() <= answer.to())
-            .anyMatch(harm -> !planned(noticed(harm)));
+        .filter(Oracle::severe)
+        .filter(harm -> harm.sent() + harm.took() >= from && harm.sent() <= answer.to())
+        .anyMatch(harm -> !planned(noticed(harm)));
   }
 
   /** Returns the faults in an answer's period, and the planned operations while it ran. */
@@ -279,7 +281,8 @@ public final class Oracle {
       case Fault.Kill _ -> EnumSet.of(Cause.MEMBER_DOWN, Cause.NOT_SERVING, Cause.CRASHED);
       case Fault.LinkDelay delay when delay.millis() >= 1000 * DAMAGE_SECONDS ->
           EnumSet.of(Cause.NETWORK_SLOW, Cause.NETWORK_LOSS, Cause.NETWORK_PARTITION);
-      case Fault.LinkDelay _, Fault.LinkLoss _ -> EnumSet.of(Cause.NETWORK_SLOW, Cause.NETWORK_LOSS);
+      case Fault.LinkDelay _, Fault.LinkLoss _ ->
+          EnumSet.of(Cause.NETWORK_SLOW, Cause.NETWORK_LOSS);
       case Fault.Partition _ ->
           EnumSet.of(Cause.NETWORK_PARTITION, Cause.NETWORK_SLOW, Cause.NETWORK_LOSS);
       case Fault.Restart _ -> EnumSet.of(Cause.MEMBER_DOWN, Cause.NOT_SERVING, Cause.STOPPED);
@@ -298,7 +301,10 @@ public final class Oracle {
     }
     // On a k3s node, the other members' metrics are out of reach, which the documentation says.
     boolean blind = drawn.layout().httpApart() && !seen.node().isEmpty();
-    if (!yes && drawn.size() > 2 && faults().findAny().isEmpty() && relevant(answer).findAny().isEmpty()) {
+    if (!yes
+        && drawn.size() > 2
+        && faults().findAny().isEmpty()
+        && relevant(answer).findAny().isEmpty()) {
       if (answer.status().equals("no")) {
         add(Kind.FALSE_ALARM, answer, "no", true);
       } else if (!blind) {
@@ -378,12 +384,15 @@ public final class Oracle {
             .filter(member -> !member.equals(seen.stopped()) && !member.equals(Finding.CLUSTER))
             .distinct()
             .count();
-    if (sameLeader && second.status().equals("yes") && drawn.size() - 1 - others <= drawn.size() / 2) {
+    if (sameLeader
+        && second.status().equals("yes")
+        && drawn.size() - 1 - others <= drawn.size() / 2) {
       add(Kind.DISAGREEMENT, second, "yes, but check called a needed member critical", false);
     }
   }
 
   private void add(Kind kind, Answer answer, String text, boolean machineCan) {
-    violations.add(new Violation(kind, answer.command() + ": " + text, machineCan && disturbed(seen)));
+    violations.add(
+        new Violation(kind, answer.command() + ": " + text, machineCan && disturbed(seen)));
   }
 }

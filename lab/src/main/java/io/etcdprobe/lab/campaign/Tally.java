@@ -50,7 +50,8 @@ public final class Tally {
 
   /** Returns the number of cases with each result, on a quiet and on a disturbed machine. */
   public synchronized String text() {
-    Table table = new Table("Random campaign", "cases", "all", "quiet machine", "disturbed machine");
+    Table table =
+        new Table("Random campaign", "cases", "all", "quiet machine", "disturbed machine");
     row(table, "run", each -> true);
     row(table, "right", each -> each.violations.isEmpty());
     row(table, "the machine can explain", each -> !each.violations.isEmpty() && !each.wrong());
@@ -68,7 +69,8 @@ public final class Tally {
 
   private void row(Table table, String name, Predicate<Judged> counts) {
     long all = cases.stream().filter(counts).count();
-    long disturbed = cases.stream().filter(counts).filter(each -> Oracle.disturbed(each.seen)).count();
+    long disturbed =
+        cases.stream().filter(counts).filter(each -> Oracle.disturbed(each.seen)).count();
     table.row(name, all, all - disturbed, disturbed);
   }
 }

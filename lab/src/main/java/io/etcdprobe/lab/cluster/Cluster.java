@@ -54,11 +54,7 @@ public final class Cluster {
    * @param size the number of members
    */
   public record Plan(
-      Layout layout,
-      int databaseMib,
-      List<String> etcd,
-      int size,
-      Set<Feature> features) {
+      Layout layout, int databaseMib, List<String> etcd, int size, Set<Feature> features) {
 
     /** Creates a plan for three members with proxies. */
     public Plan(Layout layout, int databaseMib, List<String> etcd) {
@@ -130,8 +126,7 @@ public final class Cluster {
         plan.layout()
             .addresses(
                 index,
-                new Layout.Ports(
-                    FreePorts.one(), FreePorts.one(), FreePorts.one(), peer, proxy));
+                new Layout.Ports(FreePorts.one(), FreePorts.one(), FreePorts.one(), peer, proxy));
     List<String> more = new ArrayList<>(plan.etcd());
     if (credentials != null) {
       more.addAll(credentials.memberArguments());
@@ -246,7 +241,8 @@ public final class Cluster {
    * @param name the name of a metric that has no labels
    */
   public double metric(Member member, String name) throws IOException, InterruptedException {
-    return metrics(member, TIMEOUT).lines()
+    return metrics(member, TIMEOUT)
+        .lines()
         .filter(line -> line.startsWith(name + " "))
         .mapToDouble(line -> Double.parseDouble(line.substring(name.length() + 1)))
         .findFirst()

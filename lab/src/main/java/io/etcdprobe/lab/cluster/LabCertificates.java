@@ -54,7 +54,8 @@ public final class LabCertificates {
         "req -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -subj /O=system:masters"
             + (named ? "/CN=lab" : "")
             + " -keyout %s -out %s",
-        key, request);
+        key,
+        request);
     openssl(
         "x509 -req -days 365 -CAcreateserial -in %s -CA %s -CAkey %s -extfile %s -out %s",
         request, ca, caKey, extensions, certificate);

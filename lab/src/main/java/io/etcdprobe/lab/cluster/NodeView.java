@@ -19,8 +19,8 @@ public final class NodeView {
   private static final long START_WITHIN_NANOS = TimeUnit.SECONDS.toNanos(30);
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
   private static final String MOUNTS =
-      "mount -t overlay -o \"lowerdir=$0/etc:/etc\" overlay /etc && mount --bind \"$0/log\" /var/log"
-          + " && mount --bind \"$0/lib\" /var/lib && exec \"$@\"";
+      "mount -t overlay -o \"lowerdir=$0/etc:/etc\" overlay /etc && mount --bind \"$0/log\""
+          + " /var/log && mount --bind \"$0/lib\" /var/lib && exec \"$@\"";
 
   /** etcd needs the namespace's /proc, because its metrics read its start time from there. */
   private static final String START = "unshare --mount-proc \"$@\" & wait 2>/dev/null";
@@ -53,8 +53,7 @@ public final class NodeView {
     Files.createSymbolicLink(pod.resolve("0.log"), log);
     // If nsenter were the parent, it would stop itself whenever etcd is paused.
     return Stream.concat(
-            Stream.of("nsenter", "--no-fork", namespace, "sh", "-c", START, "sh"),
-            etcd.stream())
+            Stream.of("nsenter", "--no-fork", namespace, "sh", "-c", START, "sh"), etcd.stream())
         .toList();
   }
 

@@ -2,12 +2,12 @@ package io.etcdprobe.core.explain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.core.member.MetricsReading;
-import io.etcdprobe.core.member.EtcdMetric;
-import io.etcdprobe.core.member.Buckets;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.explain.CountedProblem.Kind;
 import io.etcdprobe.core.explain.evidence.ProcessTotals;
+import io.etcdprobe.core.member.Buckets;
+import io.etcdprobe.core.member.EtcdMetric;
+import io.etcdprobe.core.member.MetricsReading;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

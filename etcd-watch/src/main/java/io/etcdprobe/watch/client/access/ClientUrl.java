@@ -1,9 +1,9 @@
 package io.etcdprobe.watch.client.access;
 
 import io.etcdprobe.core.common.text.OneLine;
-import java.util.List;
 import java.net.InetAddress;
 import java.net.URI;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

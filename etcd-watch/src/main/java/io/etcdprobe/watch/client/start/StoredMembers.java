@@ -21,8 +21,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Deque;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
@@ -63,8 +63,8 @@ public final class StoredMembers {
   }
 
   /**
-   * Returns one usable client URL of each member, or none if the database is missing,
-   * unreadable or damaged.
+   * Returns one usable client URL of each member, or none if the database is missing, unreadable or
+   * damaged.
    */
   public static List<URI> clientUrls(Path dataDirectory) {
     return clientUrls(members(dataDirectory));

@@ -42,7 +42,8 @@ class DiscoveryTest {
   void prefersTheHostAtWhichThePeersReachAMember() {
     List<String> advertised = List.of("http://b.internal:2379", "http://10.0.0.2:2379");
 
-    follow(member("a"), new MemberInfo("b", "b", advertised, List.of("http://10.0.0.2:2380"), false));
+    follow(
+        member("a"), new MemberInfo("b", "b", advertised, List.of("http://10.0.0.2:2380"), false));
 
     assertThat(found()).containsExactly("http://10.0.0.2:2379");
   }

@@ -170,7 +170,10 @@ final class Doubts {
     long limit = member.distanceNanos() + window.timing(member).leadershipAtRiskNanos() / 2;
     return Stream.of(member.canary().puts(), member.canary().linearizable())
         .anyMatch(results ->
-            results.reversed().stream().limit(FAILURES).filter(each -> each.nanos() >= limit).count()
+            results.reversed().stream()
+                    .limit(FAILURES)
+                    .filter(each -> each.nanos() >= limit)
+                    .count()
                 == FAILURES);
   }
 

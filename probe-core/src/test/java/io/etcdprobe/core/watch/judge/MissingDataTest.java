@@ -248,7 +248,8 @@ class MissingDataTest {
     WatchReport report = report(Samples.cluster(member.second(2 * MS, 600 * MS, 600 * MS, MS)));
 
     assertThat(report.status()).isEqualTo(Status.UNKNOWN);
-    assertThat(Headline.of(report).title()).isEqualTo("Requests through m1 are slow (cause unknown)");
+    assertThat(Headline.of(report).title())
+        .isEqualTo("Requests through m1 are slow (cause unknown)");
   }
 
   @Test
