@@ -11,6 +11,7 @@ import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.member.StatusReading;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.fact.PeerReachability;
 import io.etcdprobe.core.watch.fact.ServerErrors;
 import io.etcdprobe.core.watch.rule.Rule;
 import io.etcdprobe.core.watch.rule.Suspicion;
@@ -39,12 +40,16 @@ public final class LoadRule implements Rule {
   private static final Set<ReadError.Kind> OURS =
       Set.of(ReadError.Kind.UNAVAILABLE, ReadError.Kind.TIMEOUT);
 
+  /** etcd's request timeout with the default timing (ReqTimeout in config.go). */
+  private static final long LOST_REQUEST_NANOS = 7 * Lookback.SECOND;
+
   @Override
   public List<Suspicion> suspect(Facts facts) {
     ClusterWindow cluster = facts.window();
     List<Suspicion> suspicions = new ArrayList<>();
     boolean elected =
-        cluster.leaderChangedWithin(Thresholds.EVENT_WINDOW_NANOS + Thresholds.FRESH_NANOS);
+        cluster.leaderChangedWithin(Thresholds.EVENT_WINDOW_NANOS + Thresholds.FRESH_NANOS)
+            || cluster.members().stream().anyMatch(member -> mayHaveLed(member, cluster));
     for (MemberWindow member : cluster.members()) {
       MetricsReading metrics = Lookback.fresh(member.metrics(), cluster.nowNanos());
       if (metrics == null) {
@@ -86,6 +91,18 @@ public final class LoadRule implements Rule {
       failedRequests(member, cluster, elected, suspicions);
     }
     return suspicions;
+  }
+
+  /**
+   * Returns whether a member was already gone when the watch recently began. If it was the leader,
+   * the requests that were lost in the election fail only now, when they time out.
+   */
+  private static boolean mayHaveLed(MemberWindow member, ClusterWindow cluster) {
+    return !member.raft().isEmpty()
+        && member.raft().stream().noneMatch(ReadResult::ok)
+        && cluster.nowNanos() - member.raft().getFirst().startNanos()
+            < Thresholds.EVENT_WINDOW_NANOS + LOST_REQUEST_NANOS
+        && PeerReachability.of(member, cluster) != PeerReachability.REACHED;
   }
 
   /**

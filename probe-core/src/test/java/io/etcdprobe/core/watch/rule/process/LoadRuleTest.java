@@ -2,10 +2,13 @@ package io.etcdprobe.core.watch.rule.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.member.EtcdMetric;
+import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.judge.Samples;
 import io.etcdprobe.core.watch.rule.Suspicion;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,5 +44,24 @@ class LoadRuleTest {
     }
 
     assertThat(new LoadRule().suspect(Facts.of(Samples.cluster(busy)))).hasSize(named ? 1 : 0);
+  }
+
+  @Test
+  void doesNotTakeRequestsThatWereLostWithALeaderBeforeTheWatchForOverload() {
+    assertThat(afterSixFailures(Samples.follower("m3").silent(ReadError.Kind.REFUSED, 8)))
+        .doesNotContain(Cause.OVERLOAD);
+    assertThat(afterSixFailures(Samples.follower("m3").healthy(8))).contains(Cause.OVERLOAD);
+  }
+
+  private static List<Cause> afterSixFailures(Samples third) {
+    Samples leader =
+        Samples.leader()
+            .value(EtcdMetric.PROPOSALS_FAILED, 0)
+            .healthy(3)
+            .value(EtcdMetric.PROPOSALS_FAILED, 6)
+            .healthy(5);
+    return Samples.judge(Samples.cluster(leader, Samples.follower("m2").healthy(8), third)).stream()
+        .map(Suspicion::cause)
+        .toList();
   }
 }
