@@ -167,7 +167,11 @@ final class Doubts {
    * triggers an election. Each rule may have a reason to stay silent, but that is not healthy.
    */
   private static boolean testsSlow(MemberWindow member, ClusterWindow window) {
-    long limit = member.distanceNanos() + window.timing(member).leadershipAtRiskNanos() / 2;
+    // A local read shows how much of the time is the distance, or a delay of the probe itself.
+    List<ReadResult<Long>> local = member.canary().serializable();
+    long limit =
+        Math.max(member.distanceNanos(), local.isEmpty() ? 0 : local.getLast().nanos())
+            + window.timing(member).leadershipAtRiskNanos() / 2;
     return Stream.of(member.canary().puts(), member.canary().linearizable())
         .anyMatch(results ->
             results.reversed().stream()
