@@ -125,7 +125,7 @@ final class CaseRun {
           check,
           second,
           stopped == null ? "" : stopped.name(),
-          stopped != null && second.status().equals("yes") ? survives(stopped) : null);
+          (stopped != null && second.status().equals("yes")) ? survives(stopped) : null);
     }
   }
 
