@@ -175,9 +175,18 @@ public final class CounterJudge {
         member.disconnects().keySet().stream()
             .filter(id -> all.stream().noneMatch(other -> id.equals(other.id())))
             .count();
-    return all.stream().filter(other -> startedAfter(other, member)).count()
+    return all.stream().filter(other -> mayHaveRestarted(other, member)).count()
         + Math.max(gone, members - all.size())
         + all.stream().mapToLong(each -> count(each.leaderMoves())).sum();
+  }
+
+  /** A peer that started just after a member, which never lost it, only started with it. */
+  private static boolean mayHaveRestarted(ProcessTotals peer, ProcessTotals member) {
+    String id = peer.id();
+    return startedAfter(peer, member)
+        && (id == null
+            || !startedWithin(TOGETHER, peer, member)
+            || member.disconnects().containsKey(id));
   }
 
   private static boolean startedAfter(ProcessTotals one, ProcessTotals other) {

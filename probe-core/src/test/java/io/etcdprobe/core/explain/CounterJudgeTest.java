@@ -74,6 +74,16 @@ class CounterJudgeTest {
   }
 
   @Test
+  void doesNotTakeAPeerThatStartedASecondLaterForAPlannedLeaderChange() {
+    Member later = new Member("m2", m1.uptime.minusSeconds(1));
+    m1.leaderChanges = 2;
+    assertThat(warnings(m1, later)).containsExactly(Kind.ELECTIONS);
+
+    m1.disconnects = Map.of("id-m2", 1L);
+    assertThat(warnings(m1, later)).isEmpty();
+  }
+
+  @Test
   void countsAWriteThatAFrozenFileSystemBlocked() {
     double[] bounds = {0.128, 1.024, 2.048, Double.POSITIVE_INFINITY};
     Buckets fast = Buckets.of(bounds, new long[] {50, 50, 50, 50}, 0.1);
