@@ -102,6 +102,11 @@ public final class Lab {
       System.out.print(soak.run(Duration.ofMinutes(options.soakMinutes())).text());
       return EXIT_OK;
     }
+    if (options.campaign() != null) {
+      Campaign campaign = new Campaign(options, System.err);
+      System.out.print(campaign.run(options.campaign()).text());
+      return campaign.complete() ? EXIT_OK : EXIT_RUN_FAILED;
+    }
     if (options.protect() != null) {
       return measureProtection(options, options.protect(), scenarios);
     }

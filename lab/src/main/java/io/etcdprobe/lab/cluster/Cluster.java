@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -22,12 +23,14 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lab cluster with the members m1 to m3 and the proxies between them. A fault may add a fourth
- * member.
+ * A lab cluster with the members m1, m2 and so on, and the proxies between them. A fault may add
+ * one more member.
  */
 public final class Cluster {
 
-  private static final int SIZE = 3;
+  /** The password of the user root, if the cluster has authentication. */
+  public static final String PASSWORD = "lab";
+
   private static final int DISK_MIB = 600;
 
   /**
@@ -48,8 +51,30 @@ public final class Cluster {
    * @param layout the layout of the members' URLs
    * @param databaseMib the initial size of the database in MiB
    * @param etcd additional etcd arguments for each member
+   * @param size the number of members
    */
-  public record Plan(Layout layout, int databaseMib, List<String> etcd) {}
+  public record Plan(
+      Layout layout, int databaseMib, List<String> etcd, int size, Set<Feature> features) {
+
+    /** Creates a plan for three members with proxies. */
+    public Plan(Layout layout, int databaseMib, List<String> etcd) {
+      this(layout, databaseMib, etcd, 3, Set.of(Feature.PROXIES));
+    }
+
+    boolean has(Feature feature) {
+      return features.contains(feature);
+    }
+  }
+
+  /** An optional part of a cluster. */
+  public enum Feature {
+    /** Peers connect through proxies, which link faults need. */
+    PROXIES,
+    /** Clients must log in. */
+    AUTHENTICATION,
+    /** Each member gets a {@link NodeView}. */
+    NODES
+  }
 
   private final Map<String, Member> members = new ConcurrentSkipListMap<>();
   private final Links links = new Links();
@@ -72,9 +97,13 @@ public final class Cluster {
     this.scratch = scratch;
     this.etcd = etcd;
     this.plan = plan;
-    credentials = plan.layout().secured() ? new LabCertificates(scratch.directory()) : null;
+    // With authentication, etcd's JSON gateway rejects a certificate that has a common name.
+    credentials =
+        plan.layout().secured()
+            ? new LabCertificates(scratch.directory(), !plan.has(Feature.AUTHENTICATION))
+            : null;
     gateway = cleanup.own(new Gateway(credentials));
-    for (int i = 1; i <= SIZE; i++) {
+    for (int i = 1; i <= plan.size(); i++) {
       make(i);
     }
     cleanup.own(() -> members().forEach(member -> links.set(member.name(), Link.CLEAN)));
@@ -88,19 +117,30 @@ public final class Cluster {
     Group group = cleanup.own(new Group(scratch.name(), name));
     int peer = FreePorts.one();
     InetAddress host = InetAddress.getByName(plan.layout() == Layout.IPV6 ? "::1" : "127.0.0.1");
-    PeerProxy proxy =
-        cleanup.own(new PeerProxy(name, new InetSocketAddress(host, peer), links, this::owner));
+    InetSocketAddress target = new InetSocketAddress(host, peer);
+    int proxy =
+        plan.has(Feature.PROXIES)
+            ? cleanup.own(new PeerProxy(name, target, links, this::owner)).port()
+            : peer;
     Addresses addresses =
         plan.layout()
             .addresses(
                 index,
-                new Layout.Ports(
-                    FreePorts.one(), FreePorts.one(), FreePorts.one(), peer, proxy.port()));
+                new Layout.Ports(FreePorts.one(), FreePorts.one(), FreePorts.one(), peer, proxy));
     List<String> more = new ArrayList<>(plan.etcd());
     if (credentials != null) {
       more.addAll(credentials.memberArguments());
     }
+    if (plan.has(Feature.AUTHENTICATION)) {
+      // Unlike a simple token, a JWT stays valid when a member restarts.
+      Path key = Files.writeString(scratch.directory().resolve("token.key"), scratch.name());
+      more.add("--auth-token=jwt,sign-method=HS256,ttl=24h,priv-key=" + key);
+      more.add("--bcrypt-cost=4");
+    }
     Member member = new Member(name, etcd, scratch.directory(), disk, group, addresses, more);
+    if (plan.has(Feature.NODES)) {
+      member.placeOn(new NodeView(scratch.directory().resolve(name + "-node"), group));
+    }
     members.put(name, cleanup.own(member));
     return member;
   }
@@ -168,6 +208,15 @@ public final class Cluster {
   public void start() throws IOException, InterruptedException {
     startMembers();
     ClientLoad.fill(gateway, gateways(), "/fill/", plan.databaseMib());
+    if (plan.has(Feature.AUTHENTICATION)) {
+      Member first = member("m1");
+      String root = "{\"name\":\"root\",\"password\":\"" + PASSWORD + "\"}";
+      post(first, "/v3/auth/user/add", root);
+      post(first, "/v3/auth/role/add", "{\"name\":\"root\"}");
+      post(first, "/v3/auth/user/grant", "{\"user\":\"root\",\"role\":\"root\"}");
+      post(first, "/v3/auth/enable", "{}");
+      gateway.logIn(post(first, "/v3/auth/authenticate", root).path("token").asText());
+    }
   }
 
   private void startMembers() throws IOException, InterruptedException {
@@ -192,12 +241,17 @@ public final class Cluster {
    * @param name the name of a metric that has no labels
    */
   public double metric(Member member, String name) throws IOException, InterruptedException {
-    String page = gateway.get(member.addresses().pages(), "/metrics", TIMEOUT);
-    return page.lines()
+    return metrics(member, TIMEOUT)
+        .lines()
         .filter(line -> line.startsWith(name + " "))
         .mapToDouble(line -> Double.parseDouble(line.substring(name.length() + 1)))
         .findFirst()
         .orElse(0);
+  }
+
+  /** Returns a member's metrics page. */
+  public String metrics(Member member, Duration timeout) throws IOException, InterruptedException {
+    return gateway.get(member.addresses().pages(), "/metrics", timeout);
   }
 
   private String peers() {
@@ -364,6 +418,11 @@ public final class Cluster {
   public void replace(Member member) throws IOException, InterruptedException {
     List<Member> others = new ArrayList<>(members());
     others.remove(member);
+    JsonNode status = status(member);
+    if (status.path("leader").equals(status.at("/header/member_id"))) {
+      // A change that is sent to a leader that has just been removed is lost, and never times out.
+      moveLeader(others.getFirst());
+    }
     String through = others.getFirst().addresses().pages();
     JsonNode list = gateway.post(through, "/v3/cluster/member/list", "{}", TIMEOUT);
     String id = "";
@@ -386,9 +445,9 @@ public final class Cluster {
     restart(member);
   }
 
-  /** Adds m4 as a learner and starts it. */
+  /** Adds a learner and starts it. */
   public Newcomer addLearner(Member through) throws IOException, InterruptedException {
-    Member learner = make(SIZE + 1);
+    Member learner = make(plan.size() + 1);
     String gate = through.addresses().pages();
     String id = add(gate, learner.addresses().advertisePeer(), true);
     restart(learner);

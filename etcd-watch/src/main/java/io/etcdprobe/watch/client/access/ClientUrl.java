@@ -3,6 +3,7 @@ package io.etcdprobe.watch.client.access;
 import io.etcdprobe.core.common.text.OneLine;
 import java.net.InetAddress;
 import java.net.URI;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -180,5 +181,10 @@ public record ClientUrl(boolean secure, String host, int port) {
   @Override
   public String toString() {
     return (secure ? "https://" : "http://") + authority();
+  }
+
+  /** Returns whether one of the URLs has this URL's host. Unusable URLs are ignored. */
+  public boolean atHostOf(List<String> urls) {
+    return urls.stream().anyMatch(url -> unusable(url) == null && of(url).host().equals(host()));
   }
 }
