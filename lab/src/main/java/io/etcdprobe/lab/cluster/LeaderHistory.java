@@ -63,11 +63,6 @@ public final class LeaderHistory {
     return Optional.ofNullable(led && current != null ? current.to() : null);
   }
 
-  /** Returns a member's latest status, or empty if it did not respond to the latest request. */
-  public synchronized Optional<RaftStatus> last(String member) {
-    return Optional.ofNullable(last.get(member));
-  }
-
   /** Returns all leader changes in chronological order, including the first election. */
   public synchronized List<LeaderChange> changes() {
     return List.copyOf(changes);

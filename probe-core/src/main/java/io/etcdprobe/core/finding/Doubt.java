@@ -38,7 +38,10 @@ public record Doubt(Kind kind, String member, @Nullable Finding suspected) {
 
     /** Returns whether measuring for longer is certain to resolve the doubt. */
     public boolean temporary() {
-      return compareTo(UNCONFIRMED) >= 0;
+      return switch (this) {
+        case PROXY, TUNNEL, NO_RESPONSE, TESTS_FAIL, TESTS_SLOW -> false;
+        case UNCONFIRMED, NOT_STARTED, WAITING, GROWING, TOO_EARLY -> true;
+      };
     }
   }
 

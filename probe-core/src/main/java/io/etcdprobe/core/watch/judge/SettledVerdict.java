@@ -6,10 +6,10 @@ import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.fact.HostShortage;
 import io.etcdprobe.core.watch.fact.PathState;
 import io.etcdprobe.core.watch.fact.ServerErrors;
 import io.etcdprobe.core.watch.fact.WalSyncs;
-import io.etcdprobe.core.watch.rule.process.HostRule;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
@@ -74,7 +74,7 @@ public final class SettledVerdict {
                     && inTime(member, facts)
                     && fastDisk(member, cluster)
                     && !stallsOften(member, cluster)
-                    && !new HostRule().mayWarn(member, facts)
+                    && !HostShortage.of(member, cluster.nowNanos()).serious()
                     && !ServerErrors.any(member, cluster)
                     && facts.of(member).paths().stream().allMatch(SettledVerdict::lossless));
   }
