@@ -98,6 +98,24 @@ class ClusterProbeTest {
         .allMatch(member -> member.metricsReads >= Thresholds.ENOUGH_SAMPLES);
   }
 
+  @ParameterizedTest
+  @ValueSource(longs = {0, 200, 500, 900, 1300, 1700})
+  void takesTheFullTimeIfAMemberPausesEveryTwoSeconds(long firstMillis) throws Exception {
+    long start = clock.nanoTime();
+
+    verdict(
+        null,
+        () -> {
+          clock.run(firstMillis * 1_000_000);
+          for (int i = 0; i < 4; i++) {
+            member("3").silentUntil = clock.nanoTime() + 700_000_000;
+            clock.run(2 * SECOND);
+          }
+        });
+
+    assertThat(clock.nanoTime() - start).isGreaterThanOrEqualTo(10 * SECOND);
+  }
+
   @Test
   void endsTheBurstAndTakesTheFullTimeIfAMemberIsDown() throws Exception {
     member("3").down = true;

@@ -23,7 +23,7 @@ public record Doubt(Kind kind, String member, @Nullable Finding suspected) {
     NO_RESPONSE,
     /** The member responds, but test requests through it fail. */
     TESTS_FAIL,
-    /** Test requests through the member keep being very slow, and no finding says why. */
+    /** Requests to the member keep being very slow, and no finding says why. */
     TESTS_SLOW,
     /** A problem has not yet lasted long enough to be a finding. */
     UNCONFIRMED,

@@ -58,6 +58,9 @@ public final class Watch implements AutoCloseable {
   /** The longest burst of polling. Followers show within two seconds that they reach each other. */
   private static final long BURST_NANOS = 3_000_000_000L;
 
+  /** The least part of a burst before an OK, so that a pause that recurs every 2s is seen. */
+  private static final long LEAST_BURST_NANOS = 2_000_000_000L;
+
   private final SleepClock clock;
   private final WatchOptions options;
   private final boolean alone;
@@ -401,6 +404,8 @@ public final class Watch implements AutoCloseable {
         && lastEvaluation.facts().window().nowNanos() - startedAt
             >= SettledVerdict.neededNanos(length.toNanos())
         && ready()
+        && (!expediting
+            || (burstBegan != null && clock.nanoTime() - burstBegan >= LEAST_BURST_NANOS))
         && !judge.tracker().suspects(startedAt + length.toNanos())
         && judge.tracker().recent().stream().allMatch(found -> found.cause().permanent())
         && local.settled()
@@ -408,7 +413,9 @@ public final class Watch implements AutoCloseable {
         && !certificates.busy()
         && !data.busy()
         && SettledVerdict.is(
-            lastEvaluation.facts(), options.canary().written(), options.interval().toNanos());
+            lastEvaluation.facts(),
+            options.canary().written(),
+            options.interval().toNanos() / (expediting ? QuietPeriod.BURST_FACTOR : 1));
   }
 
   /**

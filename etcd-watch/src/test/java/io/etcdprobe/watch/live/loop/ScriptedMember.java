@@ -47,7 +47,7 @@ public final class ScriptedMember implements PollingOnlySource {
   public volatile boolean hangs;
 
   /** No responses arrive before this time, which is a nanoTime value. */
-  volatile long silentUntil;
+  public volatile long silentUntil;
 
   /** Whether the member's process has exited. */
   public volatile boolean down;

@@ -7,6 +7,8 @@ import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.UnwatchedMember;
 import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.member.ReadResult;
+import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.fact.QuotaForecast;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.DatabaseSize;
@@ -68,7 +70,7 @@ final class Doubts {
                     ? Doubt.Kind.WAITING
                     : Doubt.Kind.TESTS_FAIL,
                 member.name()));
-      } else if (testsSlow(member, window)) {
+      } else if (testsSlow(member, window) || keepsStalling(member, evaluation.facts())) {
         doubts.add(new Doubt(Doubt.Kind.TESTS_SLOW, member.name()));
       }
     }
@@ -179,6 +181,24 @@ final class Doubts {
                     .filter(each -> each.nanos() >= limit)
                     .count()
                 == FAILURES);
+  }
+
+  /**
+   * Returns whether responses that need no disk keep being as late as a missed heartbeat. If the
+   * pauses recur in step with the polling, they delay only this one connection, which proves no
+   * pause. But it does not prove health either.
+   */
+  private static boolean keepsStalling(MemberWindow member, Facts facts) {
+    ClusterWindow window = facts.window();
+    long limit = member.distanceNanos() + window.timing(member).lateHeartbeatNanos();
+    List<Long> ages =
+        member.raft().stream()
+            .skip(Thresholds.WARM_UP_RESPONSES)
+            .filter(each -> each.ok() && each.nanos() >= limit && !facts.probe().explains(each))
+            .map(each -> window.nowNanos() - each.endNanos())
+            .filter(age -> age <= Thresholds.RESPONSE_WINDOW_NANOS)
+            .toList();
+    return ages.size() >= FAILURES && ages.getLast() <= Thresholds.SETTLING_NANOS;
   }
 
   /**

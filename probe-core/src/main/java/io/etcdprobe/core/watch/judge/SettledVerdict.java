@@ -113,7 +113,11 @@ public final class SettledVerdict {
     long slow =
         facts.window().timing(member).heartbeatNanos() / 2
             + Lookback.median(member.canary().serializable());
-    return within(member.raft(), fastest(member.raft()) + Thresholds.VERY_LATE_NANOS, facts)
+    long fastest = fastest(member.raft());
+    // The second response needs no new connection, so a cold JVM does not explain a long wait.
+    return member.raft().get(1).nanos()
+            < fastest + facts.window().timing(member).lateHeartbeatNanos()
+        && within(member.raft(), fastest + Thresholds.VERY_LATE_NANOS, facts)
         && within(member.canary().linearizable(), slow, facts)
         && within(member.canary().puts(), slow, facts);
   }

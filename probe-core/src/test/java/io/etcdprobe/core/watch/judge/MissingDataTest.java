@@ -239,6 +239,23 @@ class MissingDataTest {
             tuple(Cause.DISK_STALL, Severity.INFO), tuple(Cause.SLOW_REQUESTS, Severity.WARNING));
   }
 
+  /** The follower is paused every other second, and never while a gRPC request waits. */
+  @Test
+  void statusIsUnknownWhilePausesRecurInStepWithThePolling() {
+    Samples follower = Samples.follower("m2").healthy(4);
+    for (int i = 0; i < 4; i++) {
+      follower.second(400 * MS, MS, MS, MS).healthy(1);
+    }
+
+    WatchReport report = report(Samples.cluster(Samples.leader().healthy(12), follower));
+
+    assertThat(report.status()).isEqualTo(Status.UNKNOWN);
+    assertThat(Headline.of(report).title())
+        .isEqualTo("Requests through m2 are slow (cause unknown)");
+    assertThat(report(Samples.cluster(Samples.leader().healthy(16), follower.healthy(4))).status())
+        .isEqualTo(Status.OK);
+  }
+
   @Test
   void statusIsUnknownWhileTestRequestsKeepBeingSlowAndNoCauseIsFound() {
     Samples member = Samples.leader().healthy(5);
