@@ -157,10 +157,8 @@ public final class Speed extends Benchmark {
 
   private static Process launch(Cleanup cleanup, List<String> command, Path log)
       throws IOException {
-    ProcessBuilder builder =
-        new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
-    builder.environment().put("ETCD_PROBE_HISTORY", "off");
-    Process process = builder.start();
+    Process process =
+        new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
     cleanup.own(() -> Cleanup.terminate(process));
     return process;
   }
@@ -260,6 +258,10 @@ public final class Speed extends Benchmark {
       List<String> command =
           new ArrayList<>(cluster.command(program, member, "sidecar", "--probe-dir=" + work));
       command.addAll(List.of(flags));
+      // An older build may have no history.
+      if (Shell.run(program, "sidecar", "--help-all").contains("--history")) {
+        command.add("--history=off");
+      }
       Path log = work.resolve("log");
       if (launch(cleanup, command, log).waitFor(3, TimeUnit.SECONDS)) {
         throw new IOException("a sidecar exited: " + Files.readString(log));
