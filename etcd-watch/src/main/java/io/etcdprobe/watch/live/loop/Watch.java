@@ -58,8 +58,8 @@ public final class Watch implements AutoCloseable {
   /** The longest burst of polling. Followers show within two seconds that they reach each other. */
   private static final long BURST_NANOS = 3_000_000_000L;
 
-  /** The least part of a burst before an OK, so that a pause that recurs every 2s is seen. */
-  private static final long LEAST_BURST_NANOS = 2_000_000_000L;
+  /** The least time to watch all members, so that a pause that recurs every 2s is seen. */
+  private static final long LEAST_READY_NANOS = 2_000_000_000L;
 
   private final SleepClock clock;
   private final WatchOptions options;
@@ -103,8 +103,8 @@ public final class Watch implements AutoCloseable {
 
   private boolean expediting;
 
-  /** When the burst of polling began, or null if it has not. */
-  private @Nullable Long burstBegan;
+  /** When all members had first responded, which starts a burst. It is null until then. */
+  private @Nullable Long readyAt;
 
   /**
    * Creates a watch and starts polling.
@@ -329,13 +329,13 @@ public final class Watch implements AutoCloseable {
   }
 
   private void updateBurst(long now) {
-    if (burstBegan == null && ready()) {
-      burstBegan = now;
+    if (readyAt == null && ready()) {
+      readyAt = now;
     }
     expediting &=
-        now - Objects.requireNonNullElse(burstBegan, startedAt) < BURST_NANOS
+        now - Objects.requireNonNullElse(readyAt, startedAt) < BURST_NANOS
             && judge.tracker().causes().stream().allMatch(Cause::permanent);
-    quiet.burst(expediting && burstBegan != null);
+    quiet.burst(expediting && readyAt != null);
   }
 
   /**
@@ -404,8 +404,8 @@ public final class Watch implements AutoCloseable {
         && lastEvaluation.facts().window().nowNanos() - startedAt
             >= SettledVerdict.neededNanos(length.toNanos())
         && ready()
-        && (!expediting
-            || (burstBegan != null && clock.nanoTime() - burstBegan >= LEAST_BURST_NANOS))
+        && readyAt != null
+        && clock.nanoTime() - readyAt >= LEAST_READY_NANOS
         && !judge.tracker().suspects(startedAt + length.toNanos())
         && judge.tracker().recent().stream().allMatch(found -> found.cause().permanent())
         && local.settled()
