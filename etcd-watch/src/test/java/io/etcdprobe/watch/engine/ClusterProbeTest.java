@@ -87,6 +87,14 @@ class ClusterProbeTest {
         .allMatch(member -> member.metricsReads >= Thresholds.ENOUGH_SAMPLES);
   }
 
+  @Test
+  void endsARequestedDurationEarlyIfTheClusterIsHealthy() throws Exception {
+    long start = clock.nanoTime();
+
+    assertThat(verdict(Duration.ofSeconds(20)).status()).isEqualTo(Status.OK);
+    assertThat(clock.nanoTime() - start).isLessThan(3 * SECOND);
+  }
+
   @ParameterizedTest
   @ValueSource(longs = {300, 600, 1500})
   void waitsForAsManyResponsesFromADistantCluster(long millis) throws Exception {

@@ -3,6 +3,7 @@ package io.etcdprobe.cli.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.etcdprobe.cli.HiddenSteal;
 import io.etcdprobe.cli.ProbeProcess;
 import io.etcdprobe.cli.ProbeProcess.Result;
 import io.etcdprobe.testing.Concurrent;
@@ -71,19 +72,28 @@ class InjectedFaultsIT {
   @ResourceLock(Concurrent.MACHINE)
   @Test
   void warnsAboutStallAndExplainsItsImpact() throws Exception {
-    Result result =
-        strace(
-                "fdatasync:delay_exit=300000:when=100",
-                "-v",
-                "--duration=6s",
-                "--warmup=500ms",
-                directory.toString())
-            .await();
+    Result result;
+    try (HiddenSteal steal = new HiddenSteal(scratch)) {
+      List<String> prefix = new ArrayList<>(steal.prefix());
+      prefix.addAll(Strace.injecting("fdatasync:delay_exit=300000:when=100"));
+      result =
+          ProbeProcess.start(
+                  scratch,
+                  prefix,
+                  "disk",
+                  "-v",
+                  "--duration=6s",
+                  "--warmup=500ms",
+                  directory.toString())
+              .await();
+    }
 
     // The injected fault stalls each of the four writer threads once. If other work keeps the disk
-    // busy, there are real stalls too, and the result may be critical.
+    // busy, these take longer, there are real stalls too, and the result may be critical.
     assertThat(result.text())
-        .containsPattern("(?s)Stalls over 100ms: \\d+(.* 3\\d\\dms in .*, caused by the disk){4}");
+        .containsPattern(
+            "Stalls over 100ms: \\d+(.*? ([3-9]\\d\\dms|[\\d.]+s) in [^,]*, caused by the"
+                + " disk){4}");
     assertThat(result.text()).contains("long enough to delay heartbeats");
     assertThat(result.status()).isEqualTo(result.text().startsWith("CRITICAL ") ? 2 : 1);
   }
