@@ -39,15 +39,20 @@ final class ClusterChanges {
    * few entries, and {@code --force-new-cluster} keeps it, so only a drop by half counts.
    */
   static void followLog(WatchedMember member) {
-    List<ReadResult<RaftReading>> states = member.raftStates();
-    RaftReading now = states.isEmpty() ? null : states.getLast().answer();
-    if (now == null || !now.hasLeader()) {
-      return;
+    for (ReadResult<RaftReading> state : member.raftStates()) {
+      RaftReading now = state.answer();
+      if (now != null && now.hasLeader() && !followedSince(member, state.startNanos())) {
+        if (now.leads() && member.commit > 0 && now.commit() <= member.commit / 2) {
+          member.startedOver = state.endNanos();
+        }
+        member.commit = now.commit();
+        member.commitAsked = state.startNanos();
+      }
     }
-    if (now.leads() && member.commit > 0 && now.commit() <= member.commit / 2) {
-      member.startedOver = states.getLast().endNanos();
+    StatusReading status = member.status.last();
+    if (member.commitAsked == null && status != null) {
+      member.commit = Math.max(member.commit, status.raftIndex());
     }
-    member.commit = now.commit();
     // A log also starts over when all members are restored together.
     Long since = member.startedOver;
     if (since != null
@@ -58,6 +63,12 @@ final class ClusterChanges {
                     && list.answer().size() > 1)) {
       member.startedOver = null;
     }
+  }
+
+  /** Returns whether {@link #followLog} has seen a state that was requested at or after a time. */
+  private static boolean followedSince(WatchedMember member, long nanos) {
+    Long asked = member.commitAsked;
+    return asked != null && asked - nanos >= 0;
   }
 
   /**
@@ -72,8 +83,7 @@ final class ClusterChanges {
     return list.size() != 1
         || known.size() <= 1
         || (contradicting(list, known, watched).isEmpty()
-            && member.raftStates().stream()
-                .anyMatch(state -> state.startNanos() - result.endNanos() > 0));
+            && followedSince(member, result.endNanos()));
   }
 
   /** Returns whether a member runs as a cluster of its own, but with the watched cluster's ID. */

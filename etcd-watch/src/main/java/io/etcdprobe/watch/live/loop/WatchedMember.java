@@ -93,6 +93,9 @@ final class WatchedMember {
   /** The latest commit index that the member reported while it had a leader. */
   long commit;
 
+  /** The monotonic time of the Raft state request for {@link #commit}, or null before the first. */
+  @Nullable Long commitAsked;
+
   /** The monotonic time at which the member's Raft log started over, or null if it has not. */
   @Nullable Long startedOver;
 

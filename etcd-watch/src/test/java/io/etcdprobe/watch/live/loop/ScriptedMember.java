@@ -153,6 +153,14 @@ public final class ScriptedMember implements PollingOnlySource {
     down = true;
   }
 
+  /** Starts the member without its data, as a cluster of its own with the same IDs. */
+  void startOver() {
+    memberList = memberList.stream().filter(info -> info.id().equals(id)).toList();
+    lastIndex = 2;
+    idle = true;
+    down = false;
+  }
+
   /** Blocks the Raft loop, as a hanging disk does. The process still responds. */
   void blockRaftLoop() {
     stopWrites();

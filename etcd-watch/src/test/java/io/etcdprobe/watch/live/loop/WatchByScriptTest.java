@@ -357,6 +357,20 @@ class WatchByScriptTest {
     assertThat(watch.judge().findings()).noneMatch(found -> found.cause() == Cause.OTHER_CLUSTER);
   }
 
+  @Test
+  void reportsAFounderThatStartedOverAlthoughNoEvaluationSawItsOldLog() {
+    clock.run(SECOND / 2);
+    member("1").silentUntil = clock.nanoTime() + 5 * SECOND;
+    List.of("2", "3").forEach(id -> member(id).die());
+    clock.run(4 * SECOND);
+    watch.judge();
+    member("1").startOver();
+    judge(watch, 40);
+
+    assertThat(watch.judge().findings())
+        .anyMatch(found -> found.text().contains("a cluster of its own"));
+  }
+
   private void judge(Watch other, int seconds) {
     for (int i = 0; i < seconds; i++) {
       clock.run(SECOND);
