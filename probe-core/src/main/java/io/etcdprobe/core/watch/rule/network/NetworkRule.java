@@ -324,14 +324,27 @@ public final class NetworkRule implements Rule {
             causedByDistance ? Severity.INFO : Severity.WARNING);
     // That all requests are slow is a measurement, which a note about a short stall must not hide.
     return (!disksSeen && cause == Cause.NETWORK_SLOW ? found.asMeasured() : found)
-        .text(
-            what
-                + (suspect.is(seen) ? "" : " (measured through " + seen.name() + ")")
-                + (disksSeen ? "" : ", and " + unseen(cluster)))
+        .text(what + scope(suspect, seen, cluster) + (disksSeen ? "" : ", and " + unseen(cluster)))
         .evidence("median_linearizable_read_seconds", median / 1e9, "KV.Range")
         .evidence("slowest_linearizable_read_seconds", slowest / 1e9, "KV.Range")
         .evidence("median_serializable_read_seconds", alone / 1e9, "KV.Range")
         .after(Thresholds.CONFIRM_NANOS);
+  }
+
+  /** Says where the delay was measured, and whether that can tell the two ends of a link apart. */
+  private static String scope(MemberWindow suspect, MemberWindow seen, ClusterWindow cluster) {
+    List<String> others =
+        cluster.members().stream()
+            .filter(member -> !member.is(suspect))
+            .filter(member -> Lookback.failures(member.raft()) == 0)
+            .map(MemberWindow::name)
+            .toList();
+    if (others.size() == 1) {
+      return " (the fault can also be at "
+          + others.getFirst()
+          + ", the only other member that responds)";
+    }
+    return suspect.is(seen) ? "" : " (measured through " + seen.name() + ")";
   }
 
   /**

@@ -11,7 +11,6 @@ import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.member.StatusReading;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.Facts;
-import io.etcdprobe.core.watch.fact.PeerReachability;
 import io.etcdprobe.core.watch.fact.ServerErrors;
 import io.etcdprobe.core.watch.rule.Rule;
 import io.etcdprobe.core.watch.rule.Suspicion;
@@ -47,14 +46,14 @@ public final class LoadRule implements Rule {
   public List<Suspicion> suspect(Facts facts) {
     ClusterWindow cluster = facts.window();
     List<Suspicion> suspicions = new ArrayList<>();
-    boolean elected =
-        cluster.leaderChangedWithin(Thresholds.EVENT_WINDOW_NANOS + Thresholds.FRESH_NANOS)
-            || cluster.members().stream().anyMatch(member -> mayHaveLed(member, cluster));
+    boolean changed =
+        cluster.leaderChangedWithin(Thresholds.EVENT_WINDOW_NANOS + Thresholds.FRESH_NANOS);
     for (MemberWindow member : cluster.members()) {
       MetricsReading metrics = Lookback.fresh(member.metrics(), cluster.nowNanos());
       if (metrics == null) {
         continue;
       }
+      boolean elected = changed || mayFollowUnseenElection(member, metrics);
       double pending = metrics.value(EtcdMetric.PROPOSALS_PENDING);
       // etcd also counts slow or failed reads as slow applies.
       double slowRequests =
@@ -94,15 +93,20 @@ public final class LoadRule implements Rule {
   }
 
   /**
-   * Returns whether a member was already gone when the watch recently began. If it was the leader,
-   * the requests that were lost in the election fail only now, when they time out.
+   * Returns whether a member's failures can all come from an election just before the watch. The
+   * requests that were lost in it fail only when they time out, so these failures end soon.
    */
-  private static boolean mayHaveLed(MemberWindow member, ClusterWindow cluster) {
-    return !member.raft().isEmpty()
-        && member.raft().stream().noneMatch(ReadResult::ok)
-        && cluster.nowNanos() - member.raft().getFirst().startNanos()
-            < Thresholds.EVENT_WINDOW_NANOS + LOST_REQUEST_NANOS
-        && PeerReachability.of(member, cluster) != PeerReachability.REACHED;
+  private static boolean mayFollowUnseenElection(MemberWindow member, MetricsReading latest) {
+    long lostUntil = member.metrics().getFirst().startNanos() + LOST_REQUEST_NANOS;
+    MetricsReading then =
+        member.metrics().stream()
+            .filter(page -> page.endNanos() - lostUntil >= 0)
+            .flatMap(page -> Stream.ofNullable(page.answer()))
+            .findFirst()
+            .orElse(latest);
+    return latest.value(EtcdMetric.LEADER_CHANGES) > 1
+        && latest.value(EtcdMetric.PROPOSALS_FAILED) <= then.value(EtcdMetric.PROPOSALS_FAILED)
+        && ServerErrors.count(latest.growthByLabel(EtcdMetric.HANDLED, then)) == 0;
   }
 
   /**

@@ -44,17 +44,9 @@ public final class ServingRule implements Rule {
     ClusterWindow cluster = facts.window();
     List<Suspicion> suspicions = new ArrayList<>();
     for (MemberWindow member : cluster.members()) {
-      String why = getsDatabase(member.id(), cluster);
-      if (why == null && facts.of(member).unresponsive() && facts.of(member).starting()) {
-        why =
-            LaggingMembers.writes(member, cluster)
-                ? "it is catching up and has not responded for "
-                    + ValueText.nanos(Lookback.failing(member.raft(), cluster.nowNanos()))
-                : "its port is open, but it has not responded since it started";
-      }
-      if (why != null) {
-        suspicions.add(
-            withoutQuorum(suspicion(member.name(), member.learner(), why, facts), member, facts));
+      Suspicion found = notServing(member, facts);
+      if (found != null) {
+        suspicions.add(withoutQuorum(found, member, facts));
       }
     }
     for (MemberInfo member : unwatched(cluster)) {
@@ -67,6 +59,39 @@ public final class ServingRule implements Rule {
       }
     }
     return suspicions;
+  }
+
+  private static @Nullable Suspicion notServing(MemberWindow member, Facts facts) {
+    ClusterWindow cluster = facts.window();
+    String name = member.name();
+    String why = getsDatabase(member.id(), cluster);
+    if (why != null) {
+      return suspicion(name, member.learner(), why, facts);
+    }
+    if (!facts.of(member).unresponsive() || !facts.of(member).starting()) {
+      return null;
+    }
+    if (!LaggingMembers.writes(member, cluster)) {
+      return suspicion(
+          name,
+          member.learner(),
+          "its port is open, but it has not responded since it started",
+          facts);
+    }
+    // From here, a member that is short of CPU looks the same as one that has just started.
+    String silent = ValueText.nanos(Lookback.failing(member.raft(), cluster.nowNanos()));
+    return suspicion(
+            name,
+            member.learner(),
+            "it still replicates but has not responded for " + silent,
+            facts)
+        .advice(
+            Step.of(
+                "If "
+                    + name
+                    + " has just started, wait until it serves requests before you stop another"
+                    + " member."),
+            Step.check("Otherwise, see what slows it down", name));
   }
 
   /** Rates a member as critical if it waits for a quorum that does not exist. */

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.member.EtcdMetric;
-import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.judge.Samples;
 import io.etcdprobe.core.watch.rule.Suspicion;
@@ -48,19 +47,26 @@ class LoadRuleTest {
 
   @Test
   void doesNotTakeRequestsThatWereLostWithALeaderBeforeTheWatchForOverload() {
-    assertThat(afterSixFailures(Samples.follower("m3").silent(ReadError.Kind.REFUSED, 8)))
-        .doesNotContain(Cause.OVERLOAD);
-    assertThat(afterSixFailures(Samples.follower("m3").healthy(8))).contains(Cause.OVERLOAD);
+    assertThat(afterSixFailures(2, 3)).doesNotContain(Cause.OVERLOAD);
   }
 
-  private static List<Cause> afterSixFailures(Samples third) {
+  @ParameterizedTest
+  @CsvSource({"1, 3", "2, 10"})
+  void reportsFailuresThatNoElectionCanExplain(int leadersSeen, int afterSeconds) {
+    assertThat(afterSixFailures(leadersSeen, afterSeconds)).contains(Cause.OVERLOAD);
+  }
+
+  private static List<Cause> afterSixFailures(int leadersSeen, int afterSeconds) {
     Samples leader =
         Samples.leader()
+            .value(EtcdMetric.LEADER_CHANGES, leadersSeen)
             .value(EtcdMetric.PROPOSALS_FAILED, 0)
-            .healthy(3)
+            .healthy(afterSeconds)
             .value(EtcdMetric.PROPOSALS_FAILED, 6)
-            .healthy(5);
-    return Samples.judge(Samples.cluster(leader, Samples.follower("m2").healthy(8), third)).stream()
+            .healthy(15 - afterSeconds);
+    Samples third = Samples.follower("m3").healthy(15);
+    return Samples.judge(Samples.cluster(leader, Samples.follower("m2").healthy(15), third))
+        .stream()
         .map(Suspicion::cause)
         .toList();
   }

@@ -109,7 +109,7 @@ class ServingRuleTest {
         .singleElement()
         .satisfies(only -> {
           assertThat(only.cause()).isEqualTo(Cause.NOT_SERVING);
-          assertThat(only.text()).contains("it is catching up");
+          assertThat(only.text()).contains("it still replicates");
         });
     assertThat(Samples.judge(Samples.cluster(still, follower("m2"), unanswering("m3"))))
         .extracting(Suspicion::cause)
