@@ -20,7 +20,7 @@ public record CountedProblem(
   public enum Kind implements Keyed {
     /** WAL fsyncs or database commits that took over a second. */
     DISK_STALLS,
-    /** WAL fsyncs that took longer than a heartbeat interval. */
+    /** WAL fsyncs that took longer than half a heartbeat interval. */
     SLOW_FSYNCS,
     /** Members that restarted at the same time, too many for a quorum, while requests failed. */
     RESTARTED_TOGETHER,
@@ -28,6 +28,8 @@ public record CountedProblem(
     SLOW_TO_PEERS,
     /** Leader changes that no transfer or restart accounts for. */
     ELECTIONS,
+    /** Losses of the leader that only this member counted, while a quorum kept it. */
+    LOST_LEADER,
     /** Lost connections to a peer that was running all the time. */
     DISCONNECTS,
     /** Client requests that failed at this member. */

@@ -83,17 +83,12 @@ public final class CounterJudge {
                 Kind.FAILED_REQUESTS, null, failed, recent(unplanned, member, period), member));
       }
     }
-    // The member that has run longest has seen all elections that the others saw.
+    // Members mostly count the same elections, so the one that saw the most speaks for all.
     totals.stream()
-        .min(Comparator.comparing(each -> Objects.requireNonNullElse(each.since(), Instant.MAX)))
-        .ifPresent(oldest -> {
-          // etcd also counts the first leader that a member learns of.
-          long lost = count(oldest.leaderChanges()) - 1 - plannedChanges(oldest, totals, members);
-          if (lost > 0) {
-            boolean warning = recent(lost, oldest, period) || recurring(lost, oldest, period);
-            problems.add(new CountedProblem(Kind.ELECTIONS, null, lost, warning, oldest));
-          }
-        });
+        .sorted(Comparator.comparing(each -> Objects.requireNonNullElse(each.since(), Instant.MAX)))
+        .flatMap(member -> leaderChanges(member, totals, members, period).stream())
+        .max(Comparator.comparing(CountedProblem::warning).thenComparingLong(CountedProblem::count))
+        .ifPresent(problems::add);
     totals.stream()
         .flatMap(survivor -> restartedTogether(survivor, totals, members, period).stream())
         .findFirst()
@@ -103,6 +98,34 @@ public final class CounterJudge {
             .thenComparing(CountedProblem::kind)
             .thenComparingLong(problem -> -problem.count()));
     return problems;
+  }
+
+  /**
+   * Finds a member's unplanned leader changes. If a quorum ran as long and saw none, only this
+   * member lost the leader. With pre-vote, that causes no election, but etcd counts it as a change.
+   */
+  private static Optional<CountedProblem> leaderChanges(
+      ProcessTotals member, List<ProcessTotals> all, int members, LookbackPeriod period) {
+    long lost = unplannedChanges(member, all, members);
+    if (lost <= 0) {
+      return Optional.empty();
+    }
+    List<ProcessTotals> witnesses =
+        all.stream()
+            .filter(peer -> !peer.equals(member) && peer.leaderChanges() != null)
+            .filter(peer -> startedAfter(member, peer) || startedWithin(AT_ONCE, peer, member))
+            .toList();
+    boolean alone =
+        (witnesses.size() * 2 > members)
+            && witnesses.stream().allMatch(peer -> unplannedChanges(peer, all, members) <= 0);
+    boolean warning = recent(lost, member, period) || recurring(lost, member, period);
+    return Optional.of(
+        new CountedProblem(alone ? Kind.LOST_LEADER : Kind.ELECTIONS, null, lost, warning, member));
+  }
+
+  private static long unplannedChanges(ProcessTotals member, List<ProcessTotals> all, int members) {
+    // etcd also counts the first leader that a member learns of.
+    return count(member.leaderChanges()) - 1 - plannedChanges(member, all, members);
   }
 
   /**

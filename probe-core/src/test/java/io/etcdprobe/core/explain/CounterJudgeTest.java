@@ -84,6 +84,17 @@ class CounterJudgeTest {
   }
 
   @Test
+  void namesAMemberThatLostTheLeaderWhileAQuorumKeptIt() {
+    Member m3 = new Member("m3", m1.uptime);
+    m3.leaderChanges = 2;
+    assertThat(judge(LookbackPeriod.DEFAULT, m1, m2, m3))
+        .containsExactly(new CountedProblem(Kind.LOST_LEADER, null, 1, true, m3.totals()));
+
+    m2.leaderChanges = 2;
+    assertThat(warnings(m1, m2, m3)).containsExactly(Kind.ELECTIONS);
+  }
+
+  @Test
   void countsAWriteThatAFrozenFileSystemBlocked() {
     double[] bounds = {0.128, 1.024, 2.048, Double.POSITIVE_INFINITY};
     Buckets fast = Buckets.of(bounds, new long[] {50, 50, 50, 50}, 0.1);

@@ -29,6 +29,7 @@ public final class CounterText {
                   + " ago, too many for a quorum";
           case SLOW_TO_PEERS -> " was slow to respond to all its peers at least once" + during;
           case ELECTIONS -> " saw " + Plural.of(count, "unplanned leader change") + during;
+          case LOST_LEADER -> " lost contact with the leader " + times(count) + during;
           case DISCONNECTS ->
               " lost its connection to " + problem.peer() + " " + times(count) + during;
           case FAILED_REQUESTS -> " failed " + Plural.of(count, "client request") + during;
@@ -43,6 +44,11 @@ public final class CounterText {
       case RESTARTED_TOGETHER -> "a member that kept running lost them and failed client requests";
       case SLOW_TO_PEERS ->
           "every peer measured round trips of over 200ms to " + member + ", which measured none";
+      case DISK_STALLS ->
+          member
+              + " counted, without dates: "
+              + problem.totals().text()
+              + ". A pause of etcd during an fsync counts the same";
       default -> member + " counted, without dates: " + problem.totals().text();
     };
   }

@@ -79,8 +79,8 @@ public record ProcessTotals(
    *
    * @param slow the number of operations that took longer than the threshold
    * @param all the total number of operations
-   * @param overNanos the threshold, in nanoseconds. It is the heartbeat interval, rounded up to a
-   *     bucket limit of the histogram
+   * @param overNanos the threshold, in nanoseconds. It is half the heartbeat interval, from which a
+   *     live request counts as slow too, rounded up to a bucket limit of the histogram
    */
   public record Share(long slow, long all, double overNanos) {
 
@@ -102,7 +102,7 @@ public record ProcessTotals(
    */
   public static ProcessTotals of(
       String member, MetricsReading page, ElectionTiming timing, @Nullable Instant time) {
-    double limit = timing.heartbeatNanos() / 1e9;
+    double limit = timing.heartbeatNanos() / 2e9;
     Long start = whole(page.value(EtcdMetric.PROCESS_START));
     return new ProcessTotals(
         member,
@@ -159,8 +159,8 @@ public record ProcessTotals(
   }
 
   /**
-   * Describes the totals, such as {@code 354 of 12000 fdatasyncs took over 128ms; 3 leader
-   * changes}.
+   * Describes the totals that show a problem, such as {@code 354 of 12000 fdatasyncs took over
+   * 64ms; 3 leader changes}.
    */
   @JsonProperty(access = READ_ONLY)
   public String text() {
@@ -168,7 +168,7 @@ public record ProcessTotals(
     if (fdatasyncs != null) {
       parts.add(fdatasyncs.text("fdatasyncs"));
     }
-    if (commits != null) {
+    if (commits != null && commits.slow > 0) {
       parts.add(commits.text("commits"));
     }
     if (stalls != null
@@ -177,7 +177,8 @@ public record ProcessTotals(
         && stalls > Math.max(fdatasyncs.slow, commits.slow)) {
       parts.add(stalls + (stalls == 1 ? " WAL write" : " WAL writes") + " took over 1s");
     }
-    add(parts, leaderChanges, "leader change");
+    // etcd also counts the first leader that a member learns of.
+    add(parts, leaderChanges == null ? null : leaderChanges - 1, "leader change");
     add(parts, failedProposals, "failed proposal");
     add(parts, lateHeartbeats, "late heartbeat");
     add(parts, slowApplies, "slow request");
@@ -185,7 +186,7 @@ public record ProcessTotals(
   }
 
   private static void add(List<String> parts, @Nullable Long count, String what) {
-    if (count != null) {
+    if (count != null && count > 0) {
       parts.add(count + " " + what + (count == 1 ? "" : "s"));
     }
   }
