@@ -405,7 +405,7 @@ public final class Watch implements AutoCloseable {
             >= SettledVerdict.neededNanos(length.toNanos())
         && ready()
         && readyAt != null
-        && clock.nanoTime() - readyAt >= LEAST_READY_NANOS
+        && lastEvaluation.facts().window().nowNanos() - readyAt >= LEAST_READY_NANOS
         && !judge.tracker().suspects(startedAt + length.toNanos())
         && judge.tracker().recent().stream().allMatch(found -> found.cause().permanent())
         && local.settled()

@@ -30,6 +30,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -212,7 +213,7 @@ class FleetTest {
     assertThat(queriedSidecars).contains(URI.create("http://m2.c0:9579")).hasSizeLessThan(4);
     assertThat(Set.copyOf(queriedSidecars)).hasSize(1);
     ClusterState cluster = fleet.report().clusters().getFirst();
-    Finding finding = cluster.worst().orElseThrow();
+    Finding finding = Objects.requireNonNull(cluster.report()).findings().getFirst();
     assertThat(finding.contributors()).containsExactly(backup);
 
     assertThat(cluster.error()).isEmpty();

@@ -1,9 +1,7 @@
 package io.etcdprobe.core.watch.fleet;
 
 import io.etcdprobe.core.common.limit.Status;
-import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.MemberReport;
-import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import java.time.Instant;
 import java.util.Collections;
@@ -54,15 +52,6 @@ public record ClusterState(
   int headroomRank() {
     double headroom = leastHeadroom().map(MemberReport::headroom).orElse(1.0);
     return (int) Math.clamp(Math.ceil(10 * headroom), 0, NORMAL_TENTHS + 1);
-  }
-
-  /** Returns the worst finding that needs action. */
-  public Optional<Finding> worst() {
-    return report == null
-        ? Optional.empty()
-        : report.findings().stream()
-            .filter(finding -> finding.severity() != Severity.INFO)
-            .findFirst();
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.judge;
 
+import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.member.Buckets;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.MetricsReading;
@@ -110,31 +111,33 @@ public final class SettledVerdict {
    * rule would count it as late.
    */
   private static boolean inTime(MemberWindow member, Facts facts) {
-    long slow =
-        facts.window().timing(member).heartbeatNanos() / 2
-            + Lookback.median(member.canary().serializable());
-    long fastest = fastest(member.raft());
+    ElectionTiming timing = facts.window().timing(member);
+    long distance = member.distanceNanos();
+    long slow = distance + timing.heartbeatNanos() / 2;
+    long stalled = distance + timing.lateHeartbeatNanos();
     // The second response needs no new connection, so a cold JVM does not explain a long wait.
-    return member.raft().get(1).nanos()
-            < fastest + facts.window().timing(member).lateHeartbeatNanos()
-        && within(member.raft(), fastest + Thresholds.VERY_LATE_NANOS, facts)
-        && within(member.canary().linearizable(), slow, facts)
-        && within(member.canary().puts(), slow, facts);
+    return member.raft().get(1).nanos() < stalled
+        && within(member.raft(), distance + Thresholds.VERY_LATE_NANOS, stalled, facts)
+        && within(member.canary().linearizable(), slow, stalled, facts)
+        && within(member.canary().puts(), slow, stalled, facts);
   }
 
-  private static <T> boolean within(List<ReadResult<T>> results, long limitNanos, Facts facts) {
+  /**
+   * Returns whether all responses were faster than {@code limitNanos}, or were delayed by the probe
+   * itself. That excuses no wait of {@code stalledNanos}, because a probe is often late while it
+   * starts, and the member may have paused at the same time.
+   */
+  private static <T> boolean within(
+      List<ReadResult<T>> results, long limitNanos, long stalledNanos, Facts facts) {
     return results.stream()
         .skip(Thresholds.WARM_UP_RESPONSES)
-        .allMatch(result ->
-            result.nanos() < limitNanos || facts.probe().recentlyExplains(result.nanos()));
+        .mapToLong(ReadResult::nanos)
+        .allMatch(nanos ->
+            nanos < limitNanos || (nanos < stalledNanos && facts.probe().recentlyExplains(nanos)));
   }
 
   private static boolean lossless(PathState state) {
     return state.path().stuck(1).isEmpty() && state.loss().lost() == 0;
-  }
-
-  private static <T> long fastest(List<ReadResult<T>> results) {
-    return results.stream().mapToLong(ReadResult::nanos).min().orElse(0);
   }
 
   private static boolean fastDisk(MemberWindow member, ClusterWindow cluster) {

@@ -128,6 +128,13 @@ class SettledVerdictTest {
     assertThat(settled(Samples.ownDelay(late, 40 * MS))).isTrue();
   }
 
+  @Test
+  void verdictIsNotFinalAfterAStallEvenIfTheProbeWasLateToo() {
+    ClusterWindow stalled = cluster(9, member -> member.second(700 * MS, MS, MS, MS));
+
+    assertThat(settled(Samples.ownDelay(stalled, 400 * MS))).isFalse();
+  }
+
   private static ClusterWindow cluster(int seconds, Consumer<Samples> happens) {
     Samples follower =
         Samples.follower("m2")
