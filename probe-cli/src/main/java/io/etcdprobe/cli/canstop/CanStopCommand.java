@@ -68,7 +68,7 @@ import picocli.CommandLine.Spec;
     name = "can-stop",
     description = {
       "Check whether a member can be stopped without losing quorum.",
-      "Takes 3 to 20 seconds. Only --hold stores anything in etcd."
+      "Usually takes 3 to 20 seconds. Only --hold stores anything in etcd."
     },
     exitCodeList = {
       "0:OK: the member can be stopped",

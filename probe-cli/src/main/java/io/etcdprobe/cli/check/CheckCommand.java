@@ -243,9 +243,7 @@ public final class CheckCommand extends ProbeCommand {
       } else {
         file.write(report);
       }
-      if (System.out.checkError()) {
-        throw new ProbeException("standard output is closed or full");
-      }
+      FormatOption.requirePrinted();
       return ExitStatus.of(report.status());
     }
   }

@@ -3,6 +3,8 @@ package io.etcdprobe.cli.common;
 import io.etcdprobe.fsync.ProbeException;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -95,9 +97,26 @@ public final class FormatOption {
   public void print(Printing text, Printing json) throws IOException, ProbeException {
     PrintStream out = System.out;
     (isText() ? text : json).to(out);
-    out.flush();
-    if (out.checkError()) {
+    requirePrinted();
+  }
+
+  /**
+   * Flushes a result that was printed to standard output. A write to a pipe fails only when the
+   * reader, such as {@code head}, has stopped reading, so that is no error.
+   *
+   * @throws ProbeException if standard output is closed or full
+   */
+  public static void requirePrinted() throws ProbeException {
+    if (System.out.checkError() && !outputIsPipe()) {
       throw new ProbeException("cannot print the result because standard output is closed or full");
+    }
+  }
+
+  private static boolean outputIsPipe() {
+    try {
+      return Files.readSymbolicLink(Path.of("/proc/self/fd/1")).toString().startsWith("pipe:");
+    } catch (IOException unknown) {
+      return false;
     }
   }
 }

@@ -33,7 +33,6 @@ import io.etcdprobe.watch.kubernetes.Workload;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.DateTimeException;
@@ -139,10 +138,7 @@ public final class ExplainCommand extends ProbeCommand implements KubernetesOpti
       Explanation explanation = explain(given);
       file.write(explanation);
       format.get().print(explanation, style(), ofZone, System.out);
-      if (System.out.checkError() && !outputIsPipe()) {
-        throw new ProbeException(
-            "cannot print the result because standard output is closed or full");
-      }
+      FormatOption.requirePrinted();
       return ExitStatus.of(IncidentSummary.status(explanation));
     } catch (SourceException | AccessException refused) {
       throw new ProbeException(String.valueOf(refused.getMessage()), refused);
@@ -283,18 +279,6 @@ public final class ExplainCommand extends ProbeCommand implements KubernetesOpti
     }
     if (sources.contains(STANDARD_INPUT)) {
       reader.read(System.in, "standard input");
-    }
-  }
-
-  /**
-   * Returns whether standard output is a pipe. A write to a pipe fails only when the reader, such
-   * as {@code head}, has stopped reading. This failure must not change the exit status.
-   */
-  private static boolean outputIsPipe() {
-    try {
-      return Files.readSymbolicLink(Path.of("/proc/self/fd/1")).toString().startsWith("pipe:");
-    } catch (IOException unknown) {
-      return false;
     }
   }
 

@@ -137,7 +137,7 @@ public record PastText(CheckReport present) {
       return report;
     }
     Problem main = problems.isEmpty() ? risks.getFirst() : problems.getFirst();
-    String now = present.status() == Status.OK ? ". It is fine now" : "";
+    String now = present.status() == Status.OK ? ". It is fine now" : ". The present is unknown";
     return lead(report, main.title + now, main.impact, main.next);
   }
 

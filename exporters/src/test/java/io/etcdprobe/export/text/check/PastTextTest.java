@@ -55,11 +55,15 @@ class PastTextTest {
   }
 
   private static CheckReport checkWith(@Nullable MemberLog log, ProcessTotals... totals) {
+    return checkAt(Status.OK, log, totals);
+  }
+
+  private static CheckReport checkAt(Status now, @Nullable MemberLog log, ProcessTotals... totals) {
     CheckReport present =
         new CheckReport(
             Tool.version("test"),
             NOW,
-            Status.OK,
+            now,
             "All 3 members are healthy",
             "",
             List.of(),
@@ -95,6 +99,16 @@ class PastTextTest {
     assertThat(StepText.line(new PastText(onNode).through("http://cp1:9579/", "m1").next()))
         .contains("at a quiet time (on m1): `sudo etcd-probe disk", "See http://cp1:9579/ for")
         .doesNotContain("explain");
+  }
+
+  @Test
+  void saysInTheHeadlineOfAnEarlierProblemThatThePresentIsUnknown() {
+    ProcessTotals[] totals = {member("m1", 600, 30, Map.of()), member("m2", 600, 0, Map.of())};
+
+    assertThat(checkAt(Status.OK, null, totals).headline()).endsWith(". It is fine now");
+    assertThat(checkAt(Status.UNKNOWN, null, totals).headline())
+        .startsWith("m1 failed 30 client requests")
+        .endsWith(". The present is unknown");
   }
 
   @Test

@@ -56,13 +56,17 @@ public final class PutLoad implements AutoCloseable {
         LockSupport.parkNanos(wait);
         wait = at - System.nanoTime();
       }
-      permits.acquire();
+      acquire(permits, 1);
       put(k, permits);
     }
-    if (!permits.tryAcquire(IN_FLIGHT, 30, TimeUnit.SECONDS)) {
-      throw new IllegalStateException("etcd left puts unanswered for 30 s");
-    }
+    acquire(permits, IN_FLIGHT);
     return answered.get() - before;
+  }
+
+  private static void acquire(Semaphore permits, int count) throws InterruptedException {
+    if (!permits.tryAcquire(count, 30, TimeUnit.SECONDS)) {
+      throw new IllegalStateException("etcd left puts unanswered for 30s");
+    }
   }
 
   @SuppressWarnings(
