@@ -455,21 +455,24 @@ public final class ClusterProbe implements AutoCloseable {
   }
 
   /**
-   * Returns the oldest metrics that are still kept of each member, by name. In a short watch, their
-   * counters cover the time from the member's start to the start of the watch.
+   * Returns each member's counters for a look back, by name. If the latest report has a problem,
+   * they are the oldest that are still kept, so that they do not repeat it. Otherwise they are the
+   * latest, because trouble that ended during the watch belongs to the past too.
    */
-  public Map<String, MetricsReading> firstMetrics() {
-    Map<String, MetricsReading> first = new HashMap<>();
+  public Map<String, MetricsReading> pastMetrics() {
+    boolean problem = Finding.worst(latest.findings()).compareTo(Status.WARNING) >= 0;
+    Map<String, MetricsReading> chosen = new HashMap<>();
     Evaluation evaluation = watch.evaluation();
     if (evaluation != null) {
       for (MemberWindow member : evaluation.facts().window().members()) {
-        member.metrics().stream()
-            .flatMap(result -> Stream.ofNullable(result.answer()))
-            .findFirst()
-            .ifPresent(page -> first.put(member.name(), page));
+        (problem ? member.metrics() : member.metrics().reversed())
+            .stream()
+                .flatMap(result -> Stream.ofNullable(result.answer()))
+                .findFirst()
+                .ifPresent(page -> chosen.put(member.name(), page));
       }
     }
-    return first;
+    return chosen;
   }
 
   /** Returns whether the latest report is the first verdict or a later one. */

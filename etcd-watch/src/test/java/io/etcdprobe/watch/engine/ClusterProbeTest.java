@@ -8,7 +8,9 @@ import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.MemberInfo;
+import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.client.access.Access;
@@ -22,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
@@ -48,8 +51,8 @@ class ClusterProbeTest {
     return verdict(duration, () -> {});
   }
 
-  /** Watches through m1, and runs {@code meanwhile} before it waits for the verdict. */
-  private WatchReport verdict(@Nullable Duration duration, Runnable meanwhile) throws Exception {
+  /** Starts to watch through m1. */
+  private ClusterProbe probe() {
     List.of("1", "2", "3").forEach(this::member);
     WatchOptions options =
         new WatchOptions(
@@ -58,9 +61,13 @@ class ClusterProbeTest {
             new Canary("key", true),
             true,
             null);
-    try (ClusterProbe probe =
-        new ClusterProbe.Builder(clock, options, url -> member(url.getHost().substring(1)))
-            .start()) {
+    return new ClusterProbe.Builder(clock, options, url -> member(url.getHost().substring(1)))
+        .start();
+  }
+
+  /** Runs {@code meanwhile} before it waits for the verdict. */
+  private WatchReport verdict(@Nullable Duration duration, Runnable meanwhile) throws Exception {
+    try (ClusterProbe probe = probe()) {
       FutureTask<WatchReport> verdict =
           new FutureTask<>(() -> probe.awaitVerdict(duration, () -> false));
       clock.start(Thread.ofVirtual(), verdict);
@@ -134,6 +141,26 @@ class ClusterProbeTest {
     assertThat(seconds).isGreaterThanOrEqualTo(10);
     // A whole burst would add nine requests.
     assertThat((long) member("2").metricsReads).isLessThan(seconds + 6);
+  }
+
+  @Test
+  void looksBackFromTheEndOfAWatchThatFoundNoProblem() throws Exception {
+    try (ClusterProbe probe = probe()) {
+      clock.run(2 * SECOND);
+      probe.evaluate();
+      long before = fsyncs(probe);
+      clock.run(3 * SECOND);
+
+      assertThat(probe.evaluate().findings()).isEmpty();
+      assertThat(fsyncs(probe)).isGreaterThan(before);
+    } finally {
+      clock.run(0);
+    }
+  }
+
+  private static long fsyncs(ClusterProbe probe) {
+    MetricsReading page = Objects.requireNonNull(probe.pastMetrics().get("m1"));
+    return Objects.requireNonNull(page.histogram(EtcdMetric.WAL_FSYNC)).count();
   }
 
   @Test

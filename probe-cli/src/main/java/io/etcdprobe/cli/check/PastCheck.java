@@ -69,7 +69,7 @@ record PastCheck(
   /** Adds the earlier problems and the members at risk to a result. */
   CheckReport lookBack(CheckReport present, ClusterProbe probe) throws InterruptedException {
     WatchReport all = probe.latest();
-    Map<String, MetricsReading> metrics = probe.firstMetrics();
+    Map<String, MetricsReading> metrics = probe.pastMetrics();
     List<ProcessTotals> totals = new ArrayList<>();
     Map<String, String> names = new HashMap<>();
     String localId = "";

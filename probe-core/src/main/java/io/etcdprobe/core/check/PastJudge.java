@@ -55,7 +55,7 @@ public record PastJudge(History history, LookbackPeriod period) {
   /**
    * Combines the history, the log and the counters.
    *
-   * @param totals the counters of the members, as they were when the check began
+   * @param totals the counters of the members, without a problem of the present
    * @param members the size of the cluster
    * @param log the local member's log; null if there is no local member
    * @param risks the members at risk, from {@link #risks}

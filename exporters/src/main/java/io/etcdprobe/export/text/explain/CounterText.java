@@ -18,7 +18,9 @@ public final class CounterText {
     String age = uptime == null ? "" : LatencyText.span(uptime);
     String during = uptime == null ? " since it started" : " in " + age + " of uptime";
     long count = problem.count();
-    return problem.totals().member()
+    return (problem.kind() == CountedProblem.Kind.ELECTIONS
+            ? "The cluster"
+            : problem.totals().member())
         + switch (problem.kind()) {
           case DISK_STALLS -> ": disk stalled " + times(count) + during;
           case SLOW_FSYNCS -> ": disk was slow for " + Plural.of(count, "fsync") + during;
@@ -28,7 +30,7 @@ public final class CounterText {
                   + age
                   + " ago, too many for a quorum";
           case SLOW_TO_PEERS -> " was slow to respond to all its peers at least once" + during;
-          case ELECTIONS -> " saw " + Plural.of(count, "unplanned leader change") + during;
+          case ELECTIONS -> " had " + Plural.of(count, "unplanned leader change") + during;
           case LOST_LEADER -> " lost contact with the leader " + times(count) + during;
           case DISCONNECTS ->
               " lost its connection to " + problem.peer() + " " + times(count) + during;
@@ -44,6 +46,7 @@ public final class CounterText {
       case RESTARTED_TOGETHER -> "a member that kept running lost them and failed client requests";
       case SLOW_TO_PEERS ->
           "every peer measured round trips of over 200ms to " + member + ", which measured none";
+      case LOST_LEADER -> "only " + member + " counted that, and a quorum kept its leader";
       case DISK_STALLS ->
           member
               + " counted, without dates: "

@@ -165,7 +165,7 @@ public record ProcessTotals(
   @JsonProperty(access = READ_ONLY)
   public String text() {
     List<String> parts = new ArrayList<>();
-    if (fdatasyncs != null) {
+    if (fdatasyncs != null && fdatasyncs.slow > 0) {
       parts.add(fdatasyncs.text("fdatasyncs"));
     }
     if (commits != null && commits.slow > 0) {
@@ -182,7 +182,9 @@ public record ProcessTotals(
     add(parts, failedProposals, "failed proposal");
     add(parts, lateHeartbeats, "late heartbeat");
     add(parts, slowApplies, "slow request");
-    return String.join("; ", parts);
+    return parts.isEmpty() && fdatasyncs != null
+        ? fdatasyncs.text("fdatasyncs")
+        : String.join("; ", parts);
   }
 
   private static void add(List<String> parts, @Nullable Long count, String what) {

@@ -117,6 +117,8 @@ public final class SettledVerdict {
     long stalled = distance + timing.lateHeartbeatNanos();
     // The second response needs no new connection, so a cold JVM does not explain a long wait.
     return member.raft().get(1).nanos() < stalled
+        // The result shows the latest read, so nothing excuses that one.
+        && member.canary().linearizable().getLast().nanos() < distance + timing.heartbeatNanos()
         && within(member.raft(), distance + Thresholds.VERY_LATE_NANOS, stalled, facts)
         && within(member.canary().linearizable(), slow, stalled, facts)
         && within(member.canary().puts(), slow, stalled, facts);

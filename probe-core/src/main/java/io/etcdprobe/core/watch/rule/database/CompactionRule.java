@@ -54,8 +54,8 @@ public final class CompactionRule implements Rule {
     return List.of(
         Suspicion.of(Finding.CLUSTER, Cause.NOT_COMPACTED, severity)
             .text(
-                ("the database keeps all %d revisions (%s), so it will grow until it reaches its"
-                        + " quota")
+                ("no compaction has run yet, so the database keeps all %d revisions (%s). Unless"
+                        + " one is scheduled, it will reach its quota")
                     .formatted((long) revision, ValueText.bytes(inUse)))
             .evidence("revision", revision, EtcdMetric.REVISION)
             .evidence("db_in_use_bytes", inUse, EtcdMetric.DB_IN_USE));
