@@ -113,7 +113,7 @@ class CounterJudgeTest {
 
     assertThat(CounterJudge.judge(List.of(totals), 1, LookbackPeriod.DEFAULT))
         .containsExactly(new CountedProblem(Kind.DISK_STALLS, null, 1, true, totals));
-    assertThat(totals.text()).contains("0 of 50 fdatasyncs", "1 WAL write took over 1s");
+    assertThat(totals.text()).isEqualTo("1 WAL write took over 1s");
   }
 
   @Test
