@@ -97,7 +97,8 @@ public final class ProbeProcess {
         .until(() -> withoutSteal(arguments), result -> result.status() == 0);
   }
 
-  private static Result withoutSteal(String... arguments) throws IOException, InterruptedException {
+  /** Runs a command with {@link #inside}, and again with steal hidden if it reports any. */
+  public static Result withoutSteal(String... arguments) throws IOException, InterruptedException {
     Result result = inside(arguments);
     if (!result.text().contains("CPU steal is")) {
       return result;

@@ -32,9 +32,13 @@ class CheckIT {
   @Test
   void printsTheChecklistOfAHealthyClusterOnOneScreen() throws Exception {
     EtcdBuild.onPath().require();
+    String endpoints = "--endpoints=" + EtcdCluster.shared(EtcdBuild.onPath()).url(0);
+    // On a busy machine, a slow read can leave the network unmeasured although the result is OK.
     Result result =
-        ProbeProcess.onceHealthy(
-            "check", "--since=3s", "--endpoints=" + EtcdCluster.shared(EtcdBuild.onPath()).url(0));
+        Waits.await("an OK without slow requests")
+            .until(
+                () -> ProbeProcess.withoutSteal("check", "--since=3s", endpoints),
+                each -> each.status() == 0 && !each.text().contains("while requests are slow"));
 
     assertThat(result.out()).startsWith("OK  ");
     assertThat(result.text())
