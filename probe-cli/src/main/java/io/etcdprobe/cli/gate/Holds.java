@@ -222,7 +222,7 @@ public final class Holds implements AutoCloseable {
         out.println(OneLine.of("not released: " + hold.text()));
         return ExitStatus.CRITICAL;
       }
-      answer(keys.getFirst().revoke(entry.lease()));
+      answer(anywhere(key -> key.revoke(entry.lease())));
       out.println(OneLine.of("released the hold for " + hold.name()));
       return ExitStatus.OK;
     } catch (HoldException failed) {
