@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
 import org.awaitility.core.TerminalFailureException;
 
@@ -89,31 +88,11 @@ public final class ProbeProcess {
   /**
    * Runs a command with {@link #inside} repeatedly until it exits with 0, and returns that result.
    * Use it to check a healthy cluster. Retries are needed because a busy machine delays the
-   * members, and the check correctly reports those delays. CPU steal can last for minutes, so it is
-   * {@linkplain HiddenSteal hidden}.
+   * members, and the check correctly reports those delays.
    */
   public static Result onceHealthy(String... arguments) {
     return Waits.await("the cluster is reported OK")
-        .until(() -> withoutSteal(arguments), result -> result.status() == 0);
-  }
-
-  /** Runs a command with {@link #inside}, and again with steal hidden if it reports any. */
-  public static Result withoutSteal(String... arguments) throws IOException, InterruptedException {
-    Result result = inside(arguments);
-    if (!result.text().contains("CPU steal is")) {
-      return result;
-    }
-    Path scratch = Files.createTempDirectory("etcd-probe-test");
-    try (HiddenSteal steal = new HiddenSteal(scratch)) {
-      return start(scratch, steal.prefix(), arguments).await();
-    } finally {
-      try (Stream<Path> files = Files.list(scratch)) {
-        for (Path file : files.toList()) {
-          Files.delete(file);
-        }
-      }
-      Files.delete(scratch);
-    }
+        .until(() -> inside(arguments), result -> result.status() == 0);
   }
 
   /**

@@ -62,6 +62,7 @@ class VerifyIT {
     script(clone.resolve("build/newer-peers"), "");
     script(clone.resolve("build/unpack-test-tools"), "");
     script(clone.resolve("build/test-times"), "echo no times");
+    script(clone.resolve("build/without-steal"), "exec \"$@\"");
     Files.copy(
         SOURCE.resolve("build/install-test-tools"), clone.resolve("build/install-test-tools"));
     script(path.resolve("mvn"), "echo '[INFO] BUILD SUCCESS'");

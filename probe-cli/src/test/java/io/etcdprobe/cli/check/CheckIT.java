@@ -37,7 +37,7 @@ class CheckIT {
     Result result =
         Waits.await("an OK without slow requests")
             .until(
-                () -> ProbeProcess.withoutSteal("check", "--since=3s", endpoints),
+                () -> ProbeProcess.inside("check", "--since=3s", endpoints),
                 each -> each.status() == 0 && !each.text().contains("while requests are slow"));
 
     assertThat(result.out()).startsWith("OK  ");

@@ -2,7 +2,6 @@ package io.etcdprobe.cli.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.cli.HiddenSteal;
 import io.etcdprobe.cli.Namespaces;
 import io.etcdprobe.cli.ProbeProcess;
 import io.etcdprobe.cli.ProbeProcess.Result;
@@ -19,7 +18,6 @@ import io.etcdprobe.testing.EtcdMember;
 import io.etcdprobe.testing.MemoryDirectory;
 import io.etcdprobe.testing.Require;
 import io.etcdprobe.testing.Waits;
-import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -27,7 +25,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -103,14 +100,11 @@ class LookbackIT {
   }
 
   /** Repeats a check while it sees a problem in the present, which a busy machine can cause. */
-  private Result onceFine(List<String> prefix, String... arguments) throws IOException {
-    try (HiddenSteal steal = new HiddenSteal(scratch)) {
-      List<String> all = Stream.concat(steal.prefix().stream(), prefix.stream()).toList();
-      return Waits.await("the present is fine")
-          .until(
-              () -> ProbeProcess.start(scratch, all, arguments).await(),
-              result -> result.status() == 0 || result.text().contains("It is fine now"));
-    }
+  private Result onceFine(List<String> prefix, String... arguments) {
+    return Waits.await("the present is fine")
+        .until(
+            () -> ProbeProcess.start(scratch, prefix, arguments).await(),
+            result -> result.status() == 0 || result.text().contains("It is fine now"));
   }
 
   @ParameterizedTest

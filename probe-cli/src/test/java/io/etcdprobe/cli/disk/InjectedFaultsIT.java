@@ -3,7 +3,6 @@ package io.etcdprobe.cli.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.etcdprobe.cli.HiddenSteal;
 import io.etcdprobe.cli.ProbeProcess;
 import io.etcdprobe.cli.ProbeProcess.Result;
 import io.etcdprobe.testing.Concurrent;
@@ -72,21 +71,14 @@ class InjectedFaultsIT {
   @ResourceLock(Concurrent.MACHINE)
   @Test
   void warnsAboutStallAndExplainsItsImpact() throws Exception {
-    Result result;
-    try (HiddenSteal steal = new HiddenSteal(scratch)) {
-      List<String> prefix = new ArrayList<>(steal.prefix());
-      prefix.addAll(Strace.injecting("fdatasync:delay_exit=300000:when=100"));
-      result =
-          ProbeProcess.start(
-                  scratch,
-                  prefix,
-                  "disk",
-                  "-v",
-                  "--duration=6s",
-                  "--warmup=500ms",
-                  directory.toString())
-              .await();
-    }
+    Result result =
+        strace(
+                "fdatasync:delay_exit=300000:when=100",
+                "-v",
+                "--duration=6s",
+                "--warmup=500ms",
+                directory.toString())
+            .await();
 
     // The injected fault stalls each of the four writer threads once. If other work keeps the disk
     // busy, these take longer, there are real stalls too, and the result may be critical.
