@@ -48,6 +48,7 @@ final class LibC {
   static final Function UNLINKAT = new Function("unlinkat");
   static final Function RENAMEAT = new Function("renameat");
   static final Function CLOSE = new Function("close");
+  static final Function WRITE = new Function("write");
   static final Function PWRITE = new Function("pwrite");
   static final Function FSYNC = new Function("fsync");
   static final Function FTRUNCATE = new Function("ftruncate");
@@ -202,6 +203,11 @@ final class LibC {
             FunctionDescriptor.of(ADDRESS),
             Linker.Option.critical(false));
 
+    static {
+      // The first call links the call site, which can overwrite errno too.
+      errnoNow();
+    }
+
     private Measured() {}
 
     /**
@@ -209,8 +215,8 @@ final class LibC {
      * not save errno itself.
      *
      * <p>In rare cases the JVM pauses the thread just as the call returns. The value may then come
-     * from another call. Callers therefore treat an error number that makes no sense for their call
-     * as an I/O error.
+     * from another call. Callers therefore distrust an error number that makes no sense for their
+     * call.
      */
     static int errnoNow() {
       try {

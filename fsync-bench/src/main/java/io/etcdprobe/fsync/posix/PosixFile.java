@@ -65,7 +65,10 @@ public final class PosixFile implements AutoCloseable {
       } catch (Throwable thrown) {
         throw LibC.impossible(thrown);
       }
-      written += checkedPlain("write", result);
+      if (result < 0) {
+        throw writeFailure(rest, length - written);
+      }
+      written += result;
       if (written < length) {
         rest = buffer.asSlice(written);
       }
@@ -98,7 +101,12 @@ public final class PosixFile implements AutoCloseable {
     } catch (Throwable thrown) {
       throw LibC.impossible(thrown);
     }
-    checkedPlain("fdatasync", result);
+    if (result < 0) {
+      // Linux reports a failed writeback only once, so a second call would not tell the reason.
+      int errno = LibC.Measured.errnoNow();
+      throw new PosixException(
+          "fdatasync", name, Errno.canComeFromADisk(errno) ? errno : Errno.EIO.number());
+    }
   }
 
   /** Makes data and metadata durable. */
@@ -234,12 +242,16 @@ public final class PosixFile implements AutoCloseable {
     return new PosixException(call, name, LibC.errno(state));
   }
 
-  private long checkedPlain(String call, long result) throws PosixException {
-    if (result >= 0) {
-      return result;
-    }
+  /**
+   * Describes the write that has just failed. If the JVM has overwritten errno, this repeats the
+   * write with a call that saves errno.
+   */
+  private PosixException writeFailure(MemorySegment buffer, long length) {
     int errno = LibC.Measured.errnoNow();
-    throw new PosixException(
-        call, name, Errno.canComeFromADisk(errno) ? errno : Errno.EIO.number());
+    if (!Errno.canComeFromADisk(errno)
+        && LibC.WRITE.call(state, descriptor, buffer.address(), length) < 0) {
+      return failure("write");
+    }
+    return new PosixException("write", name, errno);
   }
 }
