@@ -57,6 +57,42 @@ class BuildScriptsIT {
   }
 
   @Test
+  void summaryEndsWithTheMessageOfAFailedTestInOneLine(@TempDir Path clone) throws Exception {
+    Path script = Files.createDirectory(clone.resolve("build")).resolve("test-times");
+    Files.copy(Path.of("../build/test-times"), script);
+    Files.createDirectories(clone.resolve("m/target/surefire-reports"));
+    Files.writeString(
+        Files.createDirectories(clone.resolve("m/target/failsafe-reports")).resolve("TEST-a.xml"),
+        """
+        <testsuite name="a.DiskIT" time="2.0">
+          <testcase name="warns" classname="a.DiskIT" time="2.0">
+            <failure message="&#10;Expecting:&#10;  &quot;OK&quot;&#10;to warn" type="Error">
+        """);
+
+    assertThat(Tool.run("/bin/sh", script.toString()).output())
+        .contains("1 integration tests in 1 classes took 2 s: 1 failed")
+        .endsWith("failed DiskIT.warns: Expecting: \"OK\" to warn\n");
+  }
+
+  @Test
+  void passesOnTheStatusOfACommandThatSeesCurrentCpuTimesWithoutSteal() throws Exception {
+    Require.root();
+    Require.programs("perl", "unshare");
+
+    Tool.Result result =
+        Tool.run(
+            "../build/without-steal",
+            "sh",
+            "-c",
+            "first=$(head -n 1 /proc/stat);"
+                + " until [ \"$(head -n 1 /proc/stat)\" != \"$first\" ]; do sleep 0.01; done;"
+                + " head -n 1 /proc/stat; findmnt -n -o TARGET /proc/stat; exit 7");
+
+    assertThat(result.output()).containsPattern("^cpu( +\\d+){7} 0 .*\n/proc/stat\n");
+    assertThat(result.status()).isEqualTo(7);
+  }
+
+  @Test
   void skipsDownloadWhenEtcdAndPrometheusAreAlreadyPresent(@TempDir Path directory)
       throws Exception {
     Files.createDirectory(directory.resolve("etcd-3.5.30"));
