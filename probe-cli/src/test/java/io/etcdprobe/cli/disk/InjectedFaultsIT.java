@@ -3,9 +3,11 @@ package io.etcdprobe.cli.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.etcdprobe.cli.LoopDisk;
 import io.etcdprobe.cli.ProbeProcess;
 import io.etcdprobe.cli.ProbeProcess.Result;
 import io.etcdprobe.testing.Concurrent;
+import io.etcdprobe.testing.MemoryDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -108,14 +110,20 @@ class InjectedFaultsIT {
 
   @ResourceLock(Concurrent.MACHINE)
   @Test
-  void reportsCriticalWhenDiskStallsLongerThanElectionTimeout() throws Exception {
-    Result result = strace("fdatasync:delay_exit=1200000:when=100").await();
+  void reportsCriticalWhenDiskStallsLongerThanElectionTimeout(
+      @TempDir(factory = MemoryDirectory.class) Path memory) throws Exception {
+    Result result;
+    // The advice is different for a disk that is shared, or slow between its stalls.
+    try (LoopDisk disk = LoopDisk.create(memory, 1L << 30)) {
+      directory = disk.mountExt4(scratch.resolve("volume"), "noinit_itable");
+      result = strace("fdatasync:delay_exit=1200000:when=100").await();
+    }
 
-    assertThat(result.status()).isEqualTo(2);
-    assertThat(result.text()).contains("long enough to trigger an election");
     assertThat(result.text())
-        .containsSubsequence("Replace this disk", "--heartbeat-interval=")
+        .containsSubsequence(
+            "long enough to trigger an election", "Replace this disk", "--heartbeat-interval=")
         .doesNotContain("per day");
+    assertThat(result.status()).isEqualTo(2);
   }
 
   @Concurrent
