@@ -47,7 +47,11 @@ public enum PeerReachability {
    * Returns the reachability of an unwatched member, based on the other members' recent responses.
    */
   public static PeerReachability of(MemberInfo unwatched, ClusterWindow cluster) {
-    return of(unwatched.id(), cluster.nowNanos() - 2 * Thresholds.WRITES_WITHIN_NANOS, cluster);
+    return of(unwatched.id(), cluster);
+  }
+
+  static PeerReachability of(String id, ClusterWindow cluster) {
+    return of(id, cluster.nowNanos() - 2 * Thresholds.WRITES_WITHIN_NANOS, cluster);
   }
 
   private static PeerReachability of(String member, long since, ClusterWindow cluster) {

@@ -37,6 +37,8 @@ public record Quorum(int voters, int needed, int serving, boolean known) {
     boolean answers =
         Lookback.fresh(member.raft(), cluster.nowNanos()) != null
             || Lookback.accessDenied(member.raft(), cluster.nowNanos())
+            // Until its first request ends, a member counts as it did before it was watched.
+            || (member.raft().isEmpty() && reached(member.id(), cluster))
             || (facts.unreachable() != null
                 && PeerReachability.quorumWorksWithout(member, cluster)
                 && PeerReachability.of(member, cluster) == PeerReachability.REACHED);
@@ -44,9 +46,11 @@ public record Quorum(int voters, int needed, int serving, boolean known) {
   }
 
   private static boolean serves(MemberInfo member, ClusterWindow cluster) {
-    return !member.learner()
-        && PeerReachability.of(member, cluster) == PeerReachability.REACHED
-        && writes(member.id(), cluster);
+    return !member.learner() && reached(member.id(), cluster) && writes(member.id(), cluster);
+  }
+
+  private static boolean reached(String id, ClusterWindow cluster) {
+    return PeerReachability.of(id, cluster) == PeerReachability.REACHED;
   }
 
   private static boolean writes(String id, ClusterWindow cluster) {

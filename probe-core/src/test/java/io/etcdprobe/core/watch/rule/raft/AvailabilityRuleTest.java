@@ -47,6 +47,18 @@ class AvailabilityRuleTest {
         });
   }
 
+  @ParameterizedTest
+  @CsvSource({"1, 2 of 3 members are available", "0, 1 of 3 members are available"})
+  void countsAMemberByItsPeersUntilItsFirstRequestEnds(double connections, String expected) {
+    Samples leader =
+        Samples.leader().byLabel(EtcdMetric.ACTIVE_PEERS, Map.of("m2", connections, "m3", 0.0));
+
+    List<Suspicion> found =
+        judge(leader.healthy(10), Samples.follower("m2"), neverResponding("m3", 10));
+
+    assertThat(found).singleElement().satisfies(down -> assertThat(down.text()).contains(expected));
+  }
+
   @Test
   void saysOnlyOnceHowManyMembersAreLeft() {
     List<Suspicion> found =
