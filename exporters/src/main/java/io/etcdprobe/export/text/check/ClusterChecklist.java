@@ -369,10 +369,11 @@ public record ClusterChecklist(WatchReport watch) {
     if (responding().allMatch(member -> member.errors().containsKey("raft-status"))) {
       return new Item(Topic.CPU, null, "not visible from here (no access to /debug/vars)");
     }
-    List<Finding> late =
-        watch.findings().stream().filter(found -> found.cause() == Cause.UNRESPONSIVE).toList();
     List<Finding> unexplained =
-        late.stream().filter(found -> found.severity() != Severity.INFO).toList();
+        watch.findings().stream()
+            .filter(
+                found -> found.cause() == Cause.UNRESPONSIVE && found.severity() != Severity.INFO)
+            .toList();
     if (!unexplained.isEmpty()) {
       return new Item(Topic.CPU, null, "not ruled out for " + members(unexplained));
     }
@@ -381,9 +382,7 @@ public record ClusterChecklist(WatchReport watch) {
     return new Item(
         Topic.CPU,
         OK,
-        (late.isEmpty() && about(Topic.CPU, watch.findings()).isEmpty()
-                ? "no pauses"
-                : "no long pauses")
+        "no long pauses"
             + (steal == null
                 ? "; steal not visible from here"
                 : ", " + ValueText.percent(steal) + " steal on this node"));

@@ -115,7 +115,7 @@ public record StallSeverity(
           + limit
           + ")";
     }
-    return (stalls.led ? "which delays heartbeats" : "which would delay a leader's heartbeats")
+    return (stalls.led ? "which delays heartbeats" : "which would delay heartbeats if it led")
         + " (elections start at "
         + limit
         + ")";

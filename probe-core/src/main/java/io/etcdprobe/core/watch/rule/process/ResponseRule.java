@@ -63,10 +63,7 @@ public final class ResponseRule implements MemberRule {
 
   private static Suspicion late(MemberWindow member, long nanos) {
     return Suspicion.of(member, Cause.UNRESPONSIVE, Severity.WARNING)
-        .text(
-            "responses that need no disk are "
-                + ValueText.nanos(nanos)
-                + " late on this member only")
+        .text("it alone responds " + ValueText.nanos(nanos) + " late, even without disk access")
         .evidence("median_lateness_seconds", nanos / 1e9, "/debug/vars")
         .after(Thresholds.CONFIRM_NANOS);
   }
