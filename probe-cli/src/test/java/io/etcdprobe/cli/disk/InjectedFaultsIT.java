@@ -146,6 +146,16 @@ class InjectedFaultsIT {
     FaultsIT.oneLine(result, "the disk quota in " + directory + " was exhausted after");
   }
 
+  /** A pause of the JVM can leave EAGAIN in errno, whatever the reason of the failure was. */
+  @Concurrent
+  @Test
+  void doesNotBlameTheDiskForAWriteErrorThatNoDiskReturns() throws Exception {
+    Result result = strace("write:error=EAGAIN:when=60+").await();
+
+    assertThat(result.out() + result.err()).doesNotContain("EIO", "Replace the disk");
+    FaultsIT.oneLine(result, "cannot measure in " + directory);
+  }
+
   /** Simulates a file system that does not support locks, such as NFS without its lock service. */
   @Concurrent
   @Test
