@@ -7,6 +7,7 @@ import io.etcdprobe.lab.campaign.Case;
 import io.etcdprobe.lab.campaign.Tally;
 import io.etcdprobe.lab.campaign.Violation;
 import io.etcdprobe.lab.deploy.Tool;
+import io.etcdprobe.testing.Concurrent;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.MemoryDirectory;
 import io.etcdprobe.testing.Require;
@@ -25,6 +26,7 @@ class CampaignIT {
    * The seeds draw a leader that is down, a healthy cluster with TLS and authentication, and a disk
    * that hung for 8s.
    */
+  @Concurrent
   @ParameterizedTest
   @ValueSource(ints = {109, 216, 599})
   @Timeout(value = 5, unit = TimeUnit.MINUTES)

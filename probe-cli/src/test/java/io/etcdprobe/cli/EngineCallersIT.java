@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.etcdprobe.cli.ProbeProcess.Result;
 import io.etcdprobe.cli.common.ExitStatus;
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.testing.EtcdCluster;
 import io.etcdprobe.testing.FreePorts;
+import io.etcdprobe.testing.MemoryDirectory;
 import io.etcdprobe.watch.client.access.Access;
 import io.etcdprobe.watch.engine.ClusterProbe;
 import java.net.URI;
@@ -29,7 +31,8 @@ class EngineCallersIT {
     QUORUM_IS_LOST
   }
 
-  @TempDir Path scratch;
+  @TempDir(factory = MemoryDirectory.class)
+  Path scratch;
 
   @ParameterizedTest
   @CsvSource({
@@ -74,7 +77,8 @@ class EngineCallersIT {
 
         try (ClusterProbe probe =
             ClusterProbe.at(List.of(URI.create(cluster.url(0))), Access.PLAIN).start()) {
-          assertThat(probe.awaitVerdict().status()).isEqualTo(expected);
+          WatchReport report = probe.awaitVerdict();
+          assertThat(report.status()).as("%s", report.findings()).isEqualTo(expected);
         }
         for (Future<Result> command : commands) {
           assertThat(command.get().status())

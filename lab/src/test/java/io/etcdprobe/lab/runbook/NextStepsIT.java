@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.fail;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.etcdprobe.testing.Concurrent;
 import io.etcdprobe.testing.MemoryDirectory;
 import io.etcdprobe.testing.Programs;
 import io.etcdprobe.testing.Require;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * Injects a fault into three plain members with TLS, follows what {@code check} prints under Next,
@@ -106,6 +108,7 @@ class NextStepsIT extends ThreeNodes {
     }
   }
 
+  @Concurrent
   @Test
   void clearsNospace() throws Exception {
     start();
@@ -115,6 +118,7 @@ class NextStepsIT extends ThreeNodes {
     follow("", _ -> {}, this::assertHealthy);
   }
 
+  @Concurrent
   @Test
   void shrinksAFragmentedDatabaseNearItsQuota() throws Exception {
     start();
@@ -129,6 +133,7 @@ class NextStepsIT extends ThreeNodes {
     follow("", _ -> {}, this::assertHealthy);
   }
 
+  @Concurrent
   @Test
   void endsAnEventFlood() throws Exception {
     start();
@@ -155,6 +160,7 @@ class NextStepsIT extends ThreeNodes {
   }
 
   /** Only the user's own CA can issue these certificates, so Next has to name each file. */
+  @Concurrent
   @Test
   void renewsAllFourCertificates() throws Exception {
     start();
@@ -179,6 +185,7 @@ class NextStepsIT extends ThreeNodes {
         });
   }
 
+  @Concurrent
   @Test
   void startsAMemberWithABadFlag() throws Exception {
     start();
@@ -189,6 +196,7 @@ class NextStepsIT extends ThreeNodes {
     follow("should run", _ -> {}, this::assertHealthy);
   }
 
+  @Concurrent
   @Test
   void replacesAMemberThatLostItsData() throws Exception {
     start();
@@ -210,6 +218,7 @@ class NextStepsIT extends ThreeNodes {
         this::assertHealthy);
   }
 
+  @Concurrent
   @Test
   void recoversFromALostQuorum() throws Exception {
     start();
@@ -233,6 +242,7 @@ class NextStepsIT extends ThreeNodes {
         this::assertHealthy);
   }
 
+  @ResourceLock(Concurrent.MACHINE)
   @Test
   void stopsANoisyNeighbor() throws Exception {
     startWithSimulatedDisk();
@@ -257,6 +267,7 @@ class NextStepsIT extends ThreeNodes {
   }
 
   /** Nothing can repair the disk, so clients that have all endpoints must stop waiting for it. */
+  @Concurrent
   @Test
   void protectsClientsFromAHangingDisk() throws Exception {
     startWithSimulatedDisk();

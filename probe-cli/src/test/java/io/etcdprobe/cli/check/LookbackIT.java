@@ -12,6 +12,7 @@ import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.RecordedFinding;
 import io.etcdprobe.core.watch.history.RecordedIncident;
 import io.etcdprobe.export.json.DocumentType;
+import io.etcdprobe.testing.Concurrent;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdCluster;
 import io.etcdprobe.testing.EtcdMember;
@@ -39,6 +40,7 @@ class LookbackIT {
   @TempDir(factory = MemoryDirectory.class)
   Path data;
 
+  @Concurrent
   @ParameterizedTest
   @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
   void reportsAStallThatIsOverButLeavesMonitorsInThePresent(EtcdBuild build) throws Exception {
@@ -107,6 +109,7 @@ class LookbackIT {
             result -> result.status() == 0 || result.text().contains("It is fine now"));
   }
 
+  @Concurrent
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void quotesWhyAPodExitsWhetherOrNotItEverHadData(boolean hasData) throws Exception {
@@ -139,6 +142,7 @@ class LookbackIT {
     assertThat(explained.err()).contains("/var/log/pods/kube-system_etcd-");
   }
 
+  @Concurrent
   @Test
   void explainSaysWhatToPassOnAMachineWithoutEtcd() throws Exception {
     Files.createDirectory(scratch.resolve("var"));
@@ -153,6 +157,7 @@ class LookbackIT {
     assertThat(result.status()).isEqualTo(3);
   }
 
+  @Concurrent
   @Test
   void usesTheHistoryOfADeadMemberWhoseDataItCannotFind() throws Exception {
     Files.createDirectory(scratch.resolve("etc"));
@@ -182,6 +187,7 @@ class LookbackIT {
         .startsWith("CRITICAL m1: member down");
   }
 
+  @Concurrent
   @Test
   void testsTheDiskOfTheDataDirectoryBeforeItExists() throws Exception {
     Files.createDirectory(scratch.resolve("etc"));
@@ -195,6 +201,7 @@ class LookbackIT {
     assertThat(onNode("disk", "/var/lib/typo").err()).contains("/var/lib/typo does not exist");
   }
 
+  @Concurrent
   @Test
   void warnsAboutAnotherMembersCrashButNotAboutItsCleanRestart() throws Exception {
     Require.root();
@@ -223,6 +230,7 @@ class LookbackIT {
     }
   }
 
+  @Concurrent
   @Test
   void rejectsAPeriodForAMonitor() {
     assertThat(ProbeProcess.inside("check", "--format=nagios", "--since=1h").out())
@@ -235,6 +243,7 @@ class LookbackIT {
     return ProbeProcess.start(scratch, Namespaces.node(scratch), arguments).await();
   }
 
+  @Concurrent
   @Test
   void doesNotBlameTheMemberWhosePeersHung() throws Exception {
     Require.root();

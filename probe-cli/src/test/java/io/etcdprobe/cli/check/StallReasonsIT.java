@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.etcdprobe.cli.LoopDisk;
 import io.etcdprobe.cli.ProbeProcess;
 import io.etcdprobe.cli.ProbeProcess.Result;
+import io.etcdprobe.testing.Concurrent;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdMember;
 import io.etcdprobe.testing.MemoryDirectory;
@@ -61,6 +62,7 @@ class StallReasonsIT {
     }
   }
 
+  @Concurrent
   @Test
   void namesAStopSignalEvenWithoutCapabilities() throws Exception {
     member.halt();
@@ -68,6 +70,7 @@ class StallReasonsIT {
     isExplainedAndFixed(member.name() + ": etcd was stopped by a signal");
   }
 
+  @Concurrent
   @Test
   void namesAFrozenFileSystemOnlyIfItCanSeeTheCall() throws Exception {
     run("fsfreeze", "--freeze", mount.toString());
@@ -78,12 +81,14 @@ class StallReasonsIT {
     isExplainedAndFixed("because the file system was frozen");
   }
 
+  @Concurrent
   @Test
   void namesAnIoLimit() throws Exception {
     limit("blkio", "blkio.throttle.write_iops_device", device + " 4", device + " 0");
     isExplainedAndFixed("because etcd hit its I/O limit of 4 writes/s");
   }
 
+  @Concurrent
   @Test
   void namesACpuLimit() throws Exception {
     Path group = limit("cpu", "cpu.cfs_period_us", "500000", "100000");
@@ -92,6 +97,7 @@ class StallReasonsIT {
     isExplainedAndFixed("etcd hit its CPU limit of 0.002 CPUs");
   }
 
+  @Concurrent
   @Test
   void namesAFrozenCgroup() throws Exception {
     limit("freezer", "freezer.state", "FROZEN", "THAWED");
