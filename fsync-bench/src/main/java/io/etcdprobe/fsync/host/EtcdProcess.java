@@ -68,6 +68,12 @@ public final class EtcdProcess {
   private static final Pattern SEGMENT = Pattern.compile("[0-9a-f]{16}-[0-9a-f]{16}\\.wal");
 
   /**
+   * The end of the first segment's path while a new member creates its WAL. etcd renames that
+   * directory soon after (server/storage/wal/wal.go, Create).
+   */
+  private static final String NEW_WAL = ".tmp/0000000000000000-0000000000000000.wal";
+
+  /**
    * Matches a local address of the network namespace in /proc/net/fib_trie (net/ipv4/fib_trie.c).
    */
   private static final Pattern LOCAL_ROUTE = Pattern.compile("-- ([0-9.]+)\n +/32 host LOCAL");
@@ -243,7 +249,9 @@ public final class EtcdProcess {
         String target = target(file);
         if (target.endsWith(DATABASE)) {
           data = target.substring(0, target.lastIndexOf('/'));
-        } else if (target.startsWith("/") && SEGMENT.matcher(fileName(target)).matches()) {
+        } else if (target.startsWith("/")
+            && SEGMENT.matcher(fileName(target)).matches()
+            && !target.endsWith(NEW_WAL)) {
           wal = target.substring(0, target.lastIndexOf('/') + 1);
         }
         if (data != null && wal != null) {

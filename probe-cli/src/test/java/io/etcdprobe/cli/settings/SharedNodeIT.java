@@ -103,6 +103,7 @@ class SharedNodeIT {
   @Concurrent
   @Test
   void sidecarReportsAFounderThatCameBackEmptyWhileTheOthersAreDown() throws Exception {
+    Require.programs("strace");
     String output =
         run(
             """
@@ -112,7 +113,10 @@ class SharedNodeIT {
             await says '"endpoint" *: *"http://127.0.0.2'
             await says '"role" *: *"leader"'
             stop 1; stop 2
-            mv /var/lib/etcd/member aside; own
+            mv /var/lib/etcd/member aside
+            # A new member creates its WAL in wal.tmp. Delay the renaming, so that the sidecar sees that state.
+            member 1 strace -Df --seccomp-bpf -o /dev/null --trace=renameat --inject=renameat:delay_enter=6s:when=1 \\
+              ./etcd --name m1 --data-dir /var/lib/etcd
             await says 'a cluster of its own'
             probe check --sidecar 127.0.0.1:9579
             """);
