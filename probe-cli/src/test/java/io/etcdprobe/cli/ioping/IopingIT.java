@@ -124,20 +124,22 @@ class IopingIT {
   void countsRequestsThatWaitedBehindAStallAsSlowOnlyIfFromIntendedFlagIsSet() throws Exception {
     Require.programs("strace");
     Path file = Files.write(scratch.resolve("file"), new byte[1 << 20]);
-    List<String> delayed = strace(file, "inject=pread64:delay_exit=300000:when=10");
+    List<String> delayed = strace(file, "inject=pread64:delay_exit=1500000:when=10");
+    String options = "-C -c 30 -i 100ms --verdict --threshold 750ms -q";
 
-    Result slips = run(delayed, file, "-C -c 30 -i 20ms --verdict --threshold 150ms -q");
-    Result counts =
-        run(delayed, file, "-C -c 30 -i 20ms --verdict --threshold 150ms -q --from-intended");
+    Result slips = run(delayed, file, options);
+    Result counts = run(delayed, file, options + " --from-intended");
 
     assertThat(slips.status()).as(slips.out() + slips.err()).isEqualTo(2);
-    assertThat(slips.out()).contains("request=10 read took ").doesNotContain("request=11 ");
-    // With --from-intended, each request is timed from its scheduled start. The stall lasts 300ms,
-    // and eight requests are scheduled in its first half. So at least these exceed the 150ms
-    // threshold. On a busy machine, later ones do too.
+    assertThat(slips.out())
+        .contains("CRITICAL  1 of 30 requests")
+        .contains("request=10 read took 1.");
+    // With --from-intended, each request is timed from its scheduled start. The stall lasts 1.5s,
+    // and eight requests are scheduled in its first half. So these eight exceed the threshold. On a
+    // busy machine the other requests are delayed too, but by far less than 750ms.
     assertThat(counts.status()).isEqualTo(2);
     assertThat(counts.out())
-        .containsPattern("CRITICAL  ([7-9]|[12]\\d) of 30 requests")
+        .containsPattern("CRITICAL  ([7-9]|1[0-2]) of 30 requests")
         .contains("request=11 read took ");
   }
 
