@@ -36,8 +36,8 @@ public interface Reports {
   String defaultMember();
 
   /**
-   * Returns whether the first request to each member has finished, either successfully or with an
-   * error.
+   * Returns whether the latest report has the result of the first request to each member, which may
+   * be an error.
    */
   boolean ready();
 

@@ -232,7 +232,8 @@ public final class StopGate {
 
   private void see(StopVerdict verdict) {
     refused |= verdict == StopVerdict.NO;
-    if (verdict != estimate) {
+    // The first requests time out if this process starts slowly, so leave time to repeat them.
+    if (verdict != estimate || (verdict == StopVerdict.UNKNOWN && !reports.ready())) {
       estimate = verdict;
       steadySince = clock.nanoTime();
     }

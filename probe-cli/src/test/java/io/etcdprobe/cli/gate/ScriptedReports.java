@@ -43,6 +43,9 @@ final class ScriptedReports implements Reports {
   /** When the opening burst has shown that all is well. */
   long settledAt = Long.MAX_VALUE;
 
+  /** When the first request to each member has finished, in milliseconds. */
+  long readyAt;
+
   @Nullable String listError;
 
   /** An action that runs before each report is built. */
@@ -142,7 +145,7 @@ final class ScriptedReports implements Reports {
 
   @Override
   public boolean ready() {
-    return true;
+    return millis >= readyAt;
   }
 
   @Override

@@ -106,6 +106,14 @@ class StopGateTest {
   }
 
   @Test
+  void waitsForASecondAttemptIfTheFirstRequestsTimeOut() throws Exception {
+    reports.readyAt = 3500;
+    reports.meanwhile = () -> reports.listError = reports.millis < 5000 ? "timed out" : null;
+
+    assertThat(ask("m2", Duration.ZERO)).startsWith("yes: m2");
+  }
+
+  @Test
   void reportsUnknownWhenInterrupted() throws Exception {
     reports.interrupt.countDown();
 

@@ -101,6 +101,9 @@ public final class Watch implements AutoCloseable {
   private @Nullable LeaderProtection protection;
   private @Nullable NodeSampler node;
 
+  /** Whether the last report has a result of each essential request. */
+  private boolean ready;
+
   private boolean expediting;
 
   /** When all members had first responded, which starts a burst. It is null until then. */
@@ -329,7 +332,7 @@ public final class Watch implements AutoCloseable {
   }
 
   private void updateBurst(long now) {
-    if (readyAt == null && ready()) {
+    if (readyAt == null && polled()) {
       readyAt = now;
     }
     expediting &=
@@ -381,11 +384,16 @@ public final class Watch implements AutoCloseable {
   }
 
   /**
-   * Returns whether each essential request has completed at least once for every endpoint,
-   * successfully or not. The essential requests are the Raft state, the status, the metrics, the
+   * Returns whether the last report has a result of each essential request to every endpoint,
+   * successful or not. The essential requests are the Raft state, the status, the metrics, the
    * member list and a linearizable read. The probe must also have tried to read the startup flags.
+   * Call this from the thread that calls {@link #judge}.
    */
   public boolean ready() {
+    return ready;
+  }
+
+  private boolean polled() {
     return members.samplers().stream().allMatch(sampler -> sampler.member.ready());
   }
 
@@ -403,7 +411,7 @@ public final class Watch implements AutoCloseable {
     return lastEvaluation != null
         && lastEvaluation.facts().window().nowNanos() - startedAt
             >= SettledVerdict.neededNanos(length.toNanos())
-        && ready()
+        && ready
         && readyAt != null
         && lastEvaluation.facts().window().nowNanos() - readyAt >= LEAST_READY_NANOS
         && !judge.tracker().suspects(startedAt + length.toNanos())
@@ -425,11 +433,12 @@ public final class Watch implements AutoCloseable {
    */
   public WatchReport judge() {
     // A response that arrives during the evaluation is not in the report, so check this first.
-
-    boolean wasReady = ready();
+    boolean wasReady = polled();
     members.update(
         clock.nanoTime(),
         node == null ? NodeReading.NONE : node.update(members.samplers().iterator().next()));
+    // The update may have discovered more members.
+    ready = wasReady && polled();
     long now = clock.nanoTime();
     Instant wall = clock.instant();
     localMember = members.first().displayName();

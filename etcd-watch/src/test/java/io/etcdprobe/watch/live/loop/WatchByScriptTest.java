@@ -239,11 +239,25 @@ class WatchByScriptTest {
   @Test
   void isNotReadyUntilMemberNamesAreKnown() {
     members.values().forEach(member -> member.memberListTimeouts = 1);
-    clock.runUntil("the watch is ready", 5 * SECOND, watch::ready);
+    while (!watch.ready() && reports.size() < 500) {
+      clock.run(SECOND / 100);
+      reports.add(watch.judge());
+    }
 
-    assertThat(watch.judge().members())
+    assertThat(watch.ready()).isTrue();
+    assertThat(reports.getLast().members())
         .extracting(MemberReport::name)
         .containsExactlyInAnyOrder("m1", "m2", "m3");
+  }
+
+  @Test
+  void isNotReadyUntilAReportContainsTheFirstResponses() {
+    watch.judge();
+    clock.run(SECOND);
+    assertThat(watch.ready()).isFalse();
+
+    watch.judge();
+    assertThat(watch.ready()).isTrue();
   }
 
   @Test
