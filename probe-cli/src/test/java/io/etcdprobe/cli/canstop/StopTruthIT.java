@@ -61,7 +61,6 @@ class StopTruthIT {
       "ok ok ok learner: m1, ok ok down learner: m2, ok ok paused learner: m3 n,"
           + " ok ok ok learner full: m2";
 
-  private static final int AT_ONCE = 4;
   private static final Duration ELECTIONS = Duration.ofSeconds(8);
 
   @TempDir(factory = MemoryDirectory.class)
@@ -96,7 +95,7 @@ class StopTruthIT {
     Require.programs("etcd", "strace");
     List<Future<List<Outcome>>> running = new ArrayList<>();
     List<Outcome> outcomes = new ArrayList<>();
-    try (ExecutorService clusters = Executors.newFixedThreadPool(AT_ONCE)) {
+    try (ExecutorService clusters = Executors.newCachedThreadPool()) {
       for (String states : CLUSTERS) {
         running.add(clusters.submit(() -> outcomes(EtcdBuild.onPath(), states)));
       }
@@ -127,7 +126,7 @@ class StopTruthIT {
    * same fault active, to see whether writes continue.
    *
    * @return one verdict per member, such as {@code no yes yes}. A verdict ends with {@code
-   *     (outage)} if writes failed after the kill
+   *     (outage)} if writes failed after the kill. An unknown verdict includes its reason
    */
   private static String verdicts(
       TroubledCluster cluster, String state, Fault fault, String... members) throws Exception {
@@ -145,7 +144,9 @@ class StopTruthIT {
       Outcome outcome = new Outcome(state + ": " + member, answer, cluster.writes(ELECTIONS));
       System.out.println(outcome);
       assertThat(outcome.falseYes()).as("%s", outcome).isFalse();
-      verdicts.add(answer.verdict().key() + (outcome.writes() ? "" : "(outage)"));
+      String verdict =
+          answer.verdict() == StopVerdict.UNKNOWN ? StopText.line(answer) : answer.verdict().key();
+      verdicts.add(verdict + (outcome.writes() ? "" : "(outage)"));
     }
     return String.join(" ", verdicts);
   }

@@ -44,6 +44,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
 
@@ -62,6 +63,12 @@ final class TroubledCluster implements AutoCloseable {
   private static final HttpClient HTTP =
       HttpClient.newBuilder().connectTimeout(REQUEST_TIMEOUT).build();
 
+  /**
+   * Limits the clusters of all concurrent tests. Ten clusters and their can-stop runs saturate two
+   * cores, so that requests time out although no fault was injected.
+   */
+  private static final Semaphore RUNNING = new Semaphore(3, true);
+
   private final Path directory;
   private final EtcdCluster cluster;
   private final List<Process> processes = new ArrayList<>();
@@ -79,7 +86,9 @@ final class TroubledCluster implements AutoCloseable {
 
   private @Nullable EtcdMember added;
 
-  /** Starts a cluster with all members in the {@code ok} state. */
+  /**
+   * Starts a cluster with all members in the {@code ok} state, once fewer than three others run.
+   */
   TroubledCluster(EtcdBuild build, Path directory, int size, String... flags)
       throws IOException, InterruptedException {
     this.directory = directory;
@@ -88,7 +97,13 @@ final class TroubledCluster implements AutoCloseable {
     List<String> all =
         new ArrayList<>(List.of("--log-level=error", "--strict-reconfig-check=false"));
     all.addAll(List.of(flags));
-    cluster = new EtcdCluster(build, directory, size, all.toArray(String[]::new));
+    RUNNING.acquire();
+    try {
+      cluster = new EtcdCluster(build, directory, size, all.toArray(String[]::new));
+    } catch (Throwable failed) {
+      RUNNING.release();
+      throw failed;
+    }
     present = new CopyOnWriteArrayList<>(Collections.nCopies(size, "ok"));
   }
 
@@ -387,6 +402,7 @@ final class TroubledCluster implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
+    RUNNING.release();
     for (Relay relay : relays) {
       relay.close();
     }
