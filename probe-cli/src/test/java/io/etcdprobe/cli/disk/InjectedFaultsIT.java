@@ -32,7 +32,7 @@ class InjectedFaultsIT {
   @Concurrent
   @Test
   void reportsCriticalWhenDiskReturnsIoError() throws Exception {
-    Result result = strace("fdatasync:error=EIO:when=100").await();
+    Result result = runUntilError("fdatasync:error=EIO:when=100");
 
     assertThat(result.status()).isEqualTo(2);
     assertThat(result.text())
@@ -44,7 +44,7 @@ class InjectedFaultsIT {
   @Concurrent
   @Test
   void suspectsThinProvisioningWhenEnospcOccursDespiteFreeSpace() throws Exception {
-    Result result = strace("fdatasync:error=ENOSPC:when=100").await();
+    Result result = runUntilError("fdatasync:error=ENOSPC:when=100");
 
     assertThat(result.errLines())
         .singleElement()
@@ -141,7 +141,7 @@ class InjectedFaultsIT {
   @Concurrent
   @Test
   void reportsExhaustedDiskQuota() throws Exception {
-    Result result = strace("pwrite64:error=EDQUOT:when=60").await();
+    Result result = runUntilError("pwrite64:error=EDQUOT:when=60");
 
     FaultsIT.oneLine(result, "the disk quota in " + directory + " was exhausted after");
   }
@@ -150,7 +150,7 @@ class InjectedFaultsIT {
   @Concurrent
   @Test
   void doesNotBlameTheDiskForAWriteErrorThatNoDiskReturns() throws Exception {
-    Result result = strace("write:error=EAGAIN:when=60+").await();
+    Result result = runUntilError("write:error=EAGAIN:when=60+");
 
     assertThat(result.out() + result.err()).doesNotContain("EIO", "Replace the disk");
     FaultsIT.oneLine(result, "cannot measure in " + directory);
@@ -200,6 +200,7 @@ class InjectedFaultsIT {
       probes.add(
           strace(
               "fdatasync:delay_enter=16000000:when=" + first.getValue() + "+",
+              "--full",
               "--rate=150",
               "--duration=3s",
               "--warmup=500ms",
@@ -238,6 +239,15 @@ class InjectedFaultsIT {
     FaultsIT.oneLine(
         strace("mkdirat:error=EUCLEAN").await(),
         directory + " is not writable: the file system is damaged. Check dmesg");
+  }
+
+  /**
+   * Runs the command until the injected error ends it. Without --full, a slow disk or busy CPUs can
+   * end the run before it reaches the call that fails.
+   */
+  private Result runUntilError(String injection) throws Exception {
+    return strace(injection, "--full", "--rate=150", "--warmup=500ms", directory.toString())
+        .await();
   }
 
   /**
