@@ -26,6 +26,7 @@ import io.etcdprobe.fsync.host.SelfReader;
 import io.etcdprobe.watch.discovery.LocalEtcd;
 import io.etcdprobe.watch.engine.ClusterProbe;
 import io.etcdprobe.watch.engine.LocalHost;
+import io.etcdprobe.watch.live.loop.Watch;
 import java.io.FileDescriptor;
 import java.net.URI;
 import java.time.Instant;
@@ -189,12 +190,12 @@ public final class Sidecar implements AutoCloseable {
     Settings read = followed.complete(source.read());
     LocalEtcd local = read.local();
     if (local != null && local.running() && !read.changes(settings).isEmpty()) {
-      reload();
+      reload(known);
       logDiscovery();
     }
     if (!known && followed.found()) {
       // A cluster that responded before the member was found does not count.
-      components.cluster().watch().expectLocalCluster("");
+      components.cluster().watch().forgetLocalCluster();
     }
     followed.verify(components.cluster().endpoint(), settings.endpointsGiven(), log);
   }
@@ -218,7 +219,7 @@ public final class Sidecar implements AutoCloseable {
 
   private void look(boolean reload) {
     if (reload) {
-      reload();
+      reload(followed.found());
     } else {
       followLocalEtcd();
     }
@@ -282,18 +283,23 @@ public final class Sidecar implements AutoCloseable {
     }
   }
 
-  /** Applies the changed settings. Keeps the current configuration if the new one is invalid. */
-  private void reload() {
+  /**
+   * Applies the changed settings. Keeps the current configuration if the new one is invalid.
+   *
+   * @param known whether the node's member was found before the settings were last read
+   */
+  private void reload(boolean known) {
     components.events().reopen();
     try {
       Settings read = followed.complete(source.read());
       SidecarOptions wanted = SidecarOptions.of(read);
       List<Setting<?>> changed = read.changes(settings);
-      String cluster = components.cluster().watch().localCluster();
+      Watch before = components.cluster().watch();
       components.change(wanted);
       // The member must stay in its cluster, unless the user has chosen other endpoints.
-      if (!read.endpointsGiven() || !changed.contains(ClusterOptions.ENDPOINTS)) {
-        components.cluster().watch().expectLocalCluster(cluster);
+      if (known == followed.found()
+          && (!read.endpointsGiven() || !changed.contains(ClusterOptions.ENDPOINTS))) {
+        components.cluster().watch().continueFrom(before);
       }
       settings = read;
       followed.verify(components.cluster().endpoint(), read.endpointsGiven(), log);

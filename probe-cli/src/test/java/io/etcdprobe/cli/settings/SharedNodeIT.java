@@ -51,7 +51,7 @@ class SharedNodeIT {
         member $1 ./remote --name m$1 --initial-cluster $peers --initial-cluster-state existing
       }
       stop() { kill -KILL ${pid[$1]}; wait ${pid[$1]} 2>/dev/null || true; }
-      sidecar() { "${program[@]}" sidecar --interval 1s >sidecar.log 2>&1 & sidecar=$!; }
+      sidecar() { "${program[@]}" sidecar --interval 1s "$@" >sidecar.log 2>&1 & sidecar=$!; }
       says() { curl -s --noproxy '*' -o status 127.0.0.1:9579/api/v1/status && grep -q "$1" status; }
       """;
 
@@ -117,6 +117,28 @@ class SharedNodeIT {
             # A new member creates its WAL in wal.tmp. Delay the renaming, so that the sidecar sees that state.
             member 1 strace -Df --seccomp-bpf -o /dev/null --trace=renameat --inject=renameat:delay_enter=6s:when=1 \\
               ./etcd --name m1 --data-dir /var/lib/etcd
+            await says 'a cluster of its own'
+            probe check --sidecar 127.0.0.1:9579
+            """);
+
+    assertThat(output).startsWith("CRITICAL");
+  }
+
+  @Concurrent
+  @Test
+  void sidecarRemembersTheClusterWhenItsSettingsChange() throws Exception {
+    String output =
+        run(
+            """
+            own; join 2
+            for _ in {1..100}; do curl -s --noproxy '*' -d '{"key": "YQ=="}' 127.0.0.1:2379/v3/kv/put; done >/dev/null
+            echo 'timeout: 2s' >probe.yaml; sidecar --config probe.yaml
+            await says '"endpoint" *: *"http://127.0.0.2'
+            await says '"role" *: *"leader"'
+            stop 1; stop 2
+            echo 'timeout: 3s' >probe.yaml; kill -HUP $sidecar
+            await grep 'timeout changed' sidecar.log
+            mv /var/lib/etcd/member aside; own
             await says 'a cluster of its own'
             probe check --sidecar 127.0.0.1:9579
             """);

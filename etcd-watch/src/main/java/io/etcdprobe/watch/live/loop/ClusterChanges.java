@@ -91,9 +91,10 @@ final class ClusterChanges {
       WatchedMember member, String cluster, List<MemberInfo> known, List<WatchedMember> watched) {
     List<MemberInfo> own = member.members.last();
     StatusReading status = member.status.last();
-    if (status == null
-        || !status.clusterId().equals(cluster)
-        || own == null
+    if (status == null || own == null) {
+      return member.alone;
+    }
+    if (!status.clusterId().equals(cluster)
         || own.size() != 1
         || !own.getFirst().id().equals(member.latestId())) {
       return false;

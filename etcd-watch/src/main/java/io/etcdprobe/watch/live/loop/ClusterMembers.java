@@ -61,6 +61,12 @@ final class ClusterMembers {
     samplers.put(endpoint, sampling.apply(endpoint));
   }
 
+  /** Takes over the member list and the identity of the first member. */
+  void continueFrom(ClusterMembers earlier) {
+    list = earlier.list;
+    first().continueFrom(earlier.first());
+  }
+
   /** Returns the {@link MemberSampler} that polls each watched endpoint. */
   Collection<MemberSampler> samplers() {
     return samplers.values();

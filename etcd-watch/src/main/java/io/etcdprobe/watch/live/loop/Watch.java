@@ -252,14 +252,21 @@ public final class Watch implements AutoCloseable {
     return first.raft.answers() ? first.raft.latest() : first.status.latest();
   }
 
-  /** Returns the ID of the cluster that the local member belongs in, or "" if it is unknown. */
-  public String localCluster() {
-    return members.first().homeCluster;
+  /**
+   * Takes over what an earlier watch of the same member knew about its cluster. Without this, a
+   * member that is down or has lost its data would hide the other members. Call this before the
+   * first report. The earlier watch may be closed, and must have used the same clock.
+   */
+  public void continueFrom(Watch earlier) {
+    members.continueFrom(earlier.members);
   }
 
-  /** Sets {@link #localCluster}. It is a critical finding if the member is in another cluster. */
-  public void expectLocalCluster(String id) {
-    members.first().homeCluster = id;
+  /**
+   * Accepts whichever cluster the local member is in now. Otherwise it is a critical finding if the
+   * member leaves the cluster in which it was first seen.
+   */
+  public void forgetLocalCluster() {
+    members.first().homeCluster = "";
   }
 
   /**

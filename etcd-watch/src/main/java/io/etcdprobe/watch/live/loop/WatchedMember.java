@@ -128,6 +128,18 @@ final class WatchedMember {
     this.stalls = new DailyStalls(assumedHeartbeatNanos, fsyncs);
   }
 
+  /** Takes over what identifies the member and its cluster, but no responses. */
+  void continueFrom(WatchedMember earlier) {
+    id = earlier.id;
+    name = earlier.name;
+    homeCluster = earlier.homeCluster;
+    homeName = earlier.homeName;
+    alone = earlier.alone;
+    commit = earlier.commit;
+    commitAsked = earlier.commitAsked;
+    startedOver = earlier.startedOver;
+  }
+
   /**
    * Discards the metrics history, so that the next metrics response is not compared with an earlier
    * response. The time between the two responses is unknown. In a comparison, all counter increases

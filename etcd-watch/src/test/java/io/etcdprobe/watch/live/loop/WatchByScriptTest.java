@@ -1,6 +1,7 @@
 package io.etcdprobe.watch.live.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.Cause;
@@ -38,7 +39,7 @@ class WatchByScriptTest {
   private final ScriptedClock clock = new ScriptedClock();
   private final Map<URI, ScriptedMember> members = new LinkedHashMap<>();
   private final List<WatchReport> reports = new ArrayList<>();
-  private final Watch watch;
+  private Watch watch;
 
   WatchByScriptTest() {
     for (String id : List.of("1", "2", "3")) {
@@ -258,6 +259,22 @@ class WatchByScriptTest {
 
     watch.judge();
     assertThat(watch.ready()).isTrue();
+  }
+
+  @Test
+  void newWatchStillKnowsTheOtherMembersIfItsOnlyEndpointIsDown() {
+    seconds(10);
+    watch.close();
+    member("1").die();
+    Watch next =
+        SingleClusterWatch.start(clock, List.of(URI.create("http://m1:2379")), members::get);
+    next.continueFrom(watch);
+    watch = next;
+    seconds(10);
+
+    assertThat(reports.getLast().members())
+        .extracting(MemberReport::name, MemberReport::reachable)
+        .containsExactlyInAnyOrder(tuple("m1", false), tuple("m2", true), tuple("m3", true));
   }
 
   @Test
