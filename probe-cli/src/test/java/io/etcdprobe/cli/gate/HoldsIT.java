@@ -8,6 +8,7 @@ import io.etcdprobe.core.canstop.ServingState;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.export.text.canstop.StopText;
 import io.etcdprobe.testing.EtcdBuild;
+import io.etcdprobe.testing.EtcdCluster;
 import io.etcdprobe.testing.EtcdMember;
 import io.etcdprobe.testing.MemoryDirectory;
 import io.etcdprobe.watch.client.access.Access;
@@ -17,6 +18,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -127,6 +129,27 @@ class HoldsIT {
 
     assertThat(key()).isEmpty();
     assertLeases(0);
+  }
+
+  @Test
+  void releasesStopLockThroughAnotherMemberIfTheFirstHasGone() throws Exception {
+    try (EtcdCluster cluster = new EtcdCluster(Files.createTempDirectory(data, "cluster"), 3);
+        Holds holds =
+            new Holds(
+                sources,
+                cluster.members().stream().map(EtcdMember::endpoint).toList(),
+                "node2",
+                InstantSource.system())) {
+      cluster.lead(1);
+      Holds.Claim claim = holds.claim(TIME);
+      claim.take(new ScriptedReports().gate("m2").await(Duration.ZERO));
+      assertThat(cluster.member(1).ctl("get", HoldKey.KEY)).contains("node2");
+
+      cluster.member(0).kill();
+      claim.close();
+
+      assertThat(cluster.member(1).ctl("get", HoldKey.KEY)).isBlank();
+    }
   }
 
   @Test
