@@ -12,7 +12,7 @@ public final class CounterText {
 
   private CounterText() {}
 
-  /** Returns a phrase such as {@code m1: disk stalled 4 times in 2h of uptime}. */
+  /** Returns a phrase such as {@code m1 lost contact with the leader 4 times in 2h of uptime}. */
   public static String of(CountedProblem problem) {
     Duration uptime = problem.totals().uptime();
     String age = uptime == null ? "" : LatencyText.span(uptime);
@@ -22,7 +22,7 @@ public final class CounterText {
             ? "The cluster"
             : problem.totals().member())
         + switch (problem.kind()) {
-          case DISK_STALLS -> ": disk stalled " + times(count) + during;
+          case DISK_STALLS -> ": disk stalled or etcd paused " + times(count) + during;
           case SLOW_FSYNCS -> ": disk was slow for " + Plural.of(count, "fsync") + during;
           case RESTARTED_TOGETHER ->
               (count == 2 ? " and " + problem.peer() : " and " + (count - 1) + " other members")
