@@ -2,11 +2,9 @@ package io.etcdprobe.fsync.disk;
 
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.latency.LatencyProfile;
-import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.latency.Phase;
 import io.etcdprobe.core.common.stall.Stall;
 import io.etcdprobe.core.common.stall.StallOrigin;
-import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.disk.Bound;
 import io.etcdprobe.core.disk.DiskEvidence;
@@ -201,12 +199,7 @@ final class ReportBuilder {
               false,
               Step.of("Raise the CPU limit of its container or cgroup (" + cpuLimit() + ").")));
     } else if (runDelayNanos > CPU_SHARE * busy) {
-      warnings.add(
-          new TargetWarning(
-              TargetWarning.CPU_CONTENTION,
-              "the writing thread waited " + LatencyText.of(runDelayNanos) + " in total for a CPU",
-              false,
-              Step.run("Find what keeps the CPUs busy", HostCommand.CPU_USERS)));
+      warnings.add(host.cpuContention(runDelayNanos));
     }
   }
 

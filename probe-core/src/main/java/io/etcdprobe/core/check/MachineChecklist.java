@@ -13,11 +13,11 @@ import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.disk.Bound;
 import io.etcdprobe.core.disk.DiskReport;
+import io.etcdprobe.core.disk.HostNoise;
 import io.etcdprobe.core.disk.Reason;
 import io.etcdprobe.core.disk.TargetFacts;
 import io.etcdprobe.core.disk.TargetWarning;
 import io.etcdprobe.core.disk.WaitJudge;
-import io.etcdprobe.core.watch.Thresholds;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -178,16 +178,13 @@ public record MachineChecklist(DiskReport disk, @Nullable Boolean clockSynchroni
         cpus
             + (cpus == 1 ? " CPU, " : " CPUs, ")
             + (steal == null ? "steal is not visible" : ValueText.percent(steal) + " steal");
-    Status status = steal == null ? null : steal >= Thresholds.STEAL_RATIO ? WARNING : OK;
+    Status status = steal == null ? null : disk.host().highSteal() ? WARNING : OK;
     return new Row(
         new Item(Topic.CPU, status, text),
         "The hypervisor takes CPU time from this machine",
         new Advice(
             "A leader that waits for a CPU sends its heartbeats late, which causes elections.",
-            List.of(
-                Step.of(
-                    "Move this VM to a host that is not overcommitted, or give it dedicated"
-                        + " CPUs."))));
+            List.of(HostNoise.AGAINST_STEAL)));
   }
 
   private Row clock() {

@@ -5,6 +5,10 @@ import static com.fasterxml.jackson.annotation.JsonProperty.Access.READ_ONLY;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import io.etcdprobe.core.common.latency.LatencyProfile;
+import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.common.latency.ValueText;
+import io.etcdprobe.core.common.text.HostCommand;
+import io.etcdprobe.core.common.text.Step;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -40,9 +44,43 @@ public record HostNoise(
     List<OtherWriter> otherWriters,
     Outliers outliers) {
 
+  /** The step that ends CPU steal. */
+  public static final Step AGAINST_STEAL =
+      Step.of("Move this VM to a host that is not overcommitted, or give it dedicated CPUs.");
+
+  /** The CPU steal ratio at which kube-prometheus warns. */
+  private static final double HIGH_STEAL = 0.1;
+
   /** Copies the list. */
   public HostNoise {
     otherWriters = List.copyOf(otherWriters);
+  }
+
+  /** Returns whether CPU steal is known to be 10% or more. */
+  public boolean highSteal() {
+    return stealRatio != null && stealRatio >= HIGH_STEAL;
+  }
+
+  /**
+   * Returns the warning for a run whose writes waited for a CPU. A thread that is ready to run also
+   * waits while the hypervisor has taken its CPU, and no process of this machine shows that.
+   *
+   * @param waitedNanos the total time that the writing thread waited
+   */
+  public TargetWarning cpuContention(long waitedNanos) {
+    String text =
+        "the writing thread waited " + LatencyText.of(waitedNanos) + " in total for a CPU";
+    return stealRatio != null && highSteal()
+        ? new TargetWarning(
+            TargetWarning.CPU_CONTENTION,
+            text + ", and CPU steal was " + ValueText.percent(stealRatio),
+            false,
+            AGAINST_STEAL)
+        : new TargetWarning(
+            TargetWarning.CPU_CONTENTION,
+            text,
+            false,
+            Step.run("Find what keeps the CPUs busy", HostCommand.CPU_USERS));
   }
 
   /**

@@ -36,9 +36,6 @@ final class Comparability {
    */
   private static final double MUCH_LONGER = 4;
 
-  /** The CPU steal ratio at which kube-prometheus warns. */
-  private static final double STEAL = 0.1;
-
   /** The minimum number of host pauses that can explain a difference between two runs. */
   private static final int HOST_STALLS = 3;
 
@@ -234,8 +231,7 @@ final class Comparability {
    * Returns whether busy CPUs added to the latencies of a run, or the host paused several times.
    */
   private static boolean isBusy(DiskReport run) {
-    Double steal = run.host().stealRatio();
-    return (steal != null && steal >= STEAL)
+    return run.host().highSteal()
         || run.warnings().stream().anyMatch(warning -> CPU_WARNINGS.contains(warning.code()))
         || run.stalls().stream().filter(stall -> stall.origin() == StallOrigin.HOST).count()
             >= HOST_STALLS;
