@@ -402,7 +402,14 @@ final class TroubledCluster implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    RUNNING.release();
+    try {
+      stopAll();
+    } finally {
+      RUNNING.release();
+    }
+  }
+
+  private void stopAll() throws IOException {
     for (Relay relay : relays) {
       relay.close();
     }
