@@ -56,7 +56,7 @@ class LookbackIT {
           .startsWith("WARNING m1: disk stalls")
           .contains("ago. It is fine now.", "slow fdatasync");
       assertThat(onceFine(Namespaces.REMOTE, "check", endpoints).text())
-          .startsWith("WARNING m1: disk stalled")
+          .startsWith("WARNING m1: disk stalled or etcd paused")
           .contains("of uptime", "Counters have no dates");
       assertThat(ProbeProcess.onceHealthy("check", endpoints, "--since=2s").text())
           .contains("OK Earlier", "2s of the log");
