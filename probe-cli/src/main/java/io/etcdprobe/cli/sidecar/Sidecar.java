@@ -26,7 +26,6 @@ import io.etcdprobe.fsync.host.SelfReader;
 import io.etcdprobe.watch.discovery.LocalEtcd;
 import io.etcdprobe.watch.engine.ClusterProbe;
 import io.etcdprobe.watch.engine.LocalHost;
-import io.etcdprobe.watch.live.loop.Watch;
 import java.io.FileDescriptor;
 import java.net.URI;
 import java.time.Instant;
@@ -294,13 +293,12 @@ public final class Sidecar implements AutoCloseable {
       Settings read = followed.complete(source.read());
       SidecarOptions wanted = SidecarOptions.of(read);
       List<Setting<?>> changed = read.changes(settings);
-      Watch before = components.cluster().watch();
-      components.change(wanted);
-      // The member must stay in its cluster, unless the user has chosen other endpoints.
-      if (known == followed.found()
-          && (!read.endpointsGiven() || !changed.contains(ClusterOptions.ENDPOINTS))) {
-        components.cluster().watch().continueFrom(before);
-      }
+      // A cluster that responded before the node's member was found may be a stranger's.
+      boolean sameMember =
+          read.endpointsGiven() || settings.endpointsGiven()
+              ? !changed.contains(ClusterOptions.ENDPOINTS)
+              : known || !followed.found();
+      components.change(wanted, sameMember);
       settings = read;
       followed.verify(components.cluster().endpoint(), read.endpointsGiven(), log);
       changed.stream()

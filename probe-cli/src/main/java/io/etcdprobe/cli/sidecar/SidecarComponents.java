@@ -204,10 +204,11 @@ final class SidecarComponents implements AutoCloseable {
    * disk probe and the HTTP listener are closed first. A reload does not wait for missing resources
    * as startup does, because the old configuration still works.
    *
+   * @param sameMember whether a new watch keeps what is known about the member's cluster
    * @throws FaultsException if the web configuration is invalid. Nothing has changed in that case
    * @throws UsageException if another resource is unavailable. Nothing has changed in that case
    */
-  void change(SidecarOptions wanted) throws FaultsException, UsageException {
+  void change(SidecarOptions wanted, boolean sameMember) throws FaultsException, UsageException {
     OutputOptions output = wanted.output();
     boolean otherEvents = !output.events().equals(options.output().events());
     boolean otherWeb = !Objects.equals(output.webConfig(), options.output().webConfig());
@@ -233,7 +234,7 @@ final class SidecarComponents implements AutoCloseable {
     LineSink newEvents = otherEvents ? OutputTargets.events(output.events(), log) : events;
     try {
       if (otherWatch) {
-        replaceWatch(wanted);
+        replaceWatch(wanted, sameMember);
       }
     } catch (UsageException refused) {
       replace(newEvents, events);
@@ -355,7 +356,7 @@ final class SidecarComponents implements AutoCloseable {
   void watchWhenPossible() {
     if (cluster.credentialsArrived()) {
       try {
-        replaceWatch(options);
+        replaceWatch(options, true);
 
         log.write("credentials", "loaded the credentials");
       } catch (UsageException changed) {
@@ -365,8 +366,11 @@ final class SidecarComponents implements AutoCloseable {
     }
   }
 
-  private void replaceWatch(SidecarOptions wanted) throws UsageException {
+  private void replaceWatch(SidecarOptions wanted, boolean sameMember) throws UsageException {
     ClusterProbe next = watch(wanted);
+    if (sameMember) {
+      next.watch().continueFrom(cluster.watch());
+    }
     cluster.close();
     cluster = next;
   }

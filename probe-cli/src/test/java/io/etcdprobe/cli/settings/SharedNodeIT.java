@@ -148,6 +148,23 @@ class SharedNodeIT {
 
   @Concurrent
   @Test
+  void sidecarForgetsAnotherClusterWhenItsEndpointsAreRemoved() throws Exception {
+    String output =
+        run(
+            """
+            own; member 2 ./remote --name other
+            echo 'endpoints: 127.0.0.2:2379' >probe.yaml; sidecar --config probe.yaml
+            await says '"other"'
+            echo 'timeout: 2s' >probe.yaml; kill -HUP $sidecar
+            await says '"m1"'
+            cat status
+            """);
+
+    assertThat(output).doesNotContain("other-cluster", "127.0.0.2");
+  }
+
+  @Concurrent
+  @Test
   void sidecarNoticesThatAnotherUserTookThePortBetweenTwoPolls() throws Exception {
     String output =
         run(

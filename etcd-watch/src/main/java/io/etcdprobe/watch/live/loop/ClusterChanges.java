@@ -91,10 +91,9 @@ final class ClusterChanges {
       WatchedMember member, String cluster, List<MemberInfo> known, List<WatchedMember> watched) {
     List<MemberInfo> own = member.members.last();
     StatusReading status = member.status.last();
-    if (status == null || own == null) {
-      return member.alone;
-    }
-    if (!status.clusterId().equals(cluster)
+    if (status == null
+        || !status.clusterId().equals(cluster)
+        || own == null
         || own.size() != 1
         || !own.getFirst().id().equals(member.latestId())) {
       return false;

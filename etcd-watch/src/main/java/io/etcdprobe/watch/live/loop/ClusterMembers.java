@@ -61,10 +61,17 @@ final class ClusterMembers {
     samplers.put(endpoint, sampling.apply(endpoint));
   }
 
-  /** Takes over the member list and the identity of the first member. */
+  /** Takes over the member list, the discovered endpoints and the identity of each member. */
   void continueFrom(ClusterMembers earlier) {
     list = earlier.list;
-    first().continueFrom(earlier.first());
+    for (WatchedMember known : earlier.watched()) {
+      // The first member may have changed its address.
+      URI endpoint = known == earlier.first() ? first().endpoint : known.endpoint;
+      if (options.discover() && !samplers.containsKey(endpoint)) {
+        join(endpoint);
+      }
+      Optional.ofNullable(samplers.get(endpoint)).ifPresent(now -> now.member.continueFrom(known));
+    }
   }
 
   /** Returns the {@link MemberSampler} that polls each watched endpoint. */

@@ -74,6 +74,14 @@ final class History<T> {
     }
   }
 
+  /** Takes over the {@link #last} response of an earlier history, unless there is a newer one. */
+  void continueFrom(History<T> earlier) {
+    T response = earlier.last();
+    synchronized (this) {
+      lastResponse = lastResponse == null ? response : lastResponse;
+    }
+  }
+
   /** Drops all results. The {@link #last} successful response remains available. */
   synchronized void clear() {
     copy = null;

@@ -128,8 +128,11 @@ final class WatchedMember {
     this.stalls = new DailyStalls(assumedHeartbeatNanos, fsyncs);
   }
 
-  /** Takes over what identifies the member and its cluster, but no responses. */
+  /** Takes over what identifies the member and its cluster, but no measurements. */
   void continueFrom(WatchedMember earlier) {
+    raft.continueFrom(earlier.raft);
+    status.continueFrom(earlier.status);
+    members.continueFrom(earlier.members);
     id = earlier.id;
     name = earlier.name;
     homeCluster = earlier.homeCluster;

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -261,29 +262,63 @@ class WatchByScriptTest {
     assertThat(watch.ready()).isTrue();
   }
 
+  /** Replaces the watch with one that is given only these members, as a reload does. */
+  private void replaceWatch(String... ids) {
+    List<URI> endpoints = Stream.of(ids).map(id -> URI.create("http://m" + id + ":2379")).toList();
+    Watch next = SingleClusterWatch.start(clock, endpoints, members::get);
+    next.continueFrom(watch);
+    watch.close();
+    watch = next;
+  }
+
+  private void removeThirdMember() {
+    member("3").die();
+    for (String id : List.of("1", "2")) {
+      member(id).memberList = member(id).memberList.subList(0, 2);
+    }
+  }
+
   @Test
   void newWatchStillKnowsTheOtherMembersIfItsOnlyEndpointIsDown() {
-    seconds(10);
     watch.close();
-    member("1").die();
-    Watch next =
-        SingleClusterWatch.start(clock, List.of(URI.create("http://m1:2379")), members::get);
-    next.continueFrom(watch);
-    watch = next;
+    watch = SingleClusterWatch.start(clock, List.of(URI.create("http://m3:2379")), members::get);
+    seconds(10);
+    member("3").die();
+    replaceWatch("3");
     seconds(10);
 
     assertThat(reports.getLast().members())
         .extracting(MemberReport::name, MemberReport::reachable)
-        .containsExactlyInAnyOrder(tuple("m1", false), tuple("m2", true), tuple("m3", true));
+        .containsExactlyInAnyOrder(tuple("m1", true), tuple("m2", true), tuple("m3", false));
+    assertThat(found(1)).containsExactly("m3 member-down");
+  }
+
+  @Test
+  void newWatchDropsAMemberThatWasRemovedJustBefore() {
+    seconds(10);
+    removeThirdMember();
+    replaceWatch("1");
+    seconds(20);
+
+    assertThat(found(5)).isEmpty();
+    assertThat(reports.getLast().members()).hasSize(2);
+  }
+
+  @Test
+  void newWatchDoesNotReportAGivenEndpointWhoseMemberWasRemoved() {
+    seconds(10);
+    removeThirdMember();
+    seconds(60);
+    replaceWatch("1", "2", "3");
+    seconds(20);
+
+    assertThat(found(20)).isEmpty();
   }
 
   @Test
   void doesNotReportRemovedMemberAsDown() {
     seconds(40);
-    member("3").die();
-    for (String id : List.of("1", "2")) {
-      member(id).memberList = member(id).memberList.subList(0, 2);
-    }
+    removeThirdMember();
     seconds(60);
 
     assertThat(found(10)).isEmpty();
