@@ -133,7 +133,8 @@ class NextStepsIT extends ThreeNodes {
     follow("", _ -> {}, this::assertHealthy);
   }
 
-  @Concurrent
+  /** The flood fills the database within minutes, so the user must not be slowed by other tests. */
+  @ResourceLock(Concurrent.MACHINE)
   @Test
   void endsAnEventFlood() throws Exception {
     start();
@@ -149,7 +150,8 @@ class NextStepsIT extends ThreeNodes {
     follow(
         "",
         screen -> {
-          if (screen.tells("[Ss]top the client") && screen.text().contains("events/billing")) {
+          if (screen.tells("[Ss]top the client|client that writes, and stop it")
+              && screen.text().contains("events/billing")) {
             Files.deleteIfExists(m2.files().resolve("flooding"));
           }
         },
