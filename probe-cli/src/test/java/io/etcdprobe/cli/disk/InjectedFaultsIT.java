@@ -223,7 +223,7 @@ class InjectedFaultsIT {
   void reportsHangingDiskToNodeProblemDetector() throws Exception {
     Result result =
         strace(
-                "write:delay_enter=7000000:when=60+",
+                "write:delay_enter=7000000:when=15+",
                 "--format=npd",
                 "--warmup=0s",
                 directory.toString())

@@ -52,6 +52,8 @@ class SharedNodeIT {
       }
       stop() { kill -KILL ${pid[$1]}; wait ${pid[$1]} 2>/dev/null || true; }
       sidecar() { "${program[@]}" sidecar --interval 1s "$@" >sidecar.log 2>&1 & sidecar=$!; }
+      # Four nodes start at once, so the default timeout of 2s can expire on two cores.
+      ask_sidecar() { probe check --sidecar 127.0.0.1:9579 --timeout 30s; }
       says() { curl -s --noproxy '*' -o status 127.0.0.1:9579/api/v1/status && grep -q "$1" status; }
       """;
 
@@ -73,7 +75,7 @@ class SharedNodeIT {
             stop 1; mv /var/lib/etcd/member aside
             own --initial-cluster-token new
                 await says 'came back in cluster'
-                probe check --sidecar 127.0.0.1:9579
+                ask_sidecar
                 cat sidecar.log
             """);
 
@@ -94,7 +96,7 @@ class SharedNodeIT {
                 mv /var/lib/etcd/member aside; own
                 await says 'a cluster of its own'
                 await says 'Stop etcd on m1'
-            probe check --sidecar 127.0.0.1:9579
+            ask_sidecar
             """);
 
     assertThat(output).startsWith("CRITICAL").doesNotContain("m1: member down");
@@ -118,7 +120,7 @@ class SharedNodeIT {
             member 1 strace -Df --seccomp-bpf -o /dev/null --trace=renameat --inject=renameat:delay_enter=6s:when=1 \\
               ./etcd --name m1 --data-dir /var/lib/etcd
             await says 'a cluster of its own'
-            probe check --sidecar 127.0.0.1:9579
+            ask_sidecar
             """);
 
     assertThat(output).startsWith("CRITICAL");
@@ -140,7 +142,7 @@ class SharedNodeIT {
             await grep 'timeout changed' sidecar.log
             mv /var/lib/etcd/member aside; own
             await says 'a cluster of its own'
-            probe check --sidecar 127.0.0.1:9579
+            ask_sidecar
             """);
 
     assertThat(output).startsWith("CRITICAL");
@@ -176,7 +178,7 @@ class SharedNodeIT {
             kill -CONT $sidecar
             await says '"paused"'
             await grep 'user 61001 listens' sidecar.log
-            probe check --sidecar 127.0.0.1:9579
+            ask_sidecar
             """);
 
     assertThat(output).containsPattern("exit [23]");
@@ -216,7 +218,7 @@ class SharedNodeIT {
             sidecar
             await says '"status"'
             await grep 'user 61001 listens' sidecar.log
-            probe check --sidecar 127.0.0.1:9579
+            ask_sidecar
             """);
 
     assertThat(output).contains("found only etcd (user 61001, not this node's member)");
