@@ -293,12 +293,11 @@ public final class Sidecar implements AutoCloseable {
       Settings read = followed.complete(source.read());
       SidecarOptions wanted = SidecarOptions.of(read);
       List<Setting<?>> changed = read.changes(settings);
+      boolean given = read.endpointsGiven() || settings.endpointsGiven();
+      boolean otherEndpoints = given && changed.contains(ClusterOptions.ENDPOINTS);
       // A cluster that responded before the node's member was found may be a stranger's.
-      boolean sameMember =
-          read.endpointsGiven() || settings.endpointsGiven()
-              ? !changed.contains(ClusterOptions.ENDPOINTS)
-              : known || !followed.found();
-      components.change(wanted, sameMember);
+      boolean justFound = !given && !known && followed.found();
+      components.change(wanted, !otherEndpoints && !justFound);
       settings = read;
       followed.verify(components.cluster().endpoint(), read.endpointsGiven(), log);
       changed.stream()
