@@ -55,6 +55,14 @@ class SharedNodeIT {
       # Four nodes start at once, so the default timeout of 2s can expire on two cores.
       ask_sidecar() { probe check --sidecar 127.0.0.1:9579 --timeout 30s; }
       says() { curl -s --noproxy '*' -o status 127.0.0.1:9579/api/v1/status && grep -q "$1" status; }
+      watch_two_members_then_stop_them() {
+        own; join 2
+        for _ in {1..100}; do curl -s --noproxy '*' -d '{"key": "YQ=="}' 127.0.0.1:2379/v3/kv/put; done >/dev/null
+        sidecar "$@"
+        await says '"endpoint" *: *"http://127.0.0.2'
+        await says '"role" *: *"leader"'
+        stop 1; stop 2
+      }
       """;
 
   @TempDir Path scratch;
@@ -109,12 +117,7 @@ class SharedNodeIT {
     String output =
         run(
             """
-            own; join 2
-            for _ in {1..100}; do curl -s --noproxy '*' -d '{"key": "YQ=="}' 127.0.0.1:2379/v3/kv/put; done >/dev/null
-            sidecar
-            await says '"endpoint" *: *"http://127.0.0.2'
-            await says '"role" *: *"leader"'
-            stop 1; stop 2
+            watch_two_members_then_stop_them
             mv /var/lib/etcd/member aside
             # A new member creates its WAL in wal.tmp. Delay the renaming, so that the sidecar sees that state.
             member 1 strace -Df --seccomp-bpf -o /dev/null --trace=renameat --inject=renameat:delay_enter=6s:when=1 \\
@@ -132,12 +135,7 @@ class SharedNodeIT {
     String output =
         run(
             """
-            own; join 2
-            for _ in {1..100}; do curl -s --noproxy '*' -d '{"key": "YQ=="}' 127.0.0.1:2379/v3/kv/put; done >/dev/null
-            echo 'timeout: 2s' >probe.yaml; sidecar --config probe.yaml
-            await says '"endpoint" *: *"http://127.0.0.2'
-            await says '"role" *: *"leader"'
-            stop 1; stop 2
+            echo 'timeout: 2s' >probe.yaml; watch_two_members_then_stop_them --config probe.yaml
             echo 'timeout: 3s' >probe.yaml; kill -HUP $sidecar
             await grep 'timeout changed' sidecar.log
             mv /var/lib/etcd/member aside; own
