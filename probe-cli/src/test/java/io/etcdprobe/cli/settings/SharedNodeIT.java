@@ -153,7 +153,9 @@ class SharedNodeIT {
         run(
             """
             own; member 2 ./remote --name other
-            echo 'endpoints: 127.0.0.2:2379' >probe.yaml; sidecar --config probe.yaml
+            echo 'timeout: 2s' >probe.yaml; sidecar --config probe.yaml
+            await says '"m1"'
+            echo 'endpoints: 127.0.0.2:2379' >probe.yaml; kill -HUP $sidecar
             await says '"other"'
             echo 'timeout: 2s' >probe.yaml; kill -HUP $sidecar
             await says '"m1"'
