@@ -67,7 +67,7 @@ class StallReasonsIT {
   void namesAStopSignalEvenWithoutCapabilities() throws Exception {
     member.halt();
     assertThat(check(WITHOUT_CAPABILITIES).text()).contains("etcd was stopped by a signal");
-    isExplainedAndFixed(member.name() + ": etcd was stopped by a signal");
+    isExplainedAndFixed(member.name() + ": etcd was stopped by a signal", "kill");
   }
 
   @Concurrent
@@ -78,14 +78,14 @@ class StallReasonsIT {
     Result blind = check(WITHOUT_CAPABILITIES);
     assertThat(blind.status()).as("%s", blind).isBetween(1, 2);
     assertThat(blind.text()).doesNotContain("frozen", "etcd had to wait", "the device is slow");
-    isExplainedAndFixed("because the file system was frozen");
+    isExplainedAndFixed("because the file system was frozen", "fsfreeze");
   }
 
   @Concurrent
   @Test
   void namesAnIoLimit() throws Exception {
     limit("blkio", "blkio.throttle.write_iops_device", device + " 4", device + " 0");
-    isExplainedAndFixed("because etcd hit its I/O limit of 4 writes/s");
+    isExplainedAndFixed("because etcd hit its I/O limit of 4 writes/s", "write_iops_device");
   }
 
   @Concurrent
@@ -94,14 +94,14 @@ class StallReasonsIT {
     Path group = limit("cpu", "cpu.cfs_period_us", "500000", "100000");
     Files.writeString(group.resolve("cpu.cfs_quota_us"), "1000");
     undo.push(() -> Files.writeString(group.resolve("cpu.cfs_quota_us"), "-1"));
-    isExplainedAndFixed("etcd hit its CPU limit of 0.002 CPUs");
+    isExplainedAndFixed("etcd hit its CPU limit of 0.002 CPUs", "cpu.cfs_quota_us");
   }
 
   @Concurrent
   @Test
   void namesAFrozenCgroup() throws Exception {
     limit("freezer", "freezer.state", "FROZEN", "THAWED");
-    isExplainedAndFixed("etcd's cgroup was frozen");
+    isExplainedAndFixed("etcd's cgroup was frozen", "freezer.state");
   }
 
   /** Moves the member into a new cgroup with a setting, and returns the cgroup. */
@@ -123,7 +123,7 @@ class StallReasonsIT {
     return ProbeProcess.start(scratch, prefix, "check", "--endpoints=" + member.url()).await();
   }
 
-  private void isExplainedAndFixed(String reason) throws Exception {
+  private void isExplainedAndFixed(String reason, String remedy) throws Exception {
     Result result = check(List.of());
     String verdict = result.out().split("\n\n", 2)[0].replaceAll("\\s+", " ");
     assertThat(verdict).as("%s", result).contains(reason);
@@ -137,7 +137,7 @@ class StallReasonsIT {
             .filter(line -> line.startsWith(" ".repeat(10)))
             .findFirst()
             .orElseThrow();
-    assertThat(command).as("%s", result).doesNotContain("etcd-probe check");
+    assertThat(command).as("%s", result).contains(remedy).doesNotContain("etcd-probe check");
     run("sh", "-c", "sudo() { \"$@\"; }; " + command);
 
     EtcdMember.awaitHealthy(member.url());

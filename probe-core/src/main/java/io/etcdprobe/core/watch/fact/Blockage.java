@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.fact;
 
+import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.Wait;
 import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.watch.Thresholds;
@@ -8,7 +9,7 @@ import io.etcdprobe.core.watch.window.MemberWindow;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the waits of etcd's threads that a healthy member never has, however busy it is. */
+/** Finds the waits of etcd's threads that a healthy member does not have, however busy it is. */
 public final class Blockage {
   private static final Set<WaitReason> ABNORMAL =
       Set.of(
@@ -17,7 +18,21 @@ public final class Blockage {
           WaitReason.STOPPED,
           WaitReason.LOG_OUTPUT);
 
+  /** A healthy member has these waits too, but not for most of the time. */
+  private static final Set<WaitReason> SHORTAGES =
+      Set.of(
+          WaitReason.CPU_LIMIT, WaitReason.CPU_WAIT, WaitReason.MEMORY_LIMIT, WaitReason.IO_LIMIT);
+
   private Blockage() {}
+
+  /** Returns whether etcd was blocked or starved for at least half of the last few seconds. */
+  static boolean ongoing(MemberWindow member, ClusterWindow cluster) {
+    long now = cluster.nowNanos();
+    StallReason reason =
+        StallReason.of(member.local().waits(), now - Thresholds.FRESH_NANOS, now, 1);
+    return reason != null
+        && (ABNORMAL.contains(reason.kind()) || SHORTAGES.contains(reason.kind()));
+  }
 
   /**
    * Returns the latest such wait that was long enough to trigger an election, or null if there was

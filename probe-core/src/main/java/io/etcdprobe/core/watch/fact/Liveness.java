@@ -140,12 +140,15 @@ final class Liveness {
    * Returns whether a member has just started or joined. Such a member responds slowly while it
    * reads its log. It may also be waiting for a quorum or for its data. Then its port is open, but
    * it does not respond at all.
+   *
+   * <p>A starved member can also serve its peers and no clients. So that counts only if etcd's
+   * threads give no other reason.
    */
   static boolean starting(MemberWindow member, ClusterWindow cluster) {
     return (!member.everAnswered() && (joined(member, cluster) || peerCertificateExpired(cluster)))
         || waitsForASnapshot(member, cluster)
-        || servesOnlyPeers(member, cluster)
-        || LaggingMembers.writes(member, cluster)
+        || ((servesOnlyPeers(member, cluster) || LaggingMembers.writes(member, cluster))
+            && !Blockage.ongoing(member, cluster))
         || Lookback.startedWithin(member.raft(), cluster.nowNanos(), Thresholds.STARTING_NANOS);
   }
 

@@ -3,6 +3,7 @@ package io.etcdprobe.core.watch.rule.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.installation.Installation;
+import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.member.MemberInfo;
@@ -65,6 +66,25 @@ class NodeRuleTest {
 
     assertThat(found.cause()).isEqualTo(Cause.NOT_SERVING);
     assertThat(found.severity()).isEqualTo(Severity.CRITICAL);
+  }
+
+  @Test
+  void doesNotTakeAStarvedMemberThatRespondedAtItsPeerPortForAWaitingOne() {
+    Samples starved =
+        Samples.follower("m1")
+            .silent(ReadError.Kind.TIMEOUT, 10)
+            .waited(10, WaitReason.CPU_LIMIT, null);
+    Samples started =
+        Samples.follower("m1")
+            .silent(ReadError.Kind.TIMEOUT, 6)
+            .waited(6, WaitReason.CPU_LIMIT, null)
+            .silent(ReadError.Kind.TIMEOUT, 4)
+            .waited(4, null, null);
+
+    assertThat(only(judgeWaiting(starved, responding(M2), responding(M3))).cause())
+        .isEqualTo(Cause.UNRESPONSIVE);
+    assertThat(only(judgeWaiting(started, responding(M2), responding(M3))).cause())
+        .isEqualTo(Cause.NOT_SERVING);
   }
 
   @Test
@@ -157,12 +177,16 @@ class NodeRuleTest {
   }
 
   private static List<Suspicion> judgeWaiting(Peer... peers) {
+    return judgeWaiting(Samples.follower("m1").silent(ReadError.Kind.TIMEOUT, 10), peers);
+  }
+
+  private static List<Suspicion> judgeWaiting(Samples member, Peer... peers) {
     List<MemberInfo> all = List.of(M1, M2, M3);
     return judge(
         new Membership(3, 0, true, List.of(M2, M3), List.of()),
         all,
         new NodeReading(null, new Waiting(M1, all, List.of(peers)), null),
-        Samples.follower("m1").silent(ReadError.Kind.TIMEOUT, 10));
+        member);
   }
 
   /** Judges a healthy m1 and m2, and members that were added but never started. */

@@ -2,6 +2,7 @@ package io.etcdprobe.core.watch.rule.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.member.EtcdMetric;
@@ -115,6 +116,11 @@ class ServingRuleTest {
         .extracting(Suspicion::cause)
         .contains(Cause.UNRESPONSIVE)
         .doesNotContain(Cause.NOT_SERVING);
+
+    Samples starved = unanswering("m3").waited(10, WaitReason.CPU_WAIT, null);
+    assertThat(Samples.judge(Samples.cluster(leader, follower("m2"), starved)))
+        .extracting(Suspicion::cause)
+        .containsExactly(Cause.UNRESPONSIVE);
   }
 
   /**
