@@ -91,7 +91,7 @@ public record TopText(TopReport report) implements View {
   private void answer(Page page) {
     KeyActivity keys = report.keys();
     boolean byBytes = keys.bytesPerSecond() > 0;
-    KeyGroup largest = keys.largest(byBytes).orElse(null);
+    KeyGroup largest = keys.largest(byBytes).or(keys::largestWithPrefixes).orElse(null);
     if (largest != null) {
       String label = byBytes ? "Most written:" : "Most deleted:";
       String name = " " + largest.name();

@@ -1,9 +1,11 @@
 package io.etcdprobe.export.text.top;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.attribution.keys.DatabaseGrowth;
 import io.etcdprobe.core.attribution.keys.KeyActivity;
+import io.etcdprobe.core.attribution.keys.KeyCounter;
 import io.etcdprobe.core.attribution.keys.MemberLoad;
 import io.etcdprobe.core.attribution.keys.RaftTraffic;
 import io.etcdprobe.core.attribution.keys.TopReport;
@@ -115,6 +117,21 @@ class TopTextTest {
         new TopReport(
             FLOOD.tool(), FLOOD.time(), FLOOD.endpoint(), keys, List.of(), raft, List.of());
     return new TopText(report).summary(PLAIN);
+  }
+
+  @Test
+  void namesThePrefixOfManyKeysThatAreEachWrittenOnce() {
+    KeyCounter shared = new KeyCounter();
+    KeyCounter unrelated = new KeyCounter();
+    for (int i = 0; i < 10; i++) {
+      shared.put(("/registry/events/shop/web-" + i).getBytes(UTF_8), 100);
+      unrelated.put(("/app" + i + "/state").getBytes(UTF_8), 100);
+    }
+
+    assertThat(text(shared.over(3_000_000_000L), null))
+        .startsWith("Most written: events/shop/* (100% of bytes)");
+    assertThat(text(unrelated.over(3_000_000_000L), null))
+        .startsWith("Writes are spread over many keys");
   }
 
   @Test

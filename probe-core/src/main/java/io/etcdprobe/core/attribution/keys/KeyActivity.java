@@ -84,7 +84,7 @@ public record KeyActivity(
    * Returns the key or prefix with the most written bytes. If that has less than half of them, the
    * groups are added up to the longest prefix that has more, if there is one.
    */
-  Optional<KeyGroup> largestWithPrefixes() {
+  public Optional<KeyGroup> largestWithPrefixes() {
     Optional<KeyGroup> largest = largest(true);
     if (droppedMessage || largest.filter(group -> group.bytesShare() >= 0.5).isPresent()) {
       return largest;
