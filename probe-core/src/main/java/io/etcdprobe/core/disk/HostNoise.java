@@ -49,7 +49,7 @@ public record HostNoise(
       Step.of("Move this VM to a host that is not overcommitted, or give it dedicated CPUs.");
 
   /** The CPU steal ratio at which kube-prometheus warns. */
-  private static final double HIGH_STEAL = 0.1;
+  public static final double HIGH_STEAL = 0.1;
 
   /** Copies the list. */
   public HostNoise {

@@ -1,6 +1,7 @@
 package io.etcdprobe.core.preflight;
 
 import io.etcdprobe.core.common.json.MaybeUnknown;
+import io.etcdprobe.core.disk.HostNoise;
 
 /**
  * The load of a host during the measurement. In JSON, an unknown value is null.
@@ -34,9 +35,6 @@ public record HostLoad(
     long longestPauseNanos,
     long lateP99Nanos) {
 
-  /** The CPU steal ratio at which kube-prometheus warns. */
-  private static final double STEAL = 0.1;
-
   /**
    * Our own threshold for CPU pressure. At this level, etcd's threads would wait for a CPU half of
    * the time.
@@ -48,7 +46,7 @@ public record HostLoad(
 
   /** Returns whether CPU steal is 10% or more. */
   public boolean highSteal() {
-    return stealShare >= STEAL;
+    return stealShare >= HostNoise.HIGH_STEAL;
   }
 
   /** Returns whether CPU pressure is 50% or more. */
