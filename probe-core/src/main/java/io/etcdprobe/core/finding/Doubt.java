@@ -19,6 +19,8 @@ public record Doubt(Kind kind, String member, @Nullable Finding suspected) {
     PROXY,
     /** Responses through a port-forward are late or missing, and the tunnel may be the cause. */
     TUNNEL,
+    /** Requests to the member time out while etcd-probe itself is short of CPU. */
+    PROBE_STARVED,
     /** Requests to the member fail, and no finding says why. */
     NO_RESPONSE,
     /** The member responds, but test requests through it fail. */
@@ -39,7 +41,7 @@ public record Doubt(Kind kind, String member, @Nullable Finding suspected) {
     /** Returns whether measuring for longer is certain to resolve the doubt. */
     public boolean temporary() {
       return switch (this) {
-        case PROXY, TUNNEL, NO_RESPONSE, TESTS_FAIL, TESTS_SLOW -> false;
+        case PROXY, TUNNEL, PROBE_STARVED, NO_RESPONSE, TESTS_FAIL, TESTS_SLOW -> false;
         case UNCONFIRMED, NOT_STARTED, WAITING, GROWING, TOO_EARLY -> true;
       };
     }

@@ -169,6 +169,9 @@ public record ClusterChecklist(WatchReport watch) {
               "Run it again. If that gives the same result, run it closer to the API server, or"
                   + " install the sidecar, which needs no tunnel to measure."));
     }
+    if (doubts(Doubt.Kind.PROBE_STARVED)) {
+      return List.of(Step.of("Run etcd-probe without a CPU limit, or on a less busy machine."));
+    }
     if (watch.status() == UNKNOWN && doubts(Doubt.Kind.TESTS_FAIL)) {
       return List.of(
           Step.of(
@@ -292,6 +295,9 @@ public record ClusterChecklist(WatchReport watch) {
     }
     if (doubts(Doubt.Kind.TUNNEL)) {
       return new Item(Topic.QUORUM, UNKNOWN, "late or missing responses through the port-forward");
+    }
+    if (watch.status() == UNKNOWN && doubts(Doubt.Kind.PROBE_STARVED)) {
+      return new Item(Topic.QUORUM, UNKNOWN, "requests time out while etcd-probe is short of CPU");
     }
     String unwatched =
         watch.unwatched().stream()

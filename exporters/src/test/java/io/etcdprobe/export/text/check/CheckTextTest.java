@@ -189,6 +189,21 @@ class CheckTextTest {
   }
 
   @Test
+  void pointsAtItsOwnCpuWhenItIsStarved() {
+    CheckReport report =
+        cluster(
+            WatchReports.healthy().withDoubts(List.of(new Doubt(Doubt.Kind.PROBE_STARVED, "m3"))));
+
+    assertThat(report.items())
+        .contains(
+            new Item(
+                Topic.QUORUM,
+                Status.UNKNOWN,
+                "requests time out while etcd-probe is short of CPU"));
+    assertThat(StepText.line(report.next())).startsWith("Run etcd-probe without a CPU limit");
+  }
+
+  @Test
   void marksNoRowOkWhenNoMemberResponds() {
     assertThat(cluster(WatchReports.blind()).items()).extracting(Item::status).containsOnlyNulls();
   }

@@ -8,18 +8,23 @@ import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Doubt;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Inspection;
+import io.etcdprobe.core.watch.window.ProbeDelay;
 import io.etcdprobe.core.watch.window.WatchReadings;
+import io.etcdprobe.testing.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -203,6 +208,39 @@ class MissingDataTest {
     assertThat(report.status()).isEqualTo(Status.UNKNOWN);
     assertThat(Headline.of(report).title())
         .isEqualTo("Test writes through m1 fail (no answer in time)");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "TIMEOUT, 90, 'Requests time out, possibly because etcd-probe is short of CPU'",
+    "TIMEOUT, 40, No member is responding",
+    "REFUSED, 90, No member is responding"
+  })
+  void doesNotBlameAMemberForTheTimeoutsOfAThrottledProbe(
+      ReadError.Kind error, int throttledMillis, String title) {
+    WatchReport report = throttled(Samples.leader().silent(error, 6), throttledMillis);
+
+    assertThat(report.status()).isEqualTo(Status.UNKNOWN);
+    assertThat(Headline.of(report).title()).isEqualTo(title);
+  }
+
+  @Test
+  void doubtsAThrottledProbeOnlyIfItsRequestsTimeOut() {
+    assertThat(throttled(Samples.leader().hanging(3), 90).doubts())
+        .containsExactly(new Doubt(Doubt.Kind.PROBE_STARVED, "m1"));
+    assertThat(throttled(Samples.leader().healthy(6), 90).doubts()).isEmpty();
+  }
+
+  /** Returns the report of a probe in which two threads are late in every 100ms. */
+  private static WatchReport throttled(Samples member, int throttledMillis) {
+    ClusterWindow cluster = Samples.cluster(member);
+    List<ProbeDelay> delays = new ArrayList<>();
+    for (int period = 60; period >= 0; period--) {
+      ProbeDelay delay =
+          new ProbeDelay(cluster.nowNanos() - period * 100 * MS, throttledMillis * MS);
+      delays.addAll(List.of(delay, delay));
+    }
+    return report(RecordBuilder.from(cluster).with("probeDelays", delays).build());
   }
 
   @ParameterizedTest
