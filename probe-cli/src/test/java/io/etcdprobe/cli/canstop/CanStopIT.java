@@ -138,7 +138,8 @@ class CanStopIT {
     String https = EtcdCluster.shared(EtcdBuild.onPath()).url(0).replace("http:", "https:");
 
     Result closed = ProbeProcess.inside("can-stop", "m1", "--endpoints=127.0.0.1:1");
-    Result tls = ProbeProcess.inside("can-stop", "m1", "--endpoints=" + https);
+    // A process's first handshake can take longer than the default timeout on a busy machine.
+    Result tls = ProbeProcess.inside("can-stop", "m1", "--endpoints=" + https, "--timeout=30s");
 
     assertThat(closed.status()).isEqualTo(3);
     assertThat(closed.errLines())

@@ -4,7 +4,6 @@ import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.ProbeDelay;
-import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -60,24 +59,6 @@ public record ProbeLateness(List<ProbeDelay> delays, long nowNanos) {
    */
   public boolean recentlyExplains(long waitNanos) {
     return explainsAround(nowNanos, waitNanos);
-  }
-
-  /**
-   * Returns whether the probe was delayed for at least half of the last few seconds. A CPU limit
-   * causes many short delays, and none of them explains a timeout by itself.
-   */
-  public boolean starved() {
-    long lost = 0;
-    long counted = nowNanos - Thresholds.FRESH_NANOS;
-    // Several threads can report the same delay.
-    for (ProbeDelay delay :
-        delays.stream().sorted(Comparator.comparingLong(ProbeDelay::startNanos)).toList()) {
-      if (delay.endNanos() - counted > 0) {
-        lost += Math.min(delay.nanos(), delay.endNanos() - counted);
-        counted = delay.endNanos();
-      }
-    }
-    return lost >= Thresholds.FRESH_NANOS / 2;
   }
 
   /** Returns the probe's longest recent delay in nanoseconds, or 0 if there is none. */

@@ -6,7 +6,6 @@ import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.UnwatchedMember;
 import io.etcdprobe.core.member.MetricsReading;
-import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.Facts;
@@ -61,14 +60,10 @@ final class Doubts {
       if (tested && explained(member.name(), findings)) {
         continue;
       }
-      boolean reachable = MemberReports.reachable(member, window.nowNanos());
-      boolean failing = !reachable || !tested || testsFail(member);
-      if (failing && timesOut(member) && evaluation.facts().probe().starved()) {
-        doubts.add(new Doubt(Doubt.Kind.PROBE_STARVED, member.name()));
-      } else if (!reachable) {
+      if (!MemberReports.reachable(member, window.nowNanos())) {
         boolean failed = !member.raft().isEmpty() && !member.raft().getLast().ok();
         doubts.add(new Doubt(failed ? Doubt.Kind.NO_RESPONSE : Doubt.Kind.WAITING, member.name()));
-      } else if (failing) {
+      } else if (!tested || testsFail(member)) {
         doubts.add(
             new Doubt(
                 member.canary().linearizable().isEmpty()
@@ -98,13 +93,6 @@ final class Doubts {
               name.equals(Finding.CLUSTER) ? Doubt.Kind.TOO_EARLY : Doubt.Kind.WAITING, name));
     }
     return doubts.stream().distinct().toList();
-  }
-
-  private static boolean timesOut(MemberWindow member) {
-    return Stream.of(member.raft(), member.canary().linearizable(), member.canary().puts())
-        .flatMap(results -> Stream.ofNullable(results.isEmpty() ? null : results.getLast().error()))
-        .map(ReadError::kind)
-        .anyMatch(kind -> kind == ReadError.Kind.TIMEOUT || kind == ReadError.Kind.NO_CONNECTION);
   }
 
   private static boolean growsFast(MemberWindow member) {
