@@ -19,7 +19,7 @@ public record Doubt(Kind kind, String member, @Nullable Finding suspected) {
     PROXY,
     /** Responses through a port-forward are late or missing, and the tunnel may be the cause. */
     TUNNEL,
-    /** Requests to the member time out while etcd-probe itself is short of CPU. */
+    /** Requests to the member are slow or time out while etcd-probe itself is short of CPU. */
     PROBE_STARVED,
     /** Requests to the member fail, and no finding says why. */
     NO_RESPONSE,

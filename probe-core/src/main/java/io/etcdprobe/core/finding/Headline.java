@@ -89,7 +89,7 @@ public record Headline(String title, Optional<Finding> finding) {
       case PROXY -> "The endpoint is a proxy, which hides the members";
       case TUNNEL ->
           "Responses from " + member + " are late or missing, possibly because of the port-forward";
-      case PROBE_STARVED -> "Requests time out, possibly because etcd-probe is short of CPU";
+      case PROBE_STARVED -> "Requests are slow, possibly because etcd-probe is short of CPU";
       case NO_RESPONSE ->
           report.respondingCount() == 0 ? "No member is responding" : member + " is not responding";
       case TESTS_FAIL -> failedTests(report.of(member));

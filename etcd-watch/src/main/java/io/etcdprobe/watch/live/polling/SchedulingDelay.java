@@ -68,7 +68,7 @@ public final class SchedulingDelay implements AutoCloseable {
   /** Returns the recent delays, oldest first. */
   public synchronized List<ProbeDelay> recent(long now) {
     forget(now);
-    return List.copyOf(delays);
+    return meter.withOverdue(delays, now);
   }
 
   /**

@@ -63,8 +63,10 @@ class SchedulingDelayTest {
 
     clock.pauseProcess(SECOND);
     assertThat(delays.within(from, clock.nanoTime())).isBetween(975 * MILLI, SECOND);
+    assertThat(longest(clock.nanoTime())).isBetween(975 * MILLI, SECOND);
     delays.close();
-    clock.run(0);
+    clock.run(10 * SECOND);
+    assertThat(longest(clock.nanoTime())).as("after it was closed").isLessThanOrEqualTo(SECOND);
   }
 
   @Test

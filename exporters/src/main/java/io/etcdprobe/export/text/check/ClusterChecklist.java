@@ -297,7 +297,7 @@ public record ClusterChecklist(WatchReport watch) {
       return new Item(Topic.QUORUM, UNKNOWN, "late or missing responses through the port-forward");
     }
     if (watch.status() == UNKNOWN && doubts(Doubt.Kind.PROBE_STARVED)) {
-      return new Item(Topic.QUORUM, UNKNOWN, "requests time out while etcd-probe is short of CPU");
+      return new Item(Topic.QUORUM, UNKNOWN, "requests are slow while etcd-probe is short of CPU");
     }
     String unwatched =
         watch.unwatched().stream()

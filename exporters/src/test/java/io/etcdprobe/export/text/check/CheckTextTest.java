@@ -199,7 +199,7 @@ class CheckTextTest {
             new Item(
                 Topic.QUORUM,
                 Status.UNKNOWN,
-                "requests time out while etcd-probe is short of CPU"));
+                "requests are slow while etcd-probe is short of CPU"));
     assertThat(StepText.line(report.next())).startsWith("Run etcd-probe without a CPU limit");
   }
 

@@ -1,7 +1,11 @@
 package io.etcdprobe.fsync.host.noise;
 
 import io.etcdprobe.core.common.timing.NanoClock;
+import io.etcdprobe.core.watch.window.ProbeDelay;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
 import java.util.function.LongConsumer;
@@ -79,7 +83,21 @@ public final class PauseMeter implements AutoCloseable {
 
   /** Returns the length of a pause that the listener has not received yet, or 0. */
   public long overdueNanos(long now) {
-    return thread == null ? 0 : Math.max(0, now - due);
+    Thread running = thread;
+    return running == null || running.isInterrupted() ? 0 : Math.max(0, now - due);
+  }
+
+  /**
+   * Returns the recorded delays, followed by the one that the listener has not received yet. After
+   * a pause, other threads can run long before the meter's thread does.
+   */
+  public List<ProbeDelay> withOverdue(Collection<ProbeDelay> recorded, long now) {
+    List<ProbeDelay> delays = new ArrayList<>(recorded);
+    long overdue = overdueNanos(now);
+    if (overdue >= ProbeDelay.SHORTEST_NANOS) {
+      delays.add(new ProbeDelay(now, overdue));
+    }
+    return delays;
   }
 
   @Override

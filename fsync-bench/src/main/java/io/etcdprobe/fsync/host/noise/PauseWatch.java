@@ -176,7 +176,9 @@ public final class PauseWatch implements StallOrigins, AutoCloseable {
    * Returns the recent periods in which this process wanted to run but was delayed, oldest first.
    */
   public List<ProbeDelay> delays() {
-    return hiccups.since(System.nanoTime() - ProbeDelay.KEPT_NANOS, ProbeDelay.SHORTEST_NANOS);
+    long now = System.nanoTime();
+    return meter.withOverdue(
+        hiccups.since(now - ProbeDelay.KEPT_NANOS, ProbeDelay.SHORTEST_NANOS), now);
   }
 
   /** Returns the number of garbage collections that paused the process since it started. */

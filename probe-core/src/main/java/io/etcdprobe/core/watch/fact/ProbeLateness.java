@@ -4,6 +4,7 @@ import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.ProbeDelay;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -21,17 +22,37 @@ public record ProbeLateness(List<ProbeDelay> delays, long nowNanos) {
 
   /**
    * Returns whether a slow response may have been caused by a delay of the probe itself. The delay
-   * must overlap the given period and last at least half of {@code waitNanos}.
+   * must overlap the given period and last at least half of {@code waitNanos}. Many short delays
+   * count too, if the probe was {@linkplain #starved starved} in that period.
    *
    * @param fromNanos the start of the period. Both this and {@code toNanos} are on the monotonic
    *     clock
    */
   public boolean explains(long fromNanos, long toNanos, long waitNanos) {
-    return delays.stream()
-        .anyMatch(delay ->
-            delay.nanos() >= waitNanos / 2
-                && delay.endNanos() - fromNanos >= 0
-                && toNanos - delay.startNanos() >= 0);
+    return starved(fromNanos, toNanos - nowNanos > 0 ? nowNanos : toNanos)
+        || delays.stream()
+            .anyMatch(delay ->
+                delay.nanos() >= waitNanos / 2
+                    && delay.endNanos() - fromNanos >= 0
+                    && toNanos - delay.startNanos() >= 0);
+  }
+
+  /**
+   * Returns whether the probe was delayed for more than two thirds of a period on the monotonic
+   * clock. A CPU limit does that with many delays, each shorter than the cgroup's period.
+   */
+  public boolean starved(long fromNanos, long toNanos) {
+    long length = toNanos - fromNanos;
+    long lost = 0;
+    long counted = 0;
+    // Several threads can report the same delay.
+    for (ProbeDelay delay :
+        delays.stream().sorted(Comparator.comparingLong(ProbeDelay::startNanos)).toList()) {
+      long end = Math.min(delay.endNanos() - fromNanos, length);
+      lost += Math.max(0, end - Math.max(counted, delay.startNanos() - fromNanos));
+      counted = Math.max(counted, end);
+    }
+    return 3 * lost > 2 * length;
   }
 
   /** Returns whether the probe's own delay may explain the duration of a request. */

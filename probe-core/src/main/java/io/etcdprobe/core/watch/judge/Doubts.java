@@ -53,6 +53,8 @@ final class Doubts {
         window.members().stream()
             .anyMatch(member ->
                 MemberReports.reachable(member, window.nowNanos()) && answersGrpc(member));
+    long now = window.nowNanos();
+    boolean starved = evaluation.facts().probe().starved(now - Thresholds.FRESH_NANOS, now);
     for (MemberWindow member : window.members()) {
       if (growsFast(member)) {
         doubts.add(new Doubt(Doubt.Kind.GROWING, member.name()));
@@ -60,7 +62,9 @@ final class Doubts {
       if (tested && explained(member.name(), findings)) {
         continue;
       }
-      if (!MemberReports.reachable(member, window.nowNanos())) {
+      if (starved && waitedLong(member, window)) {
+        doubts.add(new Doubt(Doubt.Kind.PROBE_STARVED, member.name()));
+      } else if (!MemberReports.reachable(member, window.nowNanos())) {
         boolean failed = !member.raft().isEmpty() && !member.raft().getLast().ok();
         doubts.add(new Doubt(failed ? Doubt.Kind.NO_RESPONSE : Doubt.Kind.WAITING, member.name()));
       } else if (!tested || testsFail(member)) {
@@ -93,6 +97,15 @@ final class Doubts {
               name.equals(Finding.CLUSTER) ? Doubt.Kind.TOO_EARLY : Doubt.Kind.WAITING, name));
     }
     return doubts.stream().distinct().toList();
+  }
+
+  /** Returns whether a recent request took as long as a stall that triggers an election. */
+  private static boolean waitedLong(MemberWindow member, ClusterWindow window) {
+    return Stream.of(
+            member.raft(), member.metrics(), member.canary().linearizable(), member.canary().puts())
+        .flatMap(List::stream)
+        .filter(each -> window.nowNanos() - each.endNanos() <= Thresholds.RESPONSE_WINDOW_NANOS)
+        .anyMatch(each -> each.nanos() >= window.timing(member).leadershipAtRiskNanos());
   }
 
   private static boolean growsFast(MemberWindow member) {

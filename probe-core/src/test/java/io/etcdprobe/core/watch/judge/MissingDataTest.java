@@ -19,12 +19,9 @@ import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Inspection;
-import io.etcdprobe.core.watch.window.ProbeDelay;
 import io.etcdprobe.core.watch.window.WatchReadings;
-import io.etcdprobe.testing.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -212,35 +209,26 @@ class MissingDataTest {
 
   @ParameterizedTest
   @CsvSource({
-    "TIMEOUT, 90, 'Requests time out, possibly because etcd-probe is short of CPU'",
-    "TIMEOUT, 40, No member is responding",
-    "REFUSED, 90, No member is responding"
+    "90, 'Requests are slow, possibly because etcd-probe is short of CPU'",
+    "60, No member is responding"
   })
-  void doesNotBlameAMemberForTheTimeoutsOfAThrottledProbe(
-      ReadError.Kind error, int throttledMillis, String title) {
-    WatchReport report = throttled(Samples.leader().silent(error, 6), throttledMillis);
+  void doesNotBlameAMemberForTheTimeoutsOfAThrottledProbe(int percent, String title) {
+    ClusterWindow cluster = Samples.cluster(Samples.leader().silent(ReadError.Kind.TIMEOUT, 20));
+
+    WatchReport report = report(Samples.throttled(cluster, percent));
 
     assertThat(report.status()).isEqualTo(Status.UNKNOWN);
     assertThat(Headline.of(report).title()).isEqualTo(title);
   }
 
   @Test
-  void doubtsAThrottledProbeOnlyIfItsRequestsTimeOut() {
-    assertThat(throttled(Samples.leader().hanging(3), 90).doubts())
-        .containsExactly(new Doubt(Doubt.Kind.PROBE_STARVED, "m1"));
-    assertThat(throttled(Samples.leader().healthy(6), 90).doubts()).isEmpty();
-  }
+  void doubtsAThrottledProbeOnlyIfItsRequestsAreSlow() {
+    ClusterWindow slow = Samples.cluster(Samples.leader().healthy(3).hanging(3));
+    ClusterWindow fast = Samples.cluster(Samples.leader().healthy(6));
 
-  /** Returns the report of a probe in which two threads are late in every 100ms. */
-  private static WatchReport throttled(Samples member, int throttledMillis) {
-    ClusterWindow cluster = Samples.cluster(member);
-    List<ProbeDelay> delays = new ArrayList<>();
-    for (int period = 60; period >= 0; period--) {
-      ProbeDelay delay =
-          new ProbeDelay(cluster.nowNanos() - period * 100 * MS, throttledMillis * MS);
-      delays.addAll(List.of(delay, delay));
-    }
-    return report(RecordBuilder.from(cluster).with("probeDelays", delays).build());
+    assertThat(report(Samples.throttled(slow, 90)).doubts())
+        .containsExactly(new Doubt(Doubt.Kind.PROBE_STARVED, "m1"));
+    assertThat(report(Samples.throttled(fast, 90)).doubts()).isEmpty();
   }
 
   @ParameterizedTest

@@ -641,6 +641,16 @@ public final class Samples {
         .build();
   }
 
+  /** Returns a copy of the cluster in which two threads of the probe lost part of every 100ms. */
+  public static ClusterWindow throttled(ClusterWindow cluster, int percent) {
+    List<ProbeDelay> delays = new ArrayList<>();
+    for (int period = 599; period >= 0; period--) {
+      ProbeDelay delay = new ProbeDelay(cluster.nowNanos() - period * 100 * MS, percent * MS);
+      delays.addAll(List.of(delay, delay));
+    }
+    return RecordBuilder.from(cluster).with("probeDelays", delays).build();
+  }
+
   /** Returns a copy of the cluster in which the member list could not be read. */
   public static ClusterWindow unlisted(ClusterWindow cluster) {
     return withMembership(

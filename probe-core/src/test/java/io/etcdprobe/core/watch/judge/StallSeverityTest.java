@@ -186,6 +186,7 @@ class StallSeverityTest {
     assertThat(Samples.judge(all)).noneMatch(one -> one.text().contains("did not respond"));
     assertThat(Samples.judge(window)).anyMatch(one -> one.text().contains("did not respond"));
     assertThat(Samples.judge(Samples.ownDelay(window, 400 * MS))).isEmpty();
+    assertThat(Samples.judge(Samples.throttled(window, 90))).isEmpty();
   }
 
   @Test

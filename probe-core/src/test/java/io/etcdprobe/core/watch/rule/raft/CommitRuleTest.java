@@ -145,4 +145,12 @@ class CommitRuleTest {
   void doesNotReportStalledWritesWhenProbeItselfWasPaused() {
     assertThat(severities(Samples.ownDelay(allHang(4), 3 * SECOND))).isEmpty();
   }
+
+  @Test
+  void doesNotReportStalledWritesWhenProbeItselfIsThrottled() {
+    ClusterWindow hung = allHang(4);
+
+    assertThat(severities(Samples.throttled(hung, 90))).isEmpty();
+    assertThat(severities(Samples.throttled(hung, 60))).containsExactly(Severity.CRITICAL);
+  }
 }
