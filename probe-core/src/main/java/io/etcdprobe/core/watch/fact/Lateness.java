@@ -34,8 +34,10 @@ public final class Lateness {
     comparable = member.live() && !others.isEmpty();
 
     long median = own.median(own.forMedian());
+    long now = cluster.nowNanos();
     boolean always =
         own.late(own.forMedian(), cluster.timing(member).heartbeatNanos() / 2)
+            && !ProbeLateness.of(cluster).starved(now - Thresholds.SHORT_WINDOW_NANOS, now)
             && others.stream()
                 .allMatch(
                     other -> other.median(other.forMedian()) <= median / Thresholds.OUTLIER_FACTOR);

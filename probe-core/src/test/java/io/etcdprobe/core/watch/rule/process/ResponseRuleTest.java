@@ -10,6 +10,7 @@ import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.judge.Samples;
 import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.core.watch.window.ClusterWindow;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,21 @@ class ResponseRuleTest {
                 follower("m2").unwatched(12 - secondsOfOthers).healthy(secondsOfOthers),
                 follower("m3").unwatched(12)))
         .isEmpty();
+  }
+
+  @Test
+  void doesNotCallAMemberLateWhileTheProbeIsThrottled() {
+    long ms = Samples.MS;
+    Samples late = Samples.follower("m2").healthy(5);
+    for (int i = 0; i < 20; i++) {
+      late.second(80 * ms, 2 * ms, 2 * ms, ms);
+    }
+    ClusterWindow cluster =
+        Samples.cluster(Samples.leader().healthy(25), late, Samples.follower("m3").healthy(25));
+
+    assertThat(Samples.judge(Samples.throttled(cluster, 60)))
+        .anyMatch(each -> each.text().contains("it alone responds"));
+    assertThat(Samples.judge(Samples.throttled(cluster, 90))).isEmpty();
   }
 
   @Test
