@@ -6,6 +6,8 @@ import io.etcdprobe.core.canstop.StopAnswer;
 import io.etcdprobe.core.canstop.StopPurpose;
 import io.etcdprobe.core.canstop.StopVerdict;
 import io.etcdprobe.core.common.timing.NanoClock;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.fsync.ProbeException;
 import java.time.Duration;
@@ -128,7 +130,7 @@ public final class StopGate {
         since = notBefore(since, report.time(), latest.verdict());
       }
       StopAnswer answer = query.confirm(report, since == null ? Instant.MAX : since);
-      answer = proceeds(latest) ? answer : latest;
+      answer = proceeds(latest) ? doubted(answer, asked) : latest;
       // Give the links time to be verified before the leadership is moved without that proof.
       if (awaitsMove(answer) && clock.nanoTime() - steadySince >= CONFIRMATION_TIMEOUT.toNanos()) {
         return answer;
@@ -249,6 +251,21 @@ public final class StopGate {
       return now;
     }
     return Collections.max(List.of(since, now.minus(CONFIRMATION_TIMEOUT)));
+  }
+
+  /** Replaces a yes that has waited too long for a suspected problem to be confirmed or to end. */
+  private StopAnswer doubted(StopAnswer answer, long asked) {
+    List<Finding> suspected = report.unconfirmed();
+    if (!answer.allowed()
+        || suspected.isEmpty()
+        || clock.nanoTime() - asked < 2 * CONFIRMATION_TIMEOUT.toNanos()) {
+      return answer;
+    }
+    return StopAnswer.unknown(
+        report.time(),
+        answer.member(),
+        purpose,
+        "a problem is suspected but not confirmed (" + Headline.title(suspected.getFirst()) + ")");
   }
 
   private boolean certain(StopAnswer answer, long asked) {

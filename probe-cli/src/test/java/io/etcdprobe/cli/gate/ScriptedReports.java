@@ -6,7 +6,11 @@ import io.etcdprobe.core.canstop.MemberAvailability;
 import io.etcdprobe.core.canstop.MemberAvailability.Service;
 import io.etcdprobe.core.canstop.ServingState;
 import io.etcdprobe.core.canstop.StopPurpose;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Doubt;
+import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.MemberReport;
+import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.export.text.canstop.StopText;
 import io.etcdprobe.testing.RecordBuilder;
@@ -47,6 +51,9 @@ final class ScriptedReports implements Reports {
   long readyAt;
 
   @Nullable String listError;
+
+  /** Until when a disk stall of m2 is suspected but not confirmed, in milliseconds. */
+  long suspectedUntil;
 
   /** An action that runs before each report is built. */
   Runnable meanwhile = () -> {};
@@ -132,7 +139,14 @@ final class ScriptedReports implements Reports {
             .with("endpoint", "http://m1:2379")
             .with("reachable", true)
             .build();
+    Finding stall =
+        new Finding("m2", Cause.DISK_STALL, Severity.WARNING, now, "", List.of(), List.of());
     return RecordBuilder.from(WatchReport.unknown(now))
+        .with(
+            "doubts",
+            millis < suspectedUntil
+                ? List.of(new Doubt(Doubt.Kind.UNCONFIRMED, "m2", stall))
+                : WatchReport.unknown(now).doubts())
         .with("members", List.of(first))
         .with("availability", cluster)
         .build();

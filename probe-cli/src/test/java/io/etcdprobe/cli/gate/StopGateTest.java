@@ -22,6 +22,23 @@ class StopGateTest {
   }
 
   @Test
+  void waitsForASuspicionToEnd() throws Exception {
+    reports.suspectedUntil = 25_000;
+
+    assertThat(ask("m3", Duration.ZERO)).startsWith("yes");
+    assertThat(reports.millis).isGreaterThanOrEqualTo(25_000);
+  }
+
+  @Test
+  void givesUpOnASuspicionThatIsNeverConfirmed() throws Exception {
+    reports.suspectedUntil = 600_000;
+
+    assertThat(ask("m3", Duration.ZERO))
+        .startsWith("unknown: m3: a problem is suspected but not confirmed (m2: disk stalls)");
+    assertThat(reports.millis).isLessThan(31_000);
+  }
+
+  @Test
   void allowsStopInHealthyClusterAfterFiveSeconds() throws Exception {
     assertThat(ask("m2", Duration.ZERO)).startsWith("yes: m2");
     assertThat(reports.millis).isEqualTo(5000);
