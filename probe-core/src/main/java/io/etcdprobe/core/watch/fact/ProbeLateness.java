@@ -52,7 +52,7 @@ public record ProbeLateness(List<ProbeDelay> delays, long nowNanos) {
       lost += Math.max(0, end - Math.max(counted, delay.startNanos() - fromNanos));
       counted = Math.max(counted, end);
     }
-    return 3 * lost > 2 * length;
+    return lost > 0 && 3 * lost > 2 * length;
   }
 
   /** Returns whether the probe's own delay may explain the duration of a request. */

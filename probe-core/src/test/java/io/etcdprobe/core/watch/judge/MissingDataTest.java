@@ -16,6 +16,7 @@ import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.fact.ProbeLateness;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Inspection;
@@ -219,6 +220,11 @@ class MissingDataTest {
 
     assertThat(report.status()).isEqualTo(Status.UNKNOWN);
     assertThat(Headline.of(report).title()).isEqualTo(title);
+  }
+
+  @Test
+  void aProbeWithoutDelaysExplainsNoRequestThatStartedAfterTheEvaluation() {
+    assertThat(new ProbeLateness(List.of(), 0).explains(MS, 2 * MS, MS)).isFalse();
   }
 
   @Test
