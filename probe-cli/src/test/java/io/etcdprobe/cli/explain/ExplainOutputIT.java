@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +20,10 @@ class ExplainOutputIT {
       Path.of("../etcd-logs/src/test/resources/io/etcdprobe/logs/log").toAbsolutePath();
 
   private static final List<String> STATUS_WORDS = List.of("OK", "WARNING", "CRITICAL", "UNKNOWN");
+
+  /** Matches the directories with several clusters, including the root, and the exports. */
+  private static final Pattern REFUSED =
+      Pattern.compile("|moves|one-log|reports|exports/.+|native/query.*");
 
   @TempDir Path scratch;
 
@@ -37,12 +42,13 @@ class ExplainOutputIT {
     for (Path input : inputs) {
       Result result = ProbeProcess.inside("explain", input.toString());
 
-      if (result.out().isEmpty()) {
+      if (REFUSED.matcher(FIXTURES.relativize(input).toString()).matches()) {
         assertThat(result.status()).as("%s", input).isEqualTo(3);
         assertThat(result.errLines())
             .singleElement()
             .asString()
             .containsAnyOf("different etcd clusters", "jq ", "python3 ", "--prometheus");
+        assertThat(result.out()).isEmpty();
         continue;
       }
       assertThat(result.out())
