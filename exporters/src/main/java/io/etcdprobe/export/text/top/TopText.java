@@ -25,6 +25,9 @@ public record TopText(TopReport report) {
 
   private static final int MIN_GROUPS = 2;
 
+  /** Up to this size, free space and history are not worth the first line. A new file has both. */
+  private static final long SMALL_FILE_BYTES = 1_000_000;
+
   /** The number of written keys, and of methods per member, that are shown without {@code -v}. */
   private static final int SHOWN = 3;
 
@@ -75,7 +78,10 @@ public record TopText(TopReport report) {
     if (!stored.grouped()) {
       return "Too few keys were counted to find the largest prefix";
     }
-    if (database != null && database.liveBytes() != null && database.historyBytes() != null) {
+    if (database != null
+        && database.bytes() > SMALL_FILE_BYTES
+        && database.liveBytes() != null
+        && database.historyBytes() != null) {
       if (database.freeBytes() > Math.max(database.liveBytes(), database.historyBytes())) {
         return "Free space is the largest part of the database file";
       }
@@ -170,16 +176,19 @@ public record TopText(TopReport report) {
       page.text("No key was written for " + LatencyText.of(writes.periodNanos()) + ".");
       return;
     }
-    page.heading(
-        "WRITES/S  MOST WRITTEN (the cluster has %s writes/s)"
-            .formatted(LatencyText.significant(writes.perSecond(writes.revisions()))));
+    String rate = LatencyText.significant(writes.perSecond(writes.revisions()));
+    if (writes.groups().isEmpty()) {
+      page.text("The cluster has " + rate + " writes/s.");
+    } else {
+      page.heading("WRITES/S  MOST WRITTEN (the cluster has " + rate + " writes/s)");
+    }
     writes.groups().stream()
         .limit(page.style().verbose() ? Long.MAX_VALUE : SHOWN)
         .forEach(group ->
             row(
                 page,
                 "%8s".formatted(LatencyText.significant(writes.perSecond(group.puts()))),
-                group.name()));
+                group.name() + (writes.isRemainder(group) ? " (other keys)" : "")));
     if (writes.groups().stream().mapToLong(KeyWrites.Group::puts).sum()
         < writes.revisions() / 2.0) {
       page.text(
@@ -189,7 +198,8 @@ public record TopText(TopReport report) {
                   ? "Most writes are spread over many prefixes."
                   : report.prefix().isEmpty()
                       ? "Most writes deleted keys, or went to keys that are deleted again."
-                      : "Most writes were deletions, or outside of this prefix.");
+                      : (writes.puts() == 0 ? "No write" : "Less than half of the writes")
+                          + " went to a key that is stored under this prefix.");
     }
   }
 

@@ -60,4 +60,19 @@ class TopTextTest {
     assertThat(text(KeyWrites.of(PERIOD, 900, false, Map.of("/a", 3L)))).contains("--duration");
     assertThat(text(KeyWrites.of(PERIOD, 900, true, Map.of("/a", 3L)))).contains("deleted");
   }
+
+  @Test
+  void marksAPrefixWhoseBusiestKeyHasItsOwnRow() {
+    Map<String, Long> puts = Map.of("/a/hot", 90L, "/a/1", 3L, "/a/2", 3L);
+
+    assertThat(text(KeyWrites.of(PERIOD, 96, true, puts)))
+        .contains("/a/hot\n", "/a/* (other keys)");
+  }
+
+  @Test
+  void printsNoTableOfWritesWithoutRows() {
+    assertThat(text(KeyWrites.of(PERIOD, 900, true, Map.of())))
+        .contains("300 writes/s")
+        .doesNotContain("WRITES/S");
+  }
 }

@@ -24,14 +24,15 @@ final class HeavyPrefixes {
    * Returns the keys and key groups (prefixes) whose counts are large enough to report. A key or a
    * longer prefix is preferred to a shorter prefix.
    *
-   * @param counts maps each key and each {@linkplain KeyName#groups group} to its counts. A group's
-   *     counts are the sum of its keys. Counts are 0 or more, and all arrays use the same order
+   * @param byKey the counts of each key. They are 0 or more, and all arrays use the same order
    * @param notable tests whether counts are large enough to report. If it accepts some counts, it
    *     must also accept all larger counts
    * @return the counts of each reported key and group. If a key or subgroup has its own entry, its
    *     counts are subtracted from its parent groups
    */
-  static Map<String, long[]> of(Map<String, long[]> counts, Predicate<long[]> notable) {
+  static Map<String, long[]> of(Map<String, long[]> byKey, Predicate<long[]> notable) {
+    Map<String, long[]> counts = new HashMap<>(byKey);
+    byKey.forEach((key, own) -> addToGroups(counts, key, own));
     Map<String, long[]> reported = new HashMap<>();
     Map<String, long[]> found = new LinkedHashMap<>();
     for (Map.Entry<String, long[]> each :
@@ -44,12 +45,16 @@ final class HeavyPrefixes {
       long[] rest = sum(all, reported.getOrDefault(name, new long[all.length]), -1);
       if (notable.test(rest)) {
         found.put(name, rest);
-        for (String group : KeyName.groups(name)) {
-          reported.merge(group, rest, (one, other) -> sum(one, other, 1));
-        }
+        addToGroups(reported, name, rest);
       }
     }
     return found;
+  }
+
+  private static void addToGroups(Map<String, long[]> counts, String name, long[] more) {
+    for (String group : KeyName.groups(name)) {
+      counts.merge(group, more, (one, other) -> sum(one, other, 1));
+    }
   }
 
   private static long[] sum(long[] one, long[] other, int sign) {

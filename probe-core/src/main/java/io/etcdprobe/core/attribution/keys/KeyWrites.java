@@ -1,7 +1,6 @@
 package io.etcdprobe.core.attribution.keys;
 
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -49,34 +48,25 @@ public record KeyWrites(
       long periodNanos, long revisions, boolean complete, Map<String, Long> putsByKey) {
     long all = putsByKey.values().stream().mapToLong(Long::longValue).sum();
     long least = Math.min(all, Math.max(2, Math.round(LISTED_SHARE * all)));
-    Map<String, Long> below = new HashMap<>();
-    putsByKey.forEach(
-        (key, puts) -> names(key).forEach(name -> below.merge(name, puts, Long::sum)));
-    Map<String, Long> listed = new HashMap<>();
-    putsByKey.forEach((key, puts) ->
-        names(key).stream()
-            .filter(name -> below.getOrDefault(name, 0L) >= least)
-            .findFirst()
-            .ifPresent(name -> listed.merge(name, puts, Long::sum)));
+    Map<String, long[]> byName = new HashMap<>();
+    putsByKey.forEach((key, puts) -> {
+      String name = KeyName.of(key.getBytes(StandardCharsets.ISO_8859_1));
+      byName.computeIfAbsent(name, _ -> new long[1])[0] += puts;
+    });
     return new KeyWrites(
         periodNanos,
         revisions,
         all,
         complete,
-        listed.entrySet().stream()
-            .map(each -> new Group(each.getKey(), each.getValue()))
+        HeavyPrefixes.of(byName, puts -> puts[0] >= least).entrySet().stream()
+            .map(each -> new Group(each.getKey(), each.getValue()[0]))
             .sorted(Comparator.comparingLong(Group::puts).reversed().thenComparing(Group::name))
             .toList());
   }
 
-  /** Returns the readable names of a key and of its prefixes, longest first. */
-  private static List<String> names(String key) {
-    List<String> names = new ArrayList<>(List.of(key));
-    KeyName.prefixes(key).reversed().forEach(prefix -> names.add(prefix + "*"));
-    return names.stream()
-        .map(name -> KeyName.of(name.getBytes(StandardCharsets.ISO_8859_1)))
-        .distinct()
-        .toList();
+  /** Returns whether a prefix leaves out some of its keys, because they have their own group. */
+  public boolean isRemainder(Group prefix) {
+    return groups.stream().anyMatch(each -> KeyName.groups(each.name).contains(prefix.name));
   }
 
   /** Returns a count as a rate per second. */

@@ -12,9 +12,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Groups slow requests by the keys that they read or write. The groups are the same key prefixes
- * that {@link KeyCounter} uses. Each request belongs to only one group, so it is never counted
- * twice.
+ * Groups slow requests by the keys that they read or write. The groups are the prefixes of {@link
+ * KeyName#groups}. Each request belongs to only one group, so it is never counted twice.
  */
 public final class SlowRequests {
 
@@ -121,9 +120,7 @@ public final class SlowRequests {
         // Do not merge list requests, because listing several namespaces is not the same as listing
         // all of them.
         Map<String, long[]> counts =
-            kind.access == Access.LIST
-                ? kind.byKeys
-                : HeavyPrefixes.of(withGroups(kind.byKeys), notable);
+            kind.access == Access.LIST ? kind.byKeys : HeavyPrefixes.of(kind.byKeys, notable);
         counts.forEach((keys, sums) -> {
           if (notable.test(sums)) {
             groups.add(requests(kind, keys, sums));
@@ -170,27 +167,6 @@ public final class SlowRequests {
         .limit(MAX_GROUPS_IN_TEXT)
         .map(SlowRequestGroup::text)
         .collect(Collectors.joining(", "));
-  }
-
-  /**
-   * Returns the given counts, and adds an entry for each key prefix, such as {@code pods/*}. The
-   * entry for a prefix is the sum of all keys with that prefix.
-   */
-  private static Map<String, long[]> withGroups(Map<String, long[]> byKeys) {
-    Map<String, long[]> counts = HashMap.newHashMap(2 * byKeys.size());
-    byKeys.forEach((keys, own) -> {
-      add(sums(counts, keys), own);
-      for (String group : KeyName.groups(keys)) {
-        add(sums(counts, group), own);
-      }
-    });
-    return counts;
-  }
-
-  private static void add(long[] sums, long[] more) {
-    for (int i = 0; i < sums.length; i++) {
-      sums[i] += more[i];
-    }
   }
 
   /**
