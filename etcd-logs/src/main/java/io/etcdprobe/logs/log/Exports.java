@@ -35,7 +35,44 @@ final class Exports {
               + "|[\\w\\]!)]20\\d\\d-\\d\\d-\\d\\d\\s[\\d:.]{15} [A-Z] \\| "
               + "|\\n +\"msg\": \"");
 
+  /** Matches the Go package in a zap or capnslog entry, with any quoting. */
+  private static final Pattern ENTRY =
+      Pattern.compile("(?:caller[\\\\\":= ]{1,10}|\\d [CEWNI] \\| )(\\w{1,20})[/:]");
+
+  /** A line of this length may be a list of entries. Most single entries are much shorter. */
+  private static final int LONG_LINE = 2048;
+
+  /** The jq arguments that print the messages in JSON of any shape. */
+  private static final String ALL_MESSAGES =
+      "-rc '.. | select(objects.caller, (strings | test(\"caller| [|] \")))'";
+
   private Exports() {}
+
+  /**
+   * Returns whether a line has entries of etcd's log that were not read. This finds the exports
+   * that {@link #advice(String)} does not recognize by their start.
+   *
+   * @param read the number of records that were read from the line
+   */
+  static boolean hasUnreadEntries(String line, int read) {
+    if ((read > 0 && line.length() < LONG_LINE)
+        || !(line.contains("caller") || line.contains(" | "))) {
+      return false;
+    }
+    long entries =
+        ENTRY.matcher(line).results().filter(each -> EtcdPackages.contains(each.group(1))).count();
+    // A client may quote an entry, and a collector may keep the raw entry next to its fields.
+    return entries > 2L * (LineDecoder.hasClientHeader(line) ? read + 1 : read);
+  }
+
+  /**
+   * Returns what to do with a file that has {@linkplain #hasUnreadEntries unread entries} in a
+   * line.
+   */
+  static String adviceForLine(long number) {
+    return "has etcd messages in an unsupported form (line %d). If it is JSON, extract them with: jq %s FILE > etcd.log"
+        .formatted(number, ALL_MESSAGES);
+  }
 
   /**
    * Returns what to do with a JSON or CSV export of a log store, or null for any other file.

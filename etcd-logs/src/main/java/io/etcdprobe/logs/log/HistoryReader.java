@@ -112,7 +112,7 @@ public final class HistoryReader {
   /** The ID of the member that wrote the logs that name none; empty if unknown. */
   private String writer = "";
 
-  private boolean truncated;
+  private boolean incomplete;
 
   /**
    * The number of files that were skipped because they contain no etcd data. Only files inside
@@ -157,7 +157,7 @@ public final class HistoryReader {
    *
    * @throws IOException if a path does not exist or cannot be opened
    * @throws UnsupportedInputException if a file is an export of a log store, or has several metrics
-   *     pages
+   *     pages, or if a directory has too many files
    */
   public void read(Path... paths) throws IOException {
     List<Listing> listings = new ArrayList<>();
@@ -207,11 +207,15 @@ public final class HistoryReader {
       try (Stream<Path> walk = Files.walk(root, MAX_DIRECTORY_DEPTH)) {
         entries =
             walk.filter(each -> !Files.isDirectory(each, NOFOLLOW_LINKS))
-                .limit(MAX_FILES)
+                .limit(MAX_FILES + 1L)
                 .sorted()
                 .toList();
       } catch (UncheckedIOException failed) {
         throw failed.getCause();
+      }
+      if (entries.size() > MAX_FILES) {
+        throw new UnsupportedInputException(
+            path + " has more than " + MAX_FILES + " files. Pass the directory with etcd's logs.");
       }
       return new Listing(
           path,
@@ -254,7 +258,7 @@ public final class HistoryReader {
       try {
         facts = file(file);
       } catch (IOException unreadable) {
-        facts = SourceFacts.unread(file.name(), "cannot be read");
+        facts = missed(file.name(), "cannot be read");
       }
       addNested(facts);
     }
@@ -332,7 +336,7 @@ public final class HistoryReader {
   private @Nullable SourceFacts archive(
       FileType type, BufferedInputStream in, String name, String path) {
     if (archives == MAX_ARCHIVE_DEPTH) {
-      return SourceFacts.unread(name, "is nested too deeply in other archives. Unpack it first");
+      return missed(name, "is nested too deeply in other archives. Unpack it first");
     }
     int before = skipped;
     int listed = sources.size();
@@ -346,8 +350,7 @@ public final class HistoryReader {
         Archives.readTar(in, files);
       }
     } catch (IOException cut) {
-      truncated = true;
-      return SourceFacts.unread(name, TRUNCATED + Decompression.reason(cut));
+      return missed(name, TRUNCATED + Decompression.reason(cut));
     } finally {
       archives--;
     }
@@ -425,8 +428,7 @@ public final class HistoryReader {
       in = Decompression.toUtf8(Decompression.open(CloseShieldInputStream.wrap(raw), xzKib));
       head = FileType.head(in);
     } catch (IOException broken) {
-      truncated = true;
-      return SourceFacts.unread(
+      return missed(
           name, (broken instanceof EOFException ? TRUNCATED : "") + Decompression.reason(broken));
     }
     FileType content = FileType.of(head);
@@ -436,8 +438,7 @@ public final class HistoryReader {
       case HISTORY -> histories.read(in, name);
       case LINES -> log(in, head, name, path);
       case TAR, ZIP -> archive(content, in, name, path);
-      case PACKED ->
-          SourceFacts.unread(name, "has an unsupported compression format. Unpack it first");
+      case PACKED -> missed(name, "has an unsupported compression format. Unpack it first");
       case RESULT -> SourceFacts.unread(name, "is an etcd-probe result, not a log or metrics");
     };
   }
@@ -465,7 +466,11 @@ public final class HistoryReader {
       truncatedLogs.add(name);
       problem = TRUNCATED + Decompression.reason(cut);
     }
-    truncated |= needed && problem != null;
+    String lost = needed ? log.unread() : null;
+    if (problem == null && lost != null && log.understood() == 0) {
+      return missed(name, lost);
+    }
+    incomplete |= lost != null || (needed && problem != null);
     if (log.hasUnexplainedError()) {
       withErrors.add(name);
     }
@@ -482,8 +487,13 @@ public final class HistoryReader {
     if (!isNested()) {
       throw new UnsupportedInputException(name + " " + advice);
     }
-    truncated = true;
-    return SourceFacts.unread(name, advice);
+    return missed(name, advice);
+  }
+
+  /** Describes input that was not read. It may hold an incident, so the result cannot be OK. */
+  private SourceFacts missed(String name, String problem) {
+    incomplete = true;
+    return SourceFacts.unread(name, problem);
   }
 
   private boolean isNested() {
@@ -636,7 +646,7 @@ public final class HistoryReader {
    *     doubt, such as a truncated file.
    */
   private Working doubt(List<SourceSummary> summaries, EventStore named, ElectionTiming timing) {
-    if (truncated) {
+    if (incomplete) {
       return Working.INCOMPLETE;
     }
     if (!withErrors.isEmpty()) {

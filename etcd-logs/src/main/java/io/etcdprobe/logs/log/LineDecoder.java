@@ -139,6 +139,9 @@ final class LineDecoder {
   private @Nullable LogRecord zap(String json, Origin origin, String otherTime) {
     int caller = JsonText.indexOf(json, "caller");
     int message = JsonText.indexOf(json, "msg");
+    if (caller < 0 && message < 0) {
+      return null;
+    }
     String time = JsonText.field(json, "ts");
     String level = JsonText.field(json, "level");
     if (caller >= 0) {

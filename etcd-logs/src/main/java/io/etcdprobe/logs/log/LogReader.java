@@ -141,6 +141,7 @@ public final class LogReader {
     private long number;
     private long understood;
     private long omitted;
+    private long firstUnread;
     private boolean timeless;
 
     /**
@@ -213,6 +214,14 @@ public final class LogReader {
       if (foreign.untimed()) {
         return "shows that etcd was killed, but not when. Use dmesg -T";
       }
+      return unread();
+    }
+
+    /** Describes the entries of etcd that could not be read, or returns null if there are none. */
+    @Nullable String unread() {
+      if (firstUnread > 0) {
+        return Exports.adviceForLine(firstUnread);
+      }
       return omitted == 0
           ? null
           : "lacks "
@@ -235,11 +244,17 @@ public final class LogReader {
 
     private void line(String line) {
       number++;
+      int read = 0;
       for (LogRecord record : decoder.decode(line)) {
-        if (!take(record) && record.message().equals(line)) {
+        if (take(record)) {
+          read++;
+        } else if (record.message().equals(line)) {
           streams.heading(line, number);
           omitted += line.startsWith("{") && OMITTED.matcher(line).find() ? 1 : 0;
         }
+      }
+      if (firstUnread == 0 && Exports.hasUnreadEntries(line, read)) {
+        firstUnread = number;
       }
     }
 

@@ -73,6 +73,34 @@ class UnsupportedInputTest {
         .hasMessageContaining("Pass one /metrics page per file");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "jq-pretty.json",
+        "stackdriver-jsonPayload.json",
+        "loki-query-api.json",
+        "kibana.csv"
+      })
+  void isNotOkIfAnExportFollowsALongHealthyLog(String file) throws IOException {
+    String healthy =
+        Files.readString(LOGS.resolve("one-log/healthy.log")) + "other\n".repeat(20_000);
+    String export = Files.readString(LOGS.resolve("exports").resolve(file));
+    assertThat(Answer.explained(healthy).status()).isEqualTo(Conclusion.QUIET);
+
+    Explanation explanation = Answer.explained(healthy + export);
+
+    assertThat(explanation.status()).isNotEqualTo(Conclusion.QUIET);
+    assertThat(explanation.sources().getFirst().problem()).contains("jq ");
+  }
+
+  @Test
+  void isNotOkIfAFileCannotBeUnpacked(@TempDir Path directory) throws IOException {
+    Files.copy(LOGS.resolve("one-log/healthy.log"), directory.resolve("m1.log"));
+    Files.writeString(directory.resolve("m2.log.bz2"), "BZh9");
+
+    assertThat(explained(directory).status()).isEqualTo(Conclusion.UNKNOWN);
+  }
+
   @Test
   void readsOnePageButIsNotOk() {
     Explanation explanation = Answer.explained(PAGE);
