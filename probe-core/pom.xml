@@ -64,6 +64,7 @@
                 <include>io/etcdprobe/core/watch/judge/Samples*</include>
                 <include>io/etcdprobe/core/watch/history/WatchedCluster*</include>
                 <include>io/etcdprobe/core/watch/history/WeekBuilder*</include>
+                <include>io/etcdprobe/core/watch/history/Tallies*</include>
               </includes>
             </configuration>
           </execution>

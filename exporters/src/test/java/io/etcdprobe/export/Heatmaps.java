@@ -4,7 +4,6 @@ import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
-import io.etcdprobe.core.member.Buckets;
 import io.etcdprobe.core.watch.heatmap.Heatmap;
 import io.etcdprobe.core.watch.heatmap.HeatmapRecorder;
 import java.time.Duration;
@@ -69,31 +68,6 @@ public final class Heatmaps {
     Instant restart = start.plus(Duration.ofHours(6));
     recorder.mark(List.of(finding("m3", Cause.MEMBER_DOWN, Severity.WARNING, restart)), NOW);
     return shown(recorder, "m1");
-  }
-
-  /** Returns a heat map of all members of a cluster. One member's disk is slow from 22:00 on. */
-  public static Heatmap members() {
-    HeatmapRecorder recorder = new HeatmapRecorder(null, Duration.ofMinutes(10));
-    double[] bounds = new double[15];
-    for (int i = 0; i < 14; i++) {
-      bounds[i] = 0.001 * (1 << i);
-    }
-    bounds[14] = Double.POSITIVE_INFINITY;
-    Instant slow = Instant.parse("2026-01-01T22:00:00Z");
-    for (Instant at = NOW.minus(Duration.ofHours(23)).minusSeconds(3000);
-        at.isBefore(NOW);
-        at = at.plusSeconds(60)) {
-      boolean late = at.isAfter(slow);
-      long[] cumulative = {
-        800, 930, 970, 990, 996, 1000, 1000, 1000, 1000, 1000, 1000, 1000, 1000, 1000, 1000
-      };
-      for (int i = 0; late && i < 9; i++) {
-        cumulative[i] -= i < 6 ? 200 : 20;
-      }
-      recorder.add(at.toEpochMilli(), Buckets.of(bounds, cumulative, 3), (late ? 410 : 29) * MILLI);
-    }
-    recorder.mark(List.of(finding("m2", Cause.DISK_SLOW, Severity.WARNING, slow)), NOW);
-    return shown(recorder, "prod-eu");
   }
 
   /**

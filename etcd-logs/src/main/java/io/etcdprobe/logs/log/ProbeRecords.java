@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the JSON lines that etcd-probe itself writes. These are reports from {@code etcd-probe
@@ -40,7 +41,7 @@ final class ProbeRecords {
    */
   private static final int QUOTED = 400;
 
-  /** The maximum number of clusters and of elections to store. Only invalid input has more. */
+  /** The maximum number of elections to store. Only invalid input has more. */
   private static final int MAX_ENTRIES = 100_000;
 
   /**
@@ -77,23 +78,17 @@ final class ProbeRecords {
   /** The time range in which each member appears in the records. */
   private final Map<String, TimeRange> members = new LinkedHashMap<>();
 
-  /** The latest leader in the current file, by cluster name. */
-  private final Map<String, String> leaders = new HashMap<>();
+  /** The latest leader in the current file. */
+  private @Nullable String lastLeader;
 
-  /**
-   * Maps each cluster to its latest leader change. The entry is removed when the change is found to
-   * be a planned transfer.
-   */
-  private final Map<String, Change> changes = new HashMap<>();
+  /** The latest leader change, until it is found to be a planned transfer. */
+  private @Nullable Change change;
 
-  /** The latest count of planned leader transfers, by cluster. */
-  private final Map<String, Long> moves = new HashMap<>();
+  /** The latest count of planned leader transfers. */
+  private long moves;
 
-  /**
-   * Maps a cluster name and a new leader to the times at which that leader was elected. It covers
-   * all files.
-   */
-  private final Map<List<String>, NavigableSet<Long>> elections = new HashMap<>();
+  /** The times at which each leader was elected, in all files. */
+  private final Map<String, NavigableSet<Long>> elections = new HashMap<>();
 
   ProbeRecords(EventStore events, long fromNanos, long toNanos) {
     this.events = events;
@@ -106,9 +101,8 @@ final class ProbeRecords {
    * or a different time.
    */
   void file() {
-    leaders.clear();
-    changes.clear();
-    moves.clear();
+    lastLeader = null;
+    change = null;
     protectedNanos = Long.MIN_VALUE;
   }
 
@@ -158,8 +152,8 @@ final class ProbeRecords {
     }
     report.path("members").forEach(member -> seen(text(member, "name"), at));
     JsonNode cluster = report.path("cluster");
-    leader(text(cluster, "name"), text(cluster, "leader"), at, origin);
-    moves(text(cluster, "name"), cluster.path("leader_moves").asLong(), at);
+    leader(text(cluster, "leader"), at, origin);
+    moves(cluster.path("leader_moves").asLong(), at);
     for (JsonNode event : report.path("protection").path("events")) {
       long time = nanos(event);
       if (time > protectedNanos && time >= fromNanos) {
@@ -174,21 +168,18 @@ final class ProbeRecords {
     }
   }
 
-  private void leader(String cluster, String leader, long at, Origin origin) {
+  private void leader(String leader, long at, Origin origin) {
     if (leader.isEmpty()) {
       return;
     }
     ledOnce = true;
-    if (leaders.size() >= MAX_ENTRIES) {
-      file();
-    }
-    String before = leaders.put(cluster, leader);
+    String before = lastLeader;
+    lastLeader = leader;
     if (!leader.equals(before)) {
       seen(leader, at);
       add(EventType.LEADER_FOUND, leader, key(leader), at, origin);
       if (before != null) {
-        long first = firstSeen(cluster, leader, at, origin);
-        changes.put(cluster, new Change(before, leader, first, origin));
+        change = new Change(before, leader, firstSeen(leader, at, origin), origin);
       }
     }
   }
@@ -197,15 +188,12 @@ final class ProbeRecords {
    * Marks the last leader change as a planned transfer if the reported number of leader transfers
    * has increased.
    */
-  private void moves(String cluster, long count, long at) {
-    if (!leaders.containsKey(cluster)) {
-      return;
-    }
-    Long before = moves.put(cluster, count);
-    Change change = before != null && count > before ? changes.remove(cluster) : null;
-    if (change != null && at - change.at <= PROOF_NANOS) {
+  private void moves(long count, long at) {
+    if (change != null && count > moves && at - change.at <= PROOF_NANOS) {
       add(EventType.HANDED_OVER, change.to, key(change.from), change.at, change.origin);
+      change = null;
     }
+    moves = count;
   }
 
   /**
@@ -245,10 +233,9 @@ final class ProbeRecords {
    * Adds an election and returns its time. If another run of {@code etcd-probe watch} already
    * reported the same election, adds nothing and returns the time from that run.
    */
-  private long firstSeen(String cluster, String leader, long at, Origin origin) {
+  private long firstSeen(String leader, long at, Origin origin) {
     if (electionsKept++ < MAX_ENTRIES) {
-      NavigableSet<Long> known =
-          elections.computeIfAbsent(List.of(cluster, leader), key -> new TreeSet<>());
+      NavigableSet<Long> known = elections.computeIfAbsent(leader, key -> new TreeSet<>());
       Long same = known.ceiling(at - SAME_NANOS);
       if (same != null && same <= at + SAME_NANOS) {
         return same;

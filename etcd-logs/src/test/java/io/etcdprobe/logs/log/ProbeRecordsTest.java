@@ -27,9 +27,9 @@ class ProbeRecordsTest {
     reader.read(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), file);
   }
 
-  private static String report(String time, String cluster, String leader) {
-    return "{\"schema\":\"etcd-probe/watch/v1\",\"time\":\"2026-12-18T%sZ\",\"cluster\":{\"name\":\"%s\",\"leader\":\"%s\"},\"members\":[],\"findings\":[]}"
-        .formatted(time, cluster, leader);
+  private static String report(String time, String leader) {
+    return "{\"schema\":\"etcd-probe/watch/v1\",\"time\":\"2026-12-18T%sZ\",\"cluster\":{\"leader\":\"%s\"},\"members\":[],\"findings\":[]}"
+        .formatted(time, leader);
   }
 
   private int elections() {
@@ -43,28 +43,16 @@ class ProbeRecordsTest {
     for (String file : new String[] {"node1.jsonl", "node2.jsonl", "node3.jsonl"}) {
       read(
           file,
-          report("10:00:00", "", "m1"),
-          report("10:30:0" + file.charAt(4), "", "m2"),
-          report("11:00:00", "", "m2"));
+          report("10:00:00", "m1"),
+          report("10:30:0" + file.charAt(4), "m2"),
+          report("11:00:00", "m2"));
     }
 
     assertThat(elections()).isEqualTo(1);
   }
 
-  @Test
-  void doesNotReportElectionWhenTwoClustersHaveDifferentLeaders() {
-    read(
-        "fleet.jsonl",
-        report("10:00:00", "blue", "m1"),
-        report("10:00:01", "green", "m2"),
-        report("10:05:00", "blue", "m1"),
-        report("10:05:01", "green", "m2"));
-
-    assertThat(elections()).isZero();
-  }
-
   private static String report(String time, String leader, int moves) {
-    return report(time, "", leader).replace("},", ",\"leader_moves\":" + moves + "},");
+    return report(time, leader).replace("},", ",\"leader_moves\":" + moves + "},");
   }
 
   @Test

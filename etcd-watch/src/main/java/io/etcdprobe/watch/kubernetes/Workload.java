@@ -111,16 +111,6 @@ public final class Workload implements AutoCloseable {
     return List.copyOf(found);
   }
 
-  /** Returns the namespace of the pods. */
-  public String namespace() {
-    return set.namespace();
-  }
-
-  /** Returns the name of the StatefulSet, or "" for the control plane. */
-  public String statefulSet() {
-    return set.name();
-  }
-
   /** Returns the members' client URLs. */
   public List<URI> endpoints() {
     return List.copyOf(endpoints.values());

@@ -4,7 +4,6 @@ import io.etcdprobe.core.common.timing.NanoClock;
 import java.time.Instant;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
@@ -44,9 +43,6 @@ public interface SleepClock extends NanoClock {
    * if the thread is awake.
    */
   void wake(Thread sleeper);
-
-  /** Waits up to {@code nanos} for an interrupted thread to exit. */
-  void join(Thread thread, long nanos) throws InterruptedException;
 
   /**
    * Sleeps for the full given time, without waking up early.
@@ -112,11 +108,6 @@ public interface SleepClock extends NanoClock {
       if (due - System.nanoTime() > 0) {
         waking.cancel(false);
       }
-    }
-
-    @Override
-    public void join(Thread thread, long nanos) throws InterruptedException {
-      TimeUnit.NANOSECONDS.timedJoin(thread, nanos);
     }
 
     @Override

@@ -179,11 +179,6 @@ public final class ScriptedClock implements SleepClock {
   }
 
   @Override
-  public void join(Thread thread, long nanos) {
-    run(0);
-  }
-
-  @Override
   public void wake(Thread thread) {
     synchronized (lock) {
       Sleeper sleeper = sleepers.get(thread);

@@ -36,12 +36,6 @@ final class Query {
         .toList();
   }
 
-  /** Returns the first value of a parameter, or an empty string if the parameter is missing. */
-  String first(String name) {
-    List<String> all = all(name);
-    return all.isEmpty() ? "" : all.getFirst();
-  }
-
   private static String decoded(String text) {
     try {
       return URLDecoder.decode(text, StandardCharsets.UTF_8);

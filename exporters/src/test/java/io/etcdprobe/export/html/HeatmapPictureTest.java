@@ -3,9 +3,9 @@ package io.etcdprobe.export.html;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.timing.ElectionTiming;
-import io.etcdprobe.core.member.Buckets;
 import io.etcdprobe.core.watch.heatmap.Heatmap;
 import io.etcdprobe.core.watch.heatmap.HeatmapRecorder;
+import io.etcdprobe.core.watch.history.Tallies;
 import io.etcdprobe.export.Heatmaps;
 import java.time.Duration;
 import java.time.Instant;
@@ -123,11 +123,11 @@ class HeatmapPictureTest {
     double[] bounds = {0.064, 0.128, 0.256, Double.POSITIVE_INFINITY};
     HeatmapRecorder members = new HeatmapRecorder(null, Duration.ofMinutes(5));
 
-    members.add(NOON.toEpochMilli(), Buckets.of(bounds, new long[] {8, 9, 9, 9}, 1), 128 * MILLI);
+    members.add(NOON, Tallies.rows(bounds, 8, 9, 9, 9), 128 * MILLI);
     assertThat(rendered(members.snapshot(NOON, "m1", ElectionTiming.DEFAULT)))
         .doesNotContain("<path class=\"late\"");
 
-    members.add(NOON.toEpochMilli(), Buckets.of(bounds, new long[] {8, 8, 9, 9}, 1), 140 * MILLI);
+    members.add(NOON, Tallies.rows(bounds, 8, 8, 9, 9), 140 * MILLI);
     assertThat(rendered(members.snapshot(NOON, "m1", ElectionTiming.DEFAULT)))
         .containsOnlyOnce("<path class=\"late\"");
   }

@@ -82,7 +82,7 @@ class CauseEverywhereTest {
       assertThat(watch.at("/findings/0/severity").asText()).isEqualTo(severity.key());
       valid("sidecar-v1", DocumentType.SIDECAR.line(SidecarStatus.of(report)));
       valid("findings-v1", DocumentType.FINDINGS.line(FindingsSummary.of(report.watch())));
-      FindingEvent began = FindingEvent.between(null, report.watch(), null).getFirst();
+      FindingEvent began = FindingEvent.between(null, report.watch()).getFirst();
       assertThat(valid("event-v1", DocumentType.EVENT.line(began)).get("cause").asText())
           .isEqualTo(cause.key());
     }

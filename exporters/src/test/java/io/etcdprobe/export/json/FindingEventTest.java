@@ -98,7 +98,7 @@ class FindingEventTest {
 
   private List<JsonNode> written(WatchReport report) throws IOException {
     List<JsonNode> lines = new ArrayList<>();
-    for (FindingEvent event : FindingEvent.between(before, report, null)) {
+    for (FindingEvent event : FindingEvent.between(before, report)) {
       lines.add(MAPPER.readTree(DocumentType.EVENT.line(event)));
     }
     before = report;

@@ -50,7 +50,6 @@ public final class DiskRun implements AutoCloseable {
   private final FileRemoval removal;
   private final TargetFacts target;
   private final long segmentBytes;
-  private final List<TargetWarning> warnings;
   private volatile @Nullable GuardedCall<Workload> opening;
   private volatile @Nullable MeasuredRun measurement;
   private volatile @Nullable BurstRun burst;
@@ -70,7 +69,6 @@ public final class DiskRun implements AutoCloseable {
     this.removal = new FileRemoval(workspace, options.directory());
     this.target = target;
     this.segmentBytes = segmentBytes;
-    this.warnings = currentWarnings();
   }
 
   /**
@@ -165,11 +163,6 @@ public final class DiskRun implements AutoCloseable {
   /** Returns the disk and file system that hold the directory. */
   public TargetFacts target() {
     return target;
-  }
-
-  /** Returns the warnings and notes about the directory being measured and its disk. */
-  public List<TargetWarning> warnings() {
-    return warnings;
   }
 
   /** Returns user messages from the setup phase, for example about removed leftover files. */

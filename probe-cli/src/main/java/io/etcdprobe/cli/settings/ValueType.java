@@ -2,7 +2,6 @@ package io.etcdprobe.cli.settings;
 
 import io.etcdprobe.cli.common.Choices;
 import io.etcdprobe.cli.common.DurationText;
-import io.etcdprobe.cli.common.SizeText;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.core.common.yaml.YamlNode;
 import io.etcdprobe.core.common.yaml.YamlNode.Scalar;
@@ -89,21 +88,6 @@ public record ValueType<T>(
         TIME.parser,
         "between " + text(min) + " and " + text(max),
         value -> value.compareTo(min) >= 0 && value.compareTo(max) <= 0);
-  }
-
-  /** Returns a type for a size between one byte and the given maximum. */
-  static ValueType<Long> bytes(long max) {
-    return new ValueType<>(
-        "BYTES",
-        Form.SINGLE,
-        new SizeText()::convert,
-        "between 1 and " + max + " bytes",
-        value -> value >= 1 && value <= max);
-  }
-
-  /** Returns whether values of this type are file paths. */
-  public boolean isFile() {
-    return equals(FILE);
   }
 
   /**

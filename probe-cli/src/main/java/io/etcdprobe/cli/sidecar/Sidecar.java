@@ -257,8 +257,7 @@ public final class Sidecar implements AutoCloseable {
     SidecarReport before = latest;
     latest = report;
     OutputTargets.write(
-        FindingEvent.between(before == null ? null : before.watch(), watched, null),
-        components.events());
+        FindingEvent.between(before == null ? null : before.watch(), watched), components.events());
     Protection.between(before == null ? null : before.watch(), watched)
         .forEach(event -> components.events().offer(DocumentType.PROTECTION.line(event)));
     components.history().add(Objects.requireNonNull(cluster.watch().readings()), watched);

@@ -127,7 +127,7 @@ public final class DemoCommand extends ProbeCommand {
         TRACE.run(
             true,
             step -> {
-              history.add(step.evaluation().facts().window(), step.report().status());
+              history.add(step.evaluation().facts().window());
               latest =
                   new RecordingPage(RECORDING + " It repeats every 45s.", step.report(), history);
             },

@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param time when the change happened, in UTC
  * @param event the type of change
- * @param cluster the user's name for the cluster; null if only one cluster is watched
  * @param finding the finding that changed
  * @param severityBefore the previous severity; null if the severity did not change
  * @param durationNanos the time since the finding started, in nanoseconds
@@ -23,7 +22,6 @@ import org.jspecify.annotations.Nullable;
 public record FindingEvent(
     Instant time,
     Kind event,
-    @Nullable String cluster,
     @JsonUnwrapped Finding finding,
     @Nullable Severity severityBefore,
     long durationNanos) {
@@ -48,10 +46,8 @@ public record FindingEvent(
    * member and cause, the worse one counts.
    *
    * @param before the previous report, or null for the first report, in which all findings are new
-   * @param cluster the cluster's name, or null if only one cluster is watched
    */
-  public static List<FindingEvent> between(
-      @Nullable WatchReport before, WatchReport after, @Nullable String cluster) {
+  public static List<FindingEvent> between(@Nullable WatchReport before, WatchReport after) {
     Map<Identity, Finding> known = before == null ? Map.of() : identified(before);
     Map<Identity, Finding> now = identified(after);
     List<FindingEvent> events = new ArrayList<>();
@@ -60,12 +56,12 @@ public record FindingEvent(
       Kind change = change(was, finding);
       if (change != null) {
         Severity severity = was == null || change == Kind.ATTRIBUTED ? null : was.severity();
-        events.add(of(change, after.time(), cluster, finding, severity));
+        events.add(of(change, after.time(), finding, severity));
       }
     });
     known.forEach((identity, finding) -> {
       if (!now.containsKey(identity)) {
-        events.add(of(Kind.ENDED, after.time(), cluster, finding, null));
+        events.add(of(Kind.ENDED, after.time(), finding, null));
       }
     });
     return events;
@@ -97,15 +93,10 @@ public record FindingEvent(
   }
 
   private static FindingEvent of(
-      Kind event,
-      Instant time,
-      @Nullable String cluster,
-      Finding finding,
-      @Nullable Severity before) {
+      Kind event, Instant time, Finding finding, @Nullable Severity before) {
     return new FindingEvent(
         time,
         event,
-        cluster,
         finding,
         before,
         Math.max(0, Duration.between(finding.since(), time).toNanos()));

@@ -52,9 +52,6 @@ public record WatchReport(
   /**
    * The state of the cluster as a whole.
    *
-   * @param name the name that the user gave to the cluster; null if only one cluster is watched
-   * @param labels the labels that the user assigned
-   * @param error why the cluster cannot be watched properly; null if there is no problem
    * @param id the cluster ID in lowercase hexadecimal
    * @param term the highest Raft term of any member
    * @param leader the leader's name; null if there is none
@@ -71,9 +68,6 @@ public record WatchReport(
    *     cluster
    */
   public record Cluster(
-      @Nullable String name,
-      Map<String, String> labels,
-      @MaybeUnknown String error,
       @MaybeUnknown String id,
       @MaybeUnknown long term,
       @MaybeUnknown String leader,
@@ -85,10 +79,7 @@ public record WatchReport(
       @Nullable Long longestCommitStallNanos,
       @Nullable List<ApiServer> apiServers) {
 
-    /**
-     * Creates the state of the only watched cluster, which needs no name or labels. The number of
-     * planned leadership transfers is set to 0.
-     */
+    /** Creates a state without planned leadership transfers, commit stalls and API servers. */
     public Cluster(
         String id,
         long term,
@@ -97,20 +88,7 @@ public record WatchReport(
         int learners,
         int quorum,
         long leaderChanges) {
-      this(
-          null,
-          Map.of(),
-          "",
-          id,
-          term,
-          leader,
-          size,
-          learners,
-          quorum,
-          leaderChanges,
-          0,
-          null,
-          null);
+      this(id, term, leader, size, learners, quorum, leaderChanges, 0, null, null);
     }
 
     /** Returns whether the quorum needs every voting member, as with one or two of them. */
@@ -269,39 +247,6 @@ public record WatchReport(
         List.of(),
         null,
         null);
-  }
-
-  /**
-   * Returns a copy with the cluster's name, its labels, and the error that prevents watching it
-   * properly. This is used when several clusters are watched.
-   */
-  public WatchReport named(String name, Map<String, String> labels, String error) {
-    return new WatchReport(
-        time,
-        status,
-        new Cluster(
-            name,
-            labels,
-            error,
-            cluster.id,
-            cluster.term,
-            cluster.leader,
-            cluster.size,
-            cluster.learners,
-            cluster.quorum,
-            cluster.leaderChanges,
-            cluster.leaderMoves,
-            cluster.longestCommitStallNanos,
-            cluster.apiServers),
-        members,
-        unwatched,
-        findings,
-        doubts,
-        peers,
-        availability,
-        certificates,
-        protection,
-        machine);
   }
 
   /**

@@ -38,9 +38,4 @@ public record DatagramResult(
         down,
         path.udp().roundTrip());
   }
-
-  /** Returns the loss ratio of the worse direction, 0 to 1. */
-  public double lossShare() {
-    return Math.max(up.lossShare(), down.lossShare());
-  }
 }

@@ -108,15 +108,6 @@ public record Access(
     this(trustedCa, certificate, key, serverName, user, password, null);
   }
 
-  /**
-   * Returns a copy with only the certificate, key and CAs. Use it to connect to servers other than
-   * etcd, so that they do not receive the etcd password.
-   */
-  public Access certificates() {
-    return new Access(
-        trustedCa, certificate, key, null, null, null, null, opener, verifiesServer, names);
-  }
-
   /** Returns a copy that accepts any server certificate. */
   public Access unverified() {
     return new Access(

@@ -459,7 +459,7 @@ public final class Watch implements AutoCloseable {
                 evaluation.facts(), details.list(), findings, details.inspection()));
     report = details.peers() == null ? report : report.with(details.peers());
 
-    history.add(window, report.status());
+    history.add(window);
     history.addStalls(report.findings());
     report = stalls.get().addTo(report);
     history.addHangs(report);

@@ -208,13 +208,6 @@ final class WatchedMember {
   }
 
   /**
-   * Returns whether the latest requests for the Raft state, the status and the metrics all failed.
-   */
-  boolean silent() {
-    return raft.fails() && status.fails() && metrics.fails();
-  }
-
-  /**
    * Returns whether the member serves its Raft state at {@code /debug/vars}. Returns true until a
    * response shows that it does not.
    */

@@ -59,18 +59,6 @@ public final class WatchLine {
   private WatchLine() {}
 
   /**
-   * Inserts the cluster's name after the timestamp of a log line, for output that covers several
-   * clusters.
-   */
-  public static String of(String cluster, String line) {
-    int blank = line.indexOf(' ');
-    return line.substring(0, blank + 1)
-        + Page.printable(cluster)
-        + ": "
-        + line.substring(blank + 1);
-  }
-
-  /**
    * Returns a line for each change, or an empty list if nothing changed.
    *
    * @param before the previous report. If it is null, the lines show the verdict and all findings
@@ -87,14 +75,14 @@ public final class WatchLine {
 
   private static List<Change> first(WatchReport report) {
     List<Change> changes = new ArrayList<>(List.of(verdict(report)));
-    FindingEvent.between(null, report, null).forEach(event -> changes.add(finding(event)));
+    FindingEvent.between(null, report).forEach(event -> changes.add(finding(event)));
     Protection.between(null, report).forEach(event -> changes.add(protection(event)));
     return changes;
   }
 
   static List<Change> between(WatchReport before, WatchReport after) {
     List<Change> changes = new ArrayList<>();
-    FindingEvent.between(before, after, null).forEach(event -> changes.add(finding(event)));
+    FindingEvent.between(before, after).forEach(event -> changes.add(finding(event)));
     Protection.between(before, after).forEach(event -> changes.add(protection(event)));
     leader(before.cluster(), after.cluster(), renamedLeader(before, after), changes);
     members(before, after, changes);

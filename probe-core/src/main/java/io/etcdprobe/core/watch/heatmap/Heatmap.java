@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * each row covers a latency range.
  *
  * @param time the end of the 24 hours, in UTC
- * @param name the name of the member or cluster; empty if unknown
+ * @param name the name of the member; empty if unknown
  * @param directory the directory in which etcd-probe made its own fdatasync calls. Null if the heat
  *     map shows etcd's WAL fdatasync calls instead, taken from the metrics of all members
  * @param timing the heartbeat interval and election timeout

@@ -4,7 +4,6 @@ import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
-import io.etcdprobe.core.member.Buckets;
 import io.etcdprobe.core.watch.heatmap.Heatmap.Column;
 import java.time.Duration;
 import java.time.Instant;
@@ -82,21 +81,6 @@ public final class HeatmapRecorder {
       int column = column(number);
       count(column, Heatmap.row(nanos), 1);
       longest[column] = Math.max(longest[column], nanos);
-    }
-  }
-
-  /**
-   * Counts the fdatasync calls between two readings of a histogram.
-   *
-   * @param millis the time of the later reading, in milliseconds since the epoch
-   * @param events the latencies of the calls, in seconds
-   * @param longestNanos the estimated duration of the longest call
-   */
-  public synchronized void add(long millis, Buckets events, long longestNanos) {
-    if (events.count() > 0) {
-      int column = column(Math.floorDiv(millis, intervalMillis));
-      events.each((bound, count) -> count(column, Heatmap.row(Math.round(bound * 1e9)), count));
-      longest[column] = Math.max(longest[column], longestNanos);
     }
   }
 

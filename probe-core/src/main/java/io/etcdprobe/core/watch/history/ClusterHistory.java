@@ -1,6 +1,5 @@
 package io.etcdprobe.core.watch.history;
 
-import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.StallPeriod;
 import io.etcdprobe.core.finding.WatchReport;
@@ -17,13 +16,12 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records the latencies of a cluster's members for ten minutes, its status for an hour, and their
- * longest stalls for a day. It takes less than 5 KB for each member. Thread-safe.
+ * Records the latencies of a cluster's members for ten minutes, and their longest stalls for a day.
+ * It takes less than 5 KB for each member. Thread-safe.
  */
 public final class ClusterHistory {
 
@@ -44,11 +42,6 @@ public final class ClusterHistory {
    */
   private static final float UNREAD = Float.MIN_VALUE;
 
-  private static final List<Status> BEST_FIRST =
-      List.of(Status.OK, Status.UNKNOWN, Status.WARNING, Status.CRITICAL);
-
-  private final PeakRing statuses = new PeakRing(Duration.ofMinutes(1), Duration.ofHours(1));
-
   /** The members are keyed by endpoint, because a member's name is unknown until it responds. */
   private final Map<String, Member> members = new HashMap<>();
 
@@ -56,16 +49,12 @@ public final class ClusterHistory {
   private long nowNanos;
   private @Nullable Long firstNanos;
 
-  /**
-   * Adds the measurements that have arrived since the last call. Also records the cluster's current
-   * status.
-   */
-  public synchronized void add(ClusterWindow window, Status status) {
+  /** Adds the measurements that have arrived since the last call. */
+  public synchronized void add(ClusterWindow window) {
     nowNanos = window.nowNanos();
     if (firstNanos == null && window.members().stream().anyMatch(MemberWindow::diskSeen)) {
       firstNanos = nowNanos;
     }
-    statuses.add(nowNanos, BEST_FIRST.indexOf(status) + 1f);
     members.keySet().retainAll(window.members().stream().map(MemberWindow::endpoint).toList());
     for (MemberWindow member : window.members()) {
       testsWrites |= !member.canary().puts().isEmpty();
@@ -130,15 +119,6 @@ public final class ClusterHistory {
   /** Returns each member's slowest WAL fsync per time slot, estimated from etcd's histogram. */
   public synchronized List<LatencySeries> fsyncs() {
     return series(member -> member.fsyncs);
-  }
-
-  /** Returns the worst status in each of the last 60 minutes, oldest first, if it is known. */
-  public synchronized List<Optional<Status>> statuses() {
-    List<Optional<Status>> minutes = new ArrayList<>();
-    for (float rank : statuses.peaks(nowNanos)) {
-      minutes.add(rank == 0 ? Optional.empty() : Optional.of(BEST_FIRST.get((int) rank - 1)));
-    }
-    return minutes;
   }
 
   private List<LatencySeries> series(Function<Member, PeakRing> ring) {

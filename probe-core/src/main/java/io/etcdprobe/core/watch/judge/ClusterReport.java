@@ -22,7 +22,6 @@ import io.etcdprobe.core.watch.window.WatchReadings;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -68,9 +67,6 @@ public final class ClusterReport {
             .thenComparing(MemberReport::name));
     WatchReport.Cluster whole =
         new WatchReport.Cluster(
-            null,
-            Map.of(),
-            "",
             cluster,
             readings.term(),
             leader(window, readings.listed()),

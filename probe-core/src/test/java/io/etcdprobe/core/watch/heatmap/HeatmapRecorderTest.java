@@ -8,8 +8,8 @@ import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
-import io.etcdprobe.core.member.Buckets;
 import io.etcdprobe.core.watch.heatmap.Heatmap.Column;
+import io.etcdprobe.core.watch.history.Tallies;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.time.Instant;
@@ -117,8 +117,7 @@ class HeatmapRecorderTest {
     double[] bounds = {0.001, 0.002, 8.192, Double.POSITIVE_INFINITY};
     HeatmapRecorder members = new HeatmapRecorder(null, Duration.ofMinutes(10));
 
-    members.add(
-        NOON.toEpochMilli(), Buckets.of(bounds, new long[] {7, 9, 9, 10}, 12), 9_500 * MILLI);
+    members.add(NOON, Tallies.rows(bounds, 7, 9, 9, 10), 9_500 * MILLI);
 
     Column column = shown(members, NOON).columns().getFirst();
     assertThat(column.counts().get(5)).isEqualTo(7);

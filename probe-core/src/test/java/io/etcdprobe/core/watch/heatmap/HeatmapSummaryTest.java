@@ -3,7 +3,7 @@ package io.etcdprobe.core.watch.heatmap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.timing.ElectionTiming;
-import io.etcdprobe.core.member.Buckets;
+import io.etcdprobe.core.watch.history.Tallies;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.NavigableMap;
@@ -116,22 +116,19 @@ class HeatmapSummaryTest {
     double[] bounds = {0.064, 0.128, 0.256, Double.POSITIVE_INFINITY};
     HeatmapRecorder members = new HeatmapRecorder(null, Duration.ofMinutes(5));
 
-    members.add(
-        at("02:12").toEpochMilli(), Buckets.of(bounds, new long[] {9, 9, 9, 9}, 0.2), 40 * MILLI);
+    members.add(at("02:12"), Tallies.rows(bounds, 9, 9, 9, 9), 40 * MILLI);
     assertThat(at0900(members))
         .isEqualTo(
             "No fdatasync took longer than the heartbeat interval of 100ms. The longest took about"
                 + " 40ms, around 02:10 UTC.");
 
-    members.add(
-        at("03:12").toEpochMilli(), Buckets.of(bounds, new long[] {8, 9, 9, 9}, 0.2), 128 * MILLI);
+    members.add(at("03:12"), Tallies.rows(bounds, 8, 9, 9, 9), 128 * MILLI);
     assertThat(at0900(members))
         .isEqualTo(
             "No fdatasync certainly took longer than the heartbeat interval of 100ms. The longest"
                 + " took about 128ms, around 03:10 UTC.");
 
-    members.add(
-        at("05:01").toEpochMilli(), Buckets.of(bounds, new long[] {8, 8, 9, 9}, 0.2), 140 * MILLI);
+    members.add(at("05:01"), Tallies.rows(bounds, 8, 8, 9, 9), 140 * MILLI);
     assertThat(at0900(members))
         .isEqualTo("Between 05:00 and 05:05 UTC, an fdatasync took about 140ms.");
   }

@@ -2,7 +2,6 @@ package io.etcdprobe.core.watch.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Evidence;
@@ -16,7 +15,6 @@ import io.etcdprobe.testing.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -27,7 +25,7 @@ class ClusterHistoryTest {
 
   @Test
   void hasLatencyDataAfterOnlyThreeSecondsOfReadings() {
-    history.add(Samples.cluster(Samples.leader().healthy(3)), Status.OK);
+    history.add(Samples.cluster(Samples.leader().healthy(3)));
 
     assertThat(history.testsWrites()).isTrue();
     assertThat(history.requests().getFirst().points()).isNotEmpty().noneMatch(Point::failed);
@@ -37,8 +35,8 @@ class ClusterHistoryTest {
   @Test
   void keepsAStallForTenMinutes() {
     Samples member = Samples.leader().healthy(20);
-    history.add(Samples.cluster(member), Status.OK);
-    history.add(Samples.cluster(member.fsync(1.5).healthy(60)), Status.OK);
+    history.add(Samples.cluster(member));
+    history.add(Samples.cluster(member.fsync(1.5).healthy(60)));
 
     assertThat(stalls())
         .singleElement()
@@ -47,15 +45,15 @@ class ClusterHistoryTest {
           assertThat(stall.age()).isBetween(Duration.ofSeconds(56), Duration.ofSeconds(62));
         });
 
-    history.add(Samples.cluster(member.healthy(530)), Status.OK);
+    history.add(Samples.cluster(member.healthy(530)));
     assertThat(stalls()).hasSize(1);
-    history.add(Samples.cluster(member.healthy(20)), Status.OK);
+    history.add(Samples.cluster(member.healthy(20)));
     assertThat(stalls()).isEmpty();
   }
 
   @Test
   void showsAnFsyncThatStillHangs() {
-    history.add(Samples.cluster(Samples.leader().healthy(20)), Status.CRITICAL);
+    history.add(Samples.cluster(Samples.leader().healthy(20)));
     Finding hang =
         RecordBuilder.from(WeekBuilder.finding("m1", Cause.DISK_STALL, 0, Samples.SECOND))
             .with("evidence", List.of(new Evidence("hanging_seconds", 8, "")))
@@ -74,9 +72,7 @@ class ClusterHistoryTest {
 
   @Test
   void recordsNoLatencyForARefusedConnection() {
-    history.add(
-        Samples.cluster(Samples.leader().healthy(10).silent(ReadError.Kind.REFUSED, 6)),
-        Status.UNKNOWN);
+    history.add(Samples.cluster(Samples.leader().healthy(10).silent(ReadError.Kind.REFUSED, 6)));
 
     assertThat(history.requests().getFirst().points().getLast().failed()).isTrue();
     assertThat(history.fsyncs().getFirst().points().getLast().failed()).isTrue();
@@ -84,27 +80,10 @@ class ClusterHistoryTest {
 
   @Test
   void forgetsAMemberThatLeft() {
-    history.add(
-        Samples.cluster(Samples.leader().healthy(3), Samples.follower("m2").healthy(3)), Status.OK);
-    history.add(Samples.cluster(Samples.leader().healthy(4)), Status.OK);
+    history.add(Samples.cluster(Samples.leader().healthy(3), Samples.follower("m2").healthy(3)));
+    history.add(Samples.cluster(Samples.leader().healthy(4)));
 
     assertThat(history.requests()).extracting(LatencySeries::member).containsExactly("m1");
-  }
-
-  @Test
-  void keepsTheWorstStatusOfEachMinuteAndNoStatusForUnwatchedMinutes() {
-    Samples member = Samples.leader().healthy(3);
-    history.add(Samples.cluster(member), Status.CRITICAL);
-    history.add(Samples.cluster(member), Status.UNKNOWN);
-    history.add(Samples.cluster(member.healthy(120)), Status.OK);
-
-    assertThat(history.statuses())
-        .hasSize(60)
-        .endsWith(
-            Optional.empty(),
-            Optional.of(Status.CRITICAL),
-            Optional.empty(),
-            Optional.of(Status.OK));
   }
 
   private static WatchReport report(int voters) {
@@ -127,16 +106,16 @@ class ClusterHistoryTest {
   @Test
   void givesAHealthyMemberAHeadroomOnlyAfterTenMinutes() {
     Samples member = Samples.leader().healthy(20);
-    history.add(Samples.cluster(member), Status.OK);
+    history.add(Samples.cluster(member));
     assertThat(headroom(3)).isNull();
 
-    history.add(Samples.cluster(member.healthy(600)), Status.OK);
+    history.add(Samples.cluster(member.healthy(600)));
     assertThat(headroom(3)).isBetween(0.98, 1.0);
   }
 
   @Test
   void lowersTheHeadroomAtOnceAfterAStallUnlessTheMemberIsAlone() {
-    history.add(Samples.cluster(Samples.leader().healthy(20).fsync(0.7).healthy(2)), Status.OK);
+    history.add(Samples.cluster(Samples.leader().healthy(20).fsync(0.7).healthy(2)));
 
     assertThat(headroom(3)).isBetween(0.25, 0.35);
     assertThat(headroom(1)).isNull();
