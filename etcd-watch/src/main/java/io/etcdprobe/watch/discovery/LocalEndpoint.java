@@ -123,7 +123,7 @@ public final class LocalEndpoint {
   }
 
   /** Returns whether an endpoint is in the subnet of a local bridge, as Docker's containers are. */
-  static boolean onBridge(ClientUrl endpoint) {
+  public static boolean onBridge(ClientUrl endpoint) {
     if (!endpoint.numeric()) {
       return false;
     }

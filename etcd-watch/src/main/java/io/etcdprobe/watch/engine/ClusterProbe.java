@@ -138,8 +138,11 @@ public final class ClusterProbe implements AutoCloseable {
       return this;
     }
 
-    /** Measures this machine with a host that the caller closes, and that may probe the disk. */
-    public Builder host(LocalHost local) {
+    /**
+     * Measures this machine with a host, unless it is null. The caller closes the host, which may
+     * probe the disk.
+     */
+    public Builder host(@Nullable LocalHost local) {
       host = local;
       return this;
     }

@@ -245,7 +245,7 @@ public final class Sidecar implements AutoCloseable {
         new SidecarReport(
             version,
             revision,
-            nameAt(cluster.endpoint(), watched),
+            cluster.onNode() ? nameAt(cluster.endpoint(), watched) : "",
             cluster.watch().timing(),
             watched,
             probe,

@@ -222,6 +222,7 @@ final class SidecarComponents implements AutoCloseable {
     // compare new measurements with measurements of the old volume.
     boolean otherWatch =
         !wanted.cluster().equals(options.cluster())
+            || onNode(wanted) != cluster.onNode()
             || !wanted.protect().equals(options.protect())
             || !Objects.equals(wanted.probe().directory(), options.probe().directory());
     boolean otherMachine =
@@ -282,6 +283,18 @@ final class SidecarComponents implements AutoCloseable {
     return LocalEndpoint.first(options.cluster().endpoints()).getFirst();
   }
 
+  /**
+   * Returns whether a member runs on this machine. Its address may not show that, as with a host
+   * name, but a directory on its disk does.
+   */
+  private static boolean onNode(SidecarOptions options) {
+    ClientUrl url = ClientUrl.of(local(options));
+    return options.probe().directory() != null
+        || options.probe().data() != null
+        || LocalEndpoint.isLocal(url)
+        || LocalEndpoint.onBridge(url);
+  }
+
   /** Finds out how the member is installed. In a pod, only the mounted files may show that. */
   private Installation installation(SidecarOptions options) {
     Access access = options.cluster().access();
@@ -319,7 +332,7 @@ final class SidecarComponents implements AutoCloseable {
             true);
     try {
       return ClusterProbe.of(polling, sources(given, true))
-          .host(host)
+          .host(onNode(wanted) ? host : null)
           .protect(wanted.protect(), true, what -> log.write("protect", what))
           .whenUnusual(timer::wake)
           .history(history)

@@ -51,6 +51,16 @@ class SharedNodeIT {
         await etcdctl member add m$1 --peer-urls http://127.0.0.$1:2380
         member $1 ./remote --name m$1 --initial-cluster $peers --initial-cluster-state existing
       }
+      in_other_network() {
+        unshare --net sh -ec '
+          ip link set lo up
+          ip link add eth0 up type veth peer name pod netns 1
+          ip address add 192.0.2.2/24 dev eth0
+          exec ./etcd --listen-client-urls http://0.0.0.0:2379 --advertise-client-urls http://192.0.2.2:2379' 2>/dev/null &
+        await ip address add 192.0.2.1/24 dev pod
+        ip link set pod up
+        await etcdctl --endpoints 192.0.2.2:2379 endpoint health
+      }
       stop() { kill -KILL ${pid[$1]}; wait ${pid[$1]} 2>/dev/null || true; }
       sidecar() { "${program[@]}" sidecar --interval 1s "$@" >sidecar.log 2>&1 & sidecar=$!; }
       # Four nodes start at once, so the default timeout of 2s can expire on two cores.
@@ -236,15 +246,8 @@ class SharedNodeIT {
     String output =
         run(
             """
-                unshare --net sh -ec '
-                  ip link set lo up
-                  ip link add eth0 up type veth peer name pod netns 1
-                  ip address add 192.0.2.2/24 dev eth0
-                  exec ./etcd --listen-client-urls http://0.0.0.0:2379 --advertise-client-urls http://192.0.2.2:2379' 2>/dev/null &
-                await ip address add 192.0.2.1/24 dev pod
-                ip link set pod up
-                await etcdctl --endpoints 192.0.2.2:2379 endpoint health
-                probe can-stop
+            in_other_network
+            probe can-stop
             # The node has a stopped member, and its port is forwarded to the pod.
             mkdir -p /var/lib/etcd/member
             ./remote gateway start --endpoints 192.0.2.2:2379 --listen-addr 127.0.0.1:2379 >/dev/null 2>&1 &
@@ -256,6 +259,23 @@ class SharedNodeIT {
         .contains(
             "found only etcd (container, not this node's member)", "may lead to a container's etcd")
         .endsWith("exit 3\n");
+  }
+
+  @Concurrent
+  @Test
+  void aSidecarOfARemoteClusterHasNoLocalMember() throws Exception {
+    String output =
+        run(
+            """
+            in_other_network
+            sidecar --endpoints 192.0.2.2:2379 --timeout 30s
+            scraped() { curl -s --noproxy '*' -o status 127.0.0.1:9579/metrics && grep -q "$1" status; }
+            await scraped 'member_reachable{member="default".* 1'
+            grep -v '^#' status
+            probe can-stop --sidecar 127.0.0.1:9579 --timeout 30s
+            """);
+
+    assertThat(output).doesNotContain("etcd_probe_local_member_info").endsWith("exit 3\n");
   }
 
   @Concurrent

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param version the etcd-probe version
  * @param revision the source revision that etcd-probe was built from
- * @param member the etcd name of the local member; empty if unknown
+ * @param member the etcd name of the local member; empty if it is unknown or the cluster is remote
  * @param timing the member's heartbeat interval and election timeout
  * @param watch the report on the cluster, including the local member's connections
  * @param probe the disk probe's report on the volume

@@ -5,7 +5,8 @@ import io.etcdprobe.core.finding.WatchReport;
 /**
  * A sidecar's latest report on its cluster, as read from its JSON.
  *
- * @param member the etcd name of the sidecar's local member; empty if unknown
+ * @param member the etcd name of the sidecar's local member; empty if it is unknown or the cluster
+ *     is remote
  * @param watch the sidecar's latest report
  */
 public record SidecarVerdict(String member, WatchReport watch) {
