@@ -13,7 +13,7 @@ final class Exports {
 
   /** Matches a part of zap's JSON, a capnslog line or a journal entry, with any quoting. */
   private static final Pattern LOG =
-      Pattern.compile("\"(?:msg|caller|MESSAGE)[\\\\\"]{1,4} ?:|\\d [CEWNI] \\| \\w");
+      Pattern.compile("\"(?:msg|caller|MESSAGE)[\\\\\"]{1,4} ?:|\\.go:\\d+\"|\\d [CEWNI] \\| \\w");
 
   /** Matches the start of JSON that is an array or has several lines. */
   private static final Pattern DOCUMENT = Pattern.compile("\\s*+(?:\\[\\s*+[\\[{]|\\{\\s*?\\n)");
@@ -35,16 +35,20 @@ final class Exports {
               + "|[\\w\\]!)]20\\d\\d-\\d\\d-\\d\\d\\s[\\d:.]{15} [A-Z] \\| "
               + "|\\n +\"msg\": \"");
 
-  /** Matches the Go package in a zap or capnslog entry, with any quoting. */
+  /**
+   * Matches the Go package in zap's caller or in a capnslog entry, which survive in an export of
+   * any format. It does not match the longer paths in a stack trace.
+   */
   private static final Pattern ENTRY =
-      Pattern.compile("(?:caller[\\\\\":= ]{1,10}|\\d [CEWNI] \\| )(\\w{1,20})[/:]");
+      Pattern.compile("(?<![\\w/])\\w++(?=\\\\*/\\w++\\.go:\\d)|(?<=\\d [CEWNI] \\| )\\w++");
 
   /** A line of this length may be a list of entries. Most single entries are much shorter. */
   private static final int LONG_LINE = 2048;
 
   /** The jq arguments that print the messages in JSON of any shape. */
   private static final String ALL_MESSAGES =
-      "-rc '.. | select(objects.caller, (strings | test(\"caller| [|] \")))'";
+      "-rc 'def f: select(.msg? // .message?) // (.[]? | f) // select(strings | test(\"\\\\s\"));"
+          + " f'";
 
   private Exports() {}
 
@@ -56,11 +60,11 @@ final class Exports {
    */
   static boolean hasUnreadEntries(String line, int read) {
     if ((read > 0 && line.length() < LONG_LINE)
-        || !(line.contains("caller") || line.contains(" | "))) {
+        || !(line.contains(".go:") || line.contains(" | "))) {
       return false;
     }
     long entries =
-        ENTRY.matcher(line).results().filter(each -> EtcdPackages.contains(each.group(1))).count();
+        ENTRY.matcher(line).results().filter(each -> EtcdPackages.contains(each.group())).count();
     // A client may quote an entry, and a collector may keep the raw entry next to its fields.
     return entries > 2L * (LineDecoder.hasClientHeader(line) ? read + 1 : read);
   }
@@ -70,8 +74,14 @@ final class Exports {
    * line.
    */
   static String adviceForLine(long number) {
-    return "has etcd messages in an unsupported form (line %d). If it is JSON, extract them with: jq %s FILE > etcd.log"
-        .formatted(number, ALL_MESSAGES);
+    return "has etcd messages in an unsupported form (line "
+        + number
+        + "). Export them as JSON, and extract them with: "
+        + command("jq " + ALL_MESSAGES);
+  }
+
+  private static String command(String filter) {
+    return "zcat -f FILE | " + filter + " > FILE.log";
   }
 
   /**
@@ -84,12 +94,14 @@ final class Exports {
     List<String> columns = List.of(first.replace("\"", "").split("[,;\t]", -1));
     if (columns.stream().allMatch(COLUMN.asMatchPredicate())
         && columns.stream().map(JsonWrapper::key).anyMatch(JsonWrapper.MESSAGE::contains)
-        && (head.contains("etcd") || LOG.matcher(head).find())) {
+        && (head.contains("etcd") || hasUnreadEntries(head, 0) || LOG.matcher(head).find())) {
       String separator = first.contains("\t") ? "\\t" : first.contains(";") ? ";" : ",";
-      return "is a CSV export, which is not supported. Convert it with: python3 -c 'import"
-          + " csv,json,sys;[print(json.dumps(r)) for r in csv.DictReader(sys.stdin,delimiter=\""
-          + separator
-          + "\")]' < FILE > etcd.log";
+      return "is a CSV export, which is not supported. Convert it with: "
+          + command(
+              "python3 -c 'import csv,json,sys;[print(json.dumps(r)) for r in"
+                  + " csv.DictReader(sys.stdin,delimiter=\""
+                  + separator
+                  + "\")]'");
     }
     boolean document = DOCUMENT.matcher(head).lookingAt();
     String json = document ? head : first.startsWith("{") ? first : "";
@@ -100,13 +112,10 @@ final class Exports {
     }
     boolean records = RECORDS.matcher(json).region(0, log.start()).find();
     String filter =
-        json.stripLeading().startsWith("[")
-            ? "-c '.[]'"
-            : records ? "-r '.. | strings | select(contains(\" \"))'" : "-c .";
+        json.stripLeading().startsWith("[") ? "-c '.[]'" : records ? ALL_MESSAGES : "-c .";
     return document || records
-        ? "is a JSON export, which is not supported. Extract its messages with: jq "
-            + filter
-            + " FILE > etcd.log"
+        ? "is a JSON export, which is not supported. Extract its messages with: "
+            + command("jq " + filter)
         : null;
   }
 

@@ -466,9 +466,10 @@ public final class HistoryReader {
       truncatedLogs.add(name);
       problem = TRUNCATED + Decompression.reason(cut);
     }
-    String lost = needed ? log.unread() : null;
+    String lost = log.unread();
     if (problem == null && lost != null && log.understood() == 0) {
-      return missed(name, lost);
+      // A file without a complete line may just be cut off.
+      return head.contains("\n") ? refuse(name, lost) : missed(name, lost);
     }
     incomplete |= lost != null || (needed && problem != null);
     if (log.hasUnexplainedError()) {

@@ -16,31 +16,31 @@ final class LineSplitter {
   /**
    * Passes each line to the handler, without its LF or CRLF. Leaves the stream open.
    *
+   * @param rest receives the parts of a line after {@link #MAX_LINE_BYTES}
    * @throws IOException if the stream fails. All complete lines before the failure are delivered
    *     first.
    */
-  void read(InputStream in, Consumer<String> handler) throws IOException {
+  void read(InputStream in, Consumer<String> handler, Consumer<String> rest) throws IOException {
     int length = 0;
     boolean skipping = false;
     for (int got; (got = in.read(buffer, length, buffer.length - length)) >= 0; ) {
       int start = 0;
       int end = length + got;
       for (int at = newline(length, end); at < end; at = newline(start, end)) {
-        if (!skipping) {
-          handler.accept(line(start, at));
-        }
+        (skipping ? rest : handler).accept(line(start, at));
         skipping = false;
         start = at + 1;
       }
-      if (!skipping && end - start == buffer.length) {
-        handler.accept(line(start, end));
+      if (end - start == buffer.length) {
+        (skipping ? rest : handler).accept(line(start, end));
+        start = end;
         skipping = true;
       }
-      length = skipping ? 0 : end - start;
+      length = end - start;
       System.arraycopy(buffer, start, buffer, 0, length);
     }
     if (length > 0) {
-      handler.accept(line(0, length));
+      (skipping ? rest : handler).accept(line(0, length));
     }
   }
 

@@ -86,7 +86,7 @@ record LogName(String key, String label, String directory, String file, Program 
    * Matches YAML manifests. They are not logs, although a pod's status can quote its last log
    * lines.
    */
-  private static final Pattern MANIFEST = Pattern.compile(".*\\.ya?ml");
+  static final Pattern MANIFEST = Pattern.compile(".*\\.ya?ml");
 
   private static final Pattern EXTENSION = Pattern.compile("\\.(log|txt|out|jsonl?|[ct]sv)$");
 

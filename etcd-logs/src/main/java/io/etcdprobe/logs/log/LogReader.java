@@ -138,6 +138,10 @@ public final class LogReader {
     private final ForeignLines foreign;
     private final StartFailures starts;
     private final FirstError errors = new FirstError();
+
+    /** Whether the file is YAML but no manifest, whose status may quote a log. */
+    private final boolean yamlExport;
+
     private long number;
     private long understood;
     private long omitted;
@@ -154,6 +158,8 @@ public final class LogReader {
 
     private Reading(LogFile file) {
       this.file = file;
+      this.yamlExport =
+          LogName.MANIFEST.matcher(file.source()).matches() && !file.head().contains("apiVersion");
       this.decoder = new LineDecoder(file.times());
       this.foreign = new ForeignLines(file, streams);
       this.starts = new StartFailures(file, streams, errors);
@@ -165,7 +171,7 @@ public final class LogReader {
      * @throws IOException if the stream fails. Events from earlier lines are kept.
      */
     void read(InputStream in) throws IOException {
-      splitter.read(in, this::line);
+      splitter.read(in, this::line, rest -> findUnread(rest, 0));
       streams.endFile();
       understood += (foreign.end() ? 1 : 0) + starts.end();
       if (etcdFormatLines == 0
@@ -250,10 +256,21 @@ public final class LogReader {
           read++;
         } else if (record.message().equals(line)) {
           streams.heading(line, number);
-          omitted += line.startsWith("{") && OMITTED.matcher(line).find() ? 1 : 0;
+          omitted +=
+              line.startsWith("{")
+                      && streams.program() != Program.OTHER
+                      && OMITTED.matcher(line).find()
+                  ? 1
+                  : 0;
         }
       }
-      if (firstUnread == 0 && Exports.hasUnreadEntries(line, read)) {
+      findUnread(line, read);
+    }
+
+    private void findUnread(String line, int read) {
+      if (firstUnread == 0
+          && (yamlExport || streams.program() != Program.OTHER)
+          && Exports.hasUnreadEntries(line, read)) {
         firstUnread = number;
       }
     }

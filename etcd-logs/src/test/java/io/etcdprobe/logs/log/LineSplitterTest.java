@@ -33,7 +33,7 @@ class LineSplitterTest {
 
   private void read(InputStream in) throws IOException {
     lines.clear();
-    splitter.read(in, lines::add);
+    splitter.read(in, lines::add, _ -> {});
   }
 
   @ParameterizedTest

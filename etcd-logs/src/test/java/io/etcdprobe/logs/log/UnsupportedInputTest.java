@@ -36,9 +36,13 @@ class UnsupportedInputTest {
     "cloudwatch-insights.csv, csv.DictReader",
     "kibana.csv, csv.DictReader",
     "log-analytics.tsv, delimiter=\"\\t\"",
-    "jq-pretty.json, jq -c . FILE",
-    "stackdriver-jsonPayload.json, jq -c '.[]' FILE",
-    "loki-query-api.json, jq -r '.. | strings",
+    "jq-pretty.json, jq -c . >",
+    "stackdriver-jsonPayload.json, jq -c '.[]' >",
+    "loki-query-api.json, jq -rc",
+    "otlp-attributes.json, jq -rc",
+    "gcloud.yaml, jq -rc",
+    "splunk.xml, jq -rc",
+    "zap-columns.csv, csv.DictReader",
     "prometheus-query_range.json, --prometheus URL",
     "tsdb-dump.txt, --prometheus URL"
   })
@@ -91,6 +95,15 @@ class UnsupportedInputTest {
 
     assertThat(explanation.status()).isNotEqualTo(Conclusion.QUIET);
     assertThat(explanation.sources().getFirst().problem()).contains("jq ");
+  }
+
+  @Test
+  void isNotOkIfMessagesAreAtTheEndOfAVeryLongLine() throws IOException {
+    String log = Files.readString(LOGS.resolve("one-log/healthy.log")) + "other ".repeat(100_000);
+    String export = Files.readString(LOGS.resolve("exports/otlp-attributes.json"));
+
+    assertThat(Answer.explained(log).status()).isEqualTo(Conclusion.QUIET);
+    assertThat(Answer.explained(log + export).status()).isEqualTo(Conclusion.UNKNOWN);
   }
 
   @Test
