@@ -180,7 +180,8 @@ public record TopText(TopReport report) {
     if (writes.groups().isEmpty()) {
       page.text("The cluster has " + rate + " writes/s.");
     } else {
-      page.heading("WRITES/S  MOST WRITTEN (the cluster has " + rate + " writes/s)");
+      String scope = report.prefix().isEmpty() ? "" : " UNDER THIS PREFIX";
+      page.heading("WRITES/S  MOST WRITTEN" + scope + " (the cluster has " + rate + " writes/s)");
     }
     writes.groups().stream()
         .limit(page.style().verbose() ? Long.MAX_VALUE : SHOWN)
