@@ -241,6 +241,9 @@ final class Check {
       SidecarVerdict verdict =
           SidecarAddress.ask(address, cluster.access(), SidecarHttp.MAX_REPORT_AGE, false);
       WatchReport report = request.localOnly() ? verdict.local() : verdict.watch();
+      if (request.localOnly() && report.members().isEmpty() && !verdict.watch().provisional()) {
+        throw new ProbeException("the sidecar knows no member on its node. Remove --local.");
+      }
       if (!report.provisional() || repeat == SIDECAR_REPEATS || interrupt.await(INTERVAL)) {
         CheckReport present =
             new ClusterChecklist(report).report(tool(), " through the sidecar at " + address);

@@ -58,7 +58,7 @@ record StopQuery(String member, StopPurpose purpose) {
         listError != null
             ? listError
             : member.isEmpty()
-                ? "the sidecar knows no member on its node. Name the member"
+                ? "none was found on its node. Name the member"
                 : "no member has this name, but one that has just joined has no name yet");
   }
 

@@ -268,10 +268,12 @@ class SharedNodeIT {
         run(
             """
             in_other_network
-            sidecar --endpoints 192.0.2.2:2379 --timeout 30s
+            sidecar --endpoints 192.0.2.2:2379,192.0.2.2:1 --timeout 30s
             scraped() { curl -s --noproxy '*' -o status 127.0.0.1:9579/metrics && grep -q "$1" status; }
             await scraped 'member_reachable{member="default".* 1'
             grep -v '^#' status
+            refused() { probe check --sidecar 127.0.0.1:9579 --local --timeout 30s >status; grep -e --local status; }
+            await refused
             probe can-stop --sidecar 127.0.0.1:9579 --timeout 30s
             """);
 
