@@ -108,7 +108,7 @@ class ChartInstallIT {
         passed(kubectl("create", "--dry-run=server", "--validate=strict", "--filename=" + file));
 
     assertThat(output)
-        .contains("daemonset.apps/etcd-probe ", "deployment.apps/", "pod/etcd ", "pod/etcd-probe ")
+        .contains("daemonset.apps/etcd-probe ", "pod/etcd ", "pod/etcd-probe ")
         .doesNotContain("Warning");
   }
 

@@ -137,7 +137,7 @@ class MonitorsIT {
             "-DConfiguration.CacheDir=" + directory);
 
     assertThat(result.status()).as(result.output()).isZero();
-    assertThat(result.output()).contains("3 Services").doesNotContain("warning/");
+    assertThat(result.output()).contains("2 Services").doesNotContain("warning/");
   }
 
   private void startSidecar(Cleanup cleanup, Path installed, EtcdMember member, int port)

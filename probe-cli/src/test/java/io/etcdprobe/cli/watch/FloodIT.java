@@ -38,6 +38,13 @@ class FloodIT {
       watch.until("the first verdict", () -> watch.printed().contains("Leader m1"));
 
       Thread writer = Thread.ofPlatform().daemon().start(() -> flood(etcd));
+      watch.until("the warning", () -> watch.printed().contains("[quota]"));
+      assertThat(
+              ProbeProcess.inside("top", "--endpoints", etcd.url(), "--format=json")
+                  .json()
+                  .at("/writes/groups/0/name")
+                  .asText())
+          .isEqualTo(KEY);
       watch.until("the quota is reached", () -> watch.printed().contains("[alarm]"));
       writer.join();
       watch.signal("TERM");
@@ -45,11 +52,8 @@ class FloodIT {
 
       String first = line(watch, "[quota]");
       String alarm = line(watch, "[alarm]");
-      assertThat(first)
-          .contains(" WARNING m1: ")
-          .contains("will be full in ")
-          .contains(". Most written: " + KEY + ": ");
-      assertThat(alarm).contains(" CRITICAL ", "NOSPACE").contains(". Most written: " + KEY + ": ");
+      assertThat(first).contains(" WARNING m1: ").contains("will be full in ", "etcd-probe top");
+      assertThat(alarm).contains(" CRITICAL ", "NOSPACE");
       assertThat(Duration.between(time(first), time(alarm))).isGreaterThan(Duration.ofSeconds(15));
     }
   }
