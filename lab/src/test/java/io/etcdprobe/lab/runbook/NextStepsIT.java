@@ -147,7 +147,8 @@ class NextStepsIT extends ThreeNodes {
     follow(
         "",
         screen -> {
-          if (screen.tells("[Ss]top the client") && screen.text().contains("events/billing")) {
+          if (screen.tells("[Ss]top the client|client that writes, and stop it")
+              && screen.text().contains("events/billing")) {
             Files.deleteIfExists(m2.files().resolve("flooding"));
           }
         },
