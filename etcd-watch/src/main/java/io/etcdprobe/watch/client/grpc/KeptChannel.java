@@ -6,6 +6,7 @@ import io.grpc.ManagedChannel;
 import java.time.Duration;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +40,10 @@ final class KeptChannel implements AutoCloseable {
     private final ManagedChannel channel;
     private final @Nullable Identity identity;
     private final long openedAt = System.nanoTime();
+
+    /** Counts the calls that have taken this channel, plus one until it is replaced. */
+    private final AtomicInteger users = new AtomicInteger(1);
+
     private boolean everResponded;
     private boolean silent;
     private long silentSince;
@@ -50,6 +55,13 @@ final class KeptChannel implements AutoCloseable {
 
     ManagedChannel channel() {
       return channel;
+    }
+
+    /** Ends one use. An earlier shutdown would fail a call that has not started yet. */
+    void release() {
+      if (users.decrementAndGet() == 0) {
+        channel.shutdown();
+      }
     }
 
     boolean connected() {
@@ -95,7 +107,7 @@ final class KeptChannel implements AutoCloseable {
     return new Line(factory.open(identity), identity);
   }
 
-  /** Returns the channel to use for the next call. */
+  /** Returns the channel to use for the next call. The caller must {@link Line#release} it. */
   Line line() {
     // This reads files, so it runs outside the lock to avoid blocking other calls.
     factory.refresh();
@@ -112,6 +124,7 @@ final class KeptChannel implements AutoCloseable {
     } else if (line.identity != identity) {
       follow(identity);
     }
+    line.users.incrementAndGet();
     return line;
   }
 
@@ -119,7 +132,7 @@ final class KeptChannel implements AutoCloseable {
     Line successor = next;
     if (successor == null || successor.identity != identity) {
       if (successor != null) {
-        retire(successor.channel);
+        retire(successor);
       }
       successor = open(identity);
       successor.channel.getState(true);
@@ -133,18 +146,18 @@ final class KeptChannel implements AutoCloseable {
   }
 
   private void replaceBy(Line successor) {
-    retire(line.channel);
+    retire(line);
     if (next != null) {
-      retire(next.channel);
+      retire(next);
       next = null;
     }
     line = successor;
   }
 
-  private void retire(ManagedChannel old) {
-    old.shutdown();
-    if (!old.isTerminated()) {
-      var _ = timer.schedule(old::shutdownNow, timeout.toNanos(), TimeUnit.NANOSECONDS);
+  private void retire(Line old) {
+    old.release();
+    if (!old.channel.isTerminated()) {
+      var _ = timer.schedule(old.channel::shutdownNow, timeout.toNanos(), TimeUnit.NANOSECONDS);
     }
   }
 

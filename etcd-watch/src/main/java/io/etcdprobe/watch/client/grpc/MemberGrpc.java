@@ -299,6 +299,8 @@ public final class MemberGrpc implements AutoCloseable {
       note(line, failure.getStatus());
       return ReadResult.failed(
           start, end, fault.explain(method.getFullMethodName(), failure.getStatus(), line));
+    } finally {
+      line.release();
     }
   }
 

@@ -31,8 +31,13 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -188,6 +193,18 @@ class MemberGrpcIT {
       ReadResult<?> refused = member.status();
       assertThat(error(refused, Kind.REFUSED).text()).contains("connection refused");
       assertThat(refused.nanos()).isLessThan(GrpcTestSupport.LONG_TIMEOUT.toNanos() / 2);
+    }
+  }
+
+  /** Each refusal replaces the channel, which another thread may just have taken. */
+  @Test
+  void reportsConnectionRefusedToConcurrentCalls() throws Exception {
+    try (MemberGrpc member = member(closedPort(), GrpcTestSupport.LONG_TIMEOUT);
+        ExecutorService callers = Executors.newFixedThreadPool(8)) {
+      Callable<ReadResult<?>> call = member::status;
+      for (Future<ReadResult<?>> result : callers.invokeAll(Collections.nCopies(1000, call))) {
+        error(result.get(), Kind.REFUSED);
+      }
     }
   }
 
