@@ -513,6 +513,22 @@ class LayersTest {
   }
 
   @Test
+  void exportersDoNotDecideTheStatusOfACheck() {
+    noClasses()
+        .that()
+        .resideInAPackage("io.etcdprobe.export..")
+        .should()
+        .accessTargetWhere(
+            describe(
+                "makes a status",
+                access ->
+                    access.getName().equals("worse")
+                        || (access.getName().equals("<init>")
+                            && access.getTargetOwner().getSimpleName().equals("CheckReport"))))
+        .check(CLASSES);
+  }
+
+  @Test
   void onlyFsyncBenchMakesNativeCalls() {
     noClasses()
         .that(resideOutsideOfPackages("io.etcdprobe.fsync.."))

@@ -6,6 +6,7 @@ import io.etcdprobe.core.explain.event.EventStore;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.LineOrder;
 import io.etcdprobe.core.explain.event.TimeRange;
+import io.etcdprobe.core.explain.evidence.ClientLogError;
 import io.etcdprobe.core.explain.evidence.MemberCoverage;
 import java.time.Duration;
 import java.time.Instant;
@@ -61,20 +62,25 @@ final class ControlPlaneLines {
   private static final String LEADER_ELECTION = "eaderelection";
 
   /**
-   * Errors that indicate a problem in etcd, most specific first. Errors caused by a bad request are
-   * excluded.
+   * Errors that indicate a problem in etcd, most specific first. The first pattern has the errors
+   * in etcd's rpctypes/error.go that a valid read or write can get, and the last has their gRPC
+   * codes.
    */
   private static final List<Pattern> REASONS =
       List.of(
           Pattern.compile(
               "etcdserver: (?:request timed out|leader changed|no leader|too many requests|server"
                   + " stopped|mvcc: database space exceeded|mvcc: required revision is a future"
-                  + " revision)|raft proposal dropped"),
+                  + " revision|corrupt cluster|not capable|rpc not supported for learner)|raft"
+                  + " proposal dropped"),
           Pattern.compile(
               "connection refused|no route to host|i/o timeout|authentication handshake failed"
                   + "|connection reset by peer|keepalive ping failed|error reading from server:"
                   + " EOF"),
-          Pattern.compile("context deadline exceeded|Read timed out|Connection refused"));
+          Pattern.compile(
+              "context deadline exceeded|Read timed out|Connection refused|no such host|[Nn]etwork"
+                  + " is unreachable"),
+          Pattern.compile("code = (?:Unavailable|DataLoss|DeadlineExceeded)"));
 
   /**
    * Matches only the outermost trace of a request, which is the trace with the URL. Nested traces
@@ -225,7 +231,7 @@ final class ControlPlaneLines {
       error(EventType.API_ETCD_ERROR);
     } else if (!known
         && (line.contains(ETCD_ERROR)
-            || line.contains(":2379")
+            || ClientLogError.namesEndpoint(line)
             || line.contains("etcd status: "))) {
       error(EventType.CLIENT_ERROR);
     }

@@ -16,14 +16,11 @@ import org.jspecify.annotations.Nullable;
 final class ForeignLines {
 
   private static final String SERVICE = " etcd.service: ";
+  private static final String NO_DESCRIPTOR = ": accept4: too many open files";
   private static final String SIGKILL = "code=killed, status=9/KILL";
   private static final String SERVER_ERROR = "etcdserver: ";
 
-  /** Texts that are in the error of an etcd client. {@link ClientLogError} has the exact rules. */
-  private static final List<String> CLIENT_ERRORS =
-      List.of(":2379", ", port=2379)", "x509: certificate has expired");
-
-  /** More such texts, which count only in a line that mentions etcd. */
+  /** Texts of a client's error in a line that mentions etcd. See {@link ClientLogError}. */
   private static final List<String> CLIENT_ERRORS_WITH_ETCD =
       List.of(
           SERVER_ERROR,
@@ -116,7 +113,10 @@ final class ForeignLines {
     if (panic >= 0) {
       return streams.program().mayBeEtcd() && panicked(record, panic, number);
     }
-    EventType type = line.contains("etcd") || line.contains(":2379") ? type(line) : null;
+    EventType type =
+        line.contains("etcd") || ClientLogError.namesEndpoint(line) || line.contains(NO_DESCRIPTOR)
+            ? type(line)
+            : null;
     if (type == EventType.QUOTA_REACHED) {
       // A client's error about a full database belongs to the cluster, not to a member.
       Timestamp time = file.time(line);
@@ -161,7 +161,8 @@ final class ForeignLines {
   private void noteClientError(String line, long number) {
     if (client == null
         && number <= LINES_OF_CLIENTS
-        && (CLIENT_ERRORS.stream().anyMatch(line::contains)
+        && (ClientLogError.namesEndpoint(line)
+            || line.contains("x509: certificate has expired")
             || (line.contains("etcd") && CLIENT_ERRORS_WITH_ETCD.stream().anyMatch(line::contains)))
         && file.inTimeRange(line)) {
       String text = line.substring(0, Math.min(line.length(), LONGEST_CLIENT_ERROR));
@@ -257,7 +258,7 @@ final class ForeignLines {
 
   /** Returns the event in a line that mentions etcd, or null if there is none. */
   private static @Nullable EventType type(String line) {
-    if (line.contains(":2379: accept4: too many open files")) {
+    if (line.contains("2379" + NO_DESCRIPTOR) || line.contains("2380" + NO_DESCRIPTOR)) {
       return EventType.DESCRIPTORS_EXHAUSTED;
     }
     int process = line.indexOf("(etcd)");

@@ -560,7 +560,7 @@ public final class HistoryReader {
     List<SourceSummary> summaries = new ArrayList<>(assigned.summaries());
     summaries.replaceAll(
         each -> each.id().isEmpty() ? each.withMember(writer, each.name(), each.label()) : each);
-    summaries.addAll(logs.watched());
+    summaries.addAll(logs.watched().summaries());
     ElectionTiming known =
         given.timing() == null
             ? new MemberDirectory(summaries, logs.peers()).timing()
@@ -603,6 +603,7 @@ public final class HistoryReader {
                     directory.others(),
                     controlPlane)
                 .stream()
+                .map(each -> each.withHarm(logs.watched().harm(each.time())))
                 .map(each -> each.withClients(logs.clients().largest(each.time(), names)))
                 .toList();
     if (!withErrors.isEmpty()) {

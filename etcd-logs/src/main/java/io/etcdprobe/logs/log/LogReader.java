@@ -6,13 +6,11 @@ import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.explain.evidence.ClientCounter;
 import io.etcdprobe.core.explain.evidence.PeerNames;
 import io.etcdprobe.core.explain.evidence.SourceFacts;
-import io.etcdprobe.core.explain.evidence.SourceSummary;
 import io.etcdprobe.logs.log.LogRecord.Format;
 import io.etcdprobe.logs.log.LogRecord.Level;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.ZoneId;
-import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -105,9 +103,9 @@ public final class LogReader {
     return new MemberLogs(streams.logs(), peers);
   }
 
-  /** Returns a summary of each member that appears in records written by etcd-probe itself. */
-  List<SourceSummary> watched() {
-    return own.summaries();
+  /** Returns the records that etcd-probe itself wrote. */
+  ProbeRecords watched() {
+    return own;
   }
 
   /** Returns the peer names and addresses that the members logged. */

@@ -11,6 +11,7 @@ import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.explain.evidence.SourceSummary;
 import io.etcdprobe.core.finding.Contributor;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Harm;
 import io.etcdprobe.core.finding.ProtectionEvent;
 import io.etcdprobe.core.finding.Severity;
 import java.io.IOException;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,6 +68,7 @@ final class ProbeRecords {
   private final EventStore events;
   private final long fromNanos;
   private final long toNanos;
+  private final Map<List<Object>, Harm> harms = new HashMap<>();
   private boolean ledOnce;
   private int electionsKept;
 
@@ -165,6 +168,8 @@ final class ProbeRecords {
     String event = text(report, "event");
     if (!event.isEmpty() && !event.equals("ended")) {
       finding(report, at, origin);
+    } else if (!event.isEmpty()) {
+      harm(report, at);
     }
   }
 
@@ -219,6 +224,7 @@ final class ProbeRecords {
       return;
     }
     seen(member, at);
+    harm(finding, at);
     String load = OneLine.cut(load(finding.path("culprit").path("contributors")), QUOTED);
     String quote = load.isEmpty() ? null : "load from " + load;
     add(
@@ -244,6 +250,31 @@ final class ProbeRecords {
     }
     add(EventType.BECAME_LEADER, leader, "", at, origin);
     return at;
+  }
+
+  /** Returns what the reports say that clients lost in a period. */
+  Stream<Harm> harm(TimeRange period) {
+    return harms.values().stream()
+        .filter(each ->
+            TimeRange.of(new TimeRange.Moments(each.from(), each.to()))
+                .overlaps(period.fromNanos(), period.toNanos()));
+  }
+
+  private void harm(JsonNode node, long at) {
+    try {
+      Finding found = Json.mapper().treeToValue(node, Finding.class);
+      List<String> through =
+          found.member().equals(Finding.CLUSTER) ? List.of() : List.of(found.member());
+      found
+          .harm()
+          .filter(_ -> harms.size() < MAX_ENTRIES)
+          .ifPresent(kind ->
+              harms.put(
+                  List.of(kind, through, found.since()),
+                  new Harm(kind, through, found.since(), Instant.EPOCH.plusNanos(at))));
+    } catch (IOException ofAnotherVersion) {
+      // The finding is still a warning.
+    }
   }
 
   private static String load(JsonNode contributors) {

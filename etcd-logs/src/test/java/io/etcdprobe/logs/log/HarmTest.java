@@ -100,6 +100,11 @@ class HarmTest {
             + " out.",
         "2026/11/05 14:11:0%d http: Accept error: accept tcp [::]:2379: accept4: too many open"
             + " files",
+        "2026/11/05 14:11:0%d http: Accept error: accept tcp [::]:2380: accept4: too many open"
+            + " files",
+        "2026-11-05T14:11:0%dZ put: etcdserver: corrupt cluster",
+        "2026-11-05T14:11:0%dZ get: dial tcp 10.0.0.1:12379: i/o timeout",
+        "2026-11-05T14:11:0%dZ get etcd-endpoints://0xc0/db:4001: code = DataLoss desc = novel",
         "I1105 14:11:0%d.000000 1 trace.go:236] Trace[1]: \"Create etcd3\" (total time: 9001ms):"
       })
   void warnsAboutHarmInLinesThatAreNotInEtcdsFormat(String line) {
@@ -109,5 +114,22 @@ class HarmTest {
             .collect(Collectors.joining());
 
     assertThat(Answer.explained(QUIET + lines).verdict()).isEqualTo(Status.WARNING);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "dial tcp 10.0.0.1:23790: i/o timeout",
+        "read tcp 10.0.0.1:32379->10.0.0.2:443: i/o timeout",
+        "etcdserver: mvcc: required revision has been compacted",
+        "etcdserver: requested lease not found"
+      })
+  void ignoresErrorsOfOtherServersAndOfBadRequests(String error) {
+    String lines =
+        IntStream.range(700, 705)
+            .mapToObj(i -> START.plusSeconds(i) + " app: " + error + "\n")
+            .collect(Collectors.joining());
+
+    assertThat(Answer.explained(QUIET + lines).verdict()).isEqualTo(Status.OK);
   }
 }

@@ -2,13 +2,16 @@ package io.etcdprobe.logs.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.explain.Confidence;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.event.EventText;
 import io.etcdprobe.core.explain.event.EventType;
+import io.etcdprobe.core.finding.Harm;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.ZoneOffset;
 import org.junit.jupiter.api.Test;
 
@@ -163,5 +166,22 @@ class ProbeRecordsTest {
         .containsExactly(
             "had a warning from etcd-probe: disk stalls, 3 times: load from backup"
                 + " (backup.service), 31 MB/s");
+  }
+
+  @Test
+  void keepsTheHarmThatWasReportedLive() {
+    String event =
+        """
+        {"schema":"etcd-probe/event/v1","time":"2026-12-18T02:0%s:00Z","event":"%s","member":"m3",\
+        "cause":"alarm","severity":"critical","since":"2026-12-18T02:00:00Z","text":"","advice":[]}\
+        """;
+    read("events.jsonl", event.formatted(0, "began"), event.formatted(5, "ended"));
+
+    Explanation explanation = reader.explain("test");
+
+    assertThat(explanation.verdict()).isEqualTo(Status.CRITICAL);
+    assertThat(explanation.incidents().getFirst().harm())
+        .extracting(Harm::kind, Harm::length)
+        .containsExactly(Harm.Kind.WRITES_REFUSED, Duration.ofMinutes(5));
   }
 }

@@ -1,6 +1,7 @@
 package io.etcdprobe.export.html;
 
 import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.finding.Severity;
@@ -26,9 +27,11 @@ public record WeekEntry(
     RecordedIncident incident, boolean ongoing, @Nullable Path trace, Instant now) {
   static final String QUERY = "incident=";
 
-  /** Returns the style of the worst severity. */
+  /** Returns the style of the worst severity. A member that came back may only have restarted. */
   public StatusStyle look() {
-    return StatusStyle.of(incident.severity());
+    return incident.ended() && incident.mayBePlanned()
+        ? StatusStyle.of(Status.UNKNOWN)
+        : StatusStyle.of(incident.severity());
   }
 
   /** Returns whether this is only a short stall. */

@@ -5,9 +5,13 @@ import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.disk.DiskReport;
+import io.etcdprobe.core.finding.Harm;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.watch.history.Risk;
+import io.etcdprobe.core.watch.pod.PodReadings;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,18 +45,51 @@ public record CheckReport(
     @Nullable DiskReport disk,
     @Nullable PastReport earlier) {
 
-  /** Returns a copy with other steps. */
-  public CheckReport withNext(List<Step> steps) {
+  /** Starts the result for a cluster, with its status but no words yet. */
+  public static CheckReport of(Tool tool, WatchReport watch, String subject) {
     return new CheckReport(
-        tool, time, status, headline, subject, items, impact, steps, watch, disk, earlier);
+        tool, watch.time(), watch.status(), "", subject, List.of(), "", List.of(), watch, null);
   }
 
-  /** Raises the status to that of the worst row. */
+  /** Returns a copy with other steps. */
+  public CheckReport withNext(List<Step> steps) {
+    return withLead(headline, impact, steps);
+  }
+
+  /** Returns a copy with another headline, impact and steps. */
+  public CheckReport withLead(String title, String effect, List<Step> steps) {
+    return new CheckReport(
+        tool, time, status, title, subject, items, effect, steps, watch, disk, earlier);
+  }
+
+  /** Returns a copy with more rows. Rows never change the status. */
+  public CheckReport withRows(List<Item> rows) {
+    return with(status, Stream.concat(items.stream(), rows.stream()).toList(), earlier);
+  }
+
+  /** Returns a copy whose status includes the episodes and the risks of the past. */
+  public CheckReport with(PastReport past) {
+    Status risk = past.risks().isEmpty() ? status : Risk.STATUS;
+    return with(risk.worse(Objects.requireNonNullElse(past.status(), status)), items, past);
+  }
+
+  /** Returns a copy whose status includes the placement of the pods. */
+  public CheckReport with(PodReadings pods) {
+    return with(pods.status(status), items, earlier);
+  }
+
+  /** Returns a copy whose status includes harm that only another source shows. */
+  public CheckReport with(Harm.Kind harm) {
+    return with(harm.least(), items, earlier);
+  }
+
+  private CheckReport with(Status least, List<Item> rows, @Nullable PastReport past) {
+    return new CheckReport(
+        tool, time, status.worse(least), headline, subject, rows, impact, next, watch, disk, past);
+  }
+
+  /** Copies the lists. */
   public CheckReport {
-    status =
-        items.stream()
-            .flatMap(item -> Stream.ofNullable(item.status()))
-            .reduce(status, Status::worse);
     items = List.copyOf(items);
     next = List.copyOf(next);
   }

@@ -20,6 +20,7 @@ import io.etcdprobe.core.disk.TargetWarning;
 import io.etcdprobe.core.disk.WaitJudge;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,7 +70,9 @@ public record MachineChecklist(DiskReport disk, @Nullable Boolean clockSynchroni
     return new CheckReport(
         disk.tool(),
         disk.start(),
-        OK,
+        rows.stream()
+            .flatMap(row -> Stream.ofNullable(row.item().status()))
+            .reduce(OK, Status::worse),
         lead.headline(),
         subject,
         rows.stream().map(Row::item).toList(),

@@ -2,6 +2,8 @@ package io.etcdprobe.core.check;
 
 import io.etcdprobe.core.common.json.Keyed;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
+import java.util.List;
 
 /** The topic of a row in the checklist. */
 public enum Topic implements Keyed {
@@ -30,6 +32,11 @@ public enum Topic implements Keyed {
   /** Returns the display name. */
   public String title() {
     return title;
+  }
+
+  /** Returns the findings that this row shows. */
+  public List<Finding> select(List<Finding> findings) {
+    return findings.stream().filter(found -> of(found.cause()) == this).toList();
   }
 
   /** Returns the row of a cluster's checklist that shows findings with this cause. */

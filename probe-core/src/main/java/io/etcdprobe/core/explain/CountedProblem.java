@@ -36,13 +36,16 @@ public record CountedProblem(
     DISCONNECTS,
     /** Client requests that failed at this member. */
     FAILED_REQUESTS,
+    /** Reads that waited long for the leader. */
+    SLOW_READS,
     /** A recent start while other members ran. It is only a note, because it may be planned. */
     LATE_START;
 
     /** Returns what clients lost. */
     public Harm.Kind harm() {
       return switch (this) {
-        case DISK_STALLS, SLOW_FSYNCS, SLOW_TO_PEERS, DISCONNECTS -> Harm.Kind.SLOW_REQUESTS;
+        case DISK_STALLS, SLOW_FSYNCS, SLOW_TO_PEERS, DISCONNECTS, SLOW_READS ->
+            Harm.Kind.SLOW_REQUESTS;
         case FAILED_REQUESTS -> Harm.Kind.FAILED_REQUESTS;
         case LATE_START, LOST_LEADER -> Harm.Kind.MEMBER_OUT;
         case ELECTIONS -> Harm.Kind.LEADER_LOST;

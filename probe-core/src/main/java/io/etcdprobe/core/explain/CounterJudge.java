@@ -81,6 +81,7 @@ public final class CounterJudge {
               .anyMatch(other -> other != null && other.compareTo(uptime.plus(TOGETHER)) > 0)) {
         problems.add(new CountedProblem(Kind.LATE_START, null, 1, false, member));
       }
+      slowReads(member, plannedChanges(member, totals, members), period).ifPresent(problems::add);
       long failed = count(member.failedRequests());
       if (failed > 0) {
         // Never called recurring, because one outage of a busy cluster fails thousands of requests.
@@ -129,6 +130,21 @@ public final class CounterJudge {
     boolean warning = recent(lost, member, period) || recurring(lost, member, period);
     return Optional.of(
         new CountedProblem(alone ? Kind.LOST_LEADER : Kind.ELECTIONS, null, lost, warning, member));
+  }
+
+  /** Finds the waits for the leader that slowed several requests, and no planned change caused. */
+  private static Optional<CountedProblem> slowReads(
+      ProcessTotals member, long planned, LookbackPeriod period) {
+    long waits = Math.min(count(member.slowReads()), count(member.slowApplies()) / FAILURES);
+    return waits <= planned
+        ? Optional.empty()
+        : Optional.of(
+            new CountedProblem(
+                Kind.SLOW_READS,
+                null,
+                count(member.slowReads()),
+                recent(waits - planned, member, period),
+                member));
   }
 
   private static long unplannedChanges(ProcessTotals member, List<ProcessTotals> all, int members) {

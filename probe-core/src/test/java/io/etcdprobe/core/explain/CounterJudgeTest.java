@@ -53,6 +53,7 @@ class CounterJudgeTest {
           0L,
           0L,
           0L,
+          0L,
           disconnects,
           slowPeers);
     }

@@ -8,10 +8,10 @@ import io.etcdprobe.core.canstop.MemberAvailability;
 import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.check.CheckReport.Item;
 import io.etcdprobe.core.check.Topic;
+import io.etcdprobe.core.check.TopicStatus;
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.latency.ValueText;
-import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.text.Plural;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.WordList;
@@ -72,17 +72,12 @@ public record ClusterChecklist(WatchReport watch) {
     List<Item> items = TOPICS.stream().map(this::item).toList();
     Headline headline = Headline.of(watch, 2, CulpritText::title);
     Optional<Finding> lead = headline.finding();
-    return new CheckReport(
-        tool,
-        watch.time(),
-        watch.status(),
-        lead.isPresent() ? headline.title() : withoutProblem(headline, items),
-        subject(place),
-        items,
-        lead.map(FindingImpactText::of).orElse(""),
-        lead.map(Finding::advice).orElseGet(this::nextWithoutProblem),
-        watch,
-        null);
+    return CheckReport.of(tool, watch, subject(place))
+        .withRows(items)
+        .withLead(
+            lead.isPresent() ? headline.title() : withoutProblem(headline, items),
+            lead.map(FindingImpactText::of).orElse(""),
+            lead.map(Finding::advice).orElseGet(this::nextWithoutProblem));
   }
 
   /**
@@ -179,31 +174,32 @@ public record ClusterChecklist(WatchReport watch) {
 
   private String apiServers() {
     List<ApiServer> servers = watch.cluster().apiServers();
-    return servers == null
+    // Their keys also expire while etcd refuses writes.
+    return servers == null || servers.stream().noneMatch(ApiServer::alive)
         ? ""
         : ", " + Plural.of(servers.stream().filter(ApiServer::alive).count(), "API server");
   }
 
   private Item item(Topic topic) {
-    List<Finding> all = about(topic, watch.findings());
+    List<Finding> all = topic.select(watch.findings());
     List<Finding> problems =
         all.stream().filter(found -> found.severity() != Severity.INFO).toList();
     if (!problems.isEmpty()) {
       // These findings do not say how many members are left.
       boolean late = problems.stream().allMatch(found -> found.cause() == Cause.UNRESPONSIVE);
-      return new Item(
-          topic, Finding.worst(problems), texts(problems) + (late ? "; " + quorum().text() : ""));
+      return row(topic, texts(problems) + (late ? "; " + quorum().text() : ""));
     }
-    List<Finding> suspected = about(topic, watch.unconfirmed());
+    List<Finding> suspected = topic.select(watch.unconfirmed());
     if (!suspected.isEmpty()) {
-      return new Item(topic, UNKNOWN, "not confirmed: " + texts(suspected));
+      return row(topic, "not confirmed: " + texts(suspected));
     }
     Item measured = withScope(measured(topic));
-    if (measured.status() == OK
-        && topic != Topic.QUORUM
-        && watch.status() == UNKNOWN
-        && (doubts(Doubt.Kind.WAITING) || doubts(Doubt.Kind.TOO_EARLY))) {
-      return new Item(topic, UNKNOWN, "not measured on all members yet");
+    if (measured.status() != null
+        && new TopicStatus(watch)
+            .doubt(topic)
+            .filter(kind -> kind == Doubt.Kind.WAITING || kind == Doubt.Kind.TOO_EARLY)
+            .isPresent()) {
+      return row(topic, "not measured on all members yet");
     }
     // Hides informational findings if the cluster has a problem, because they would distract from
     // the problem.
@@ -220,10 +216,6 @@ public record ClusterChecklist(WatchReport watch) {
     }
     String names = WordList.of(responding().map(MemberReport::name).toList());
     return new Item(item.topic(), item.status(), "only " + names + " checked: " + item.text());
-  }
-
-  private static List<Finding> about(Topic topic, List<Finding> findings) {
-    return findings.stream().filter(found -> Topic.of(found.cause()) == topic).toList();
   }
 
   private Item measured(Topic topic) {
@@ -244,52 +236,34 @@ public record ClusterChecklist(WatchReport watch) {
     };
   }
 
+  private Item row(Topic topic, String measurements) {
+    return new Item(topic, new TopicStatus(watch).of(topic, true), measurements);
+  }
+
   private boolean doubts(Doubt.Kind kind) {
     return watch.doubts().stream().anyMatch(doubt -> doubt.kind() == kind);
   }
 
   private Item quorum() {
     String leader = watch.cluster().leader();
-    int silent = watch.members().size() - watch.respondingCount();
     String text =
         (sizeUnknown()
                 ? "1 member up (no member list)"
                 : watch.respondingCount() + " of " + Plural.of(watch.known(), "member") + " up")
             + (leader.isEmpty() ? ", no leader is known" : ", " + leader + " leads");
-    if (watch.status() == UNKNOWN && doubts(Doubt.Kind.TESTS_FAIL)) {
-      return new Item(Topic.QUORUM, UNKNOWN, text + "; test requests fail");
-    }
-    if (watch.status() == UNKNOWN && doubts(Doubt.Kind.TESTS_SLOW)) {
-      return new Item(Topic.QUORUM, UNKNOWN, text + "; test requests are slow");
-    }
-    if (doubts(Doubt.Kind.TUNNEL)) {
-      return new Item(Topic.QUORUM, UNKNOWN, "late or missing responses through the port-forward");
-    }
-    if (watch.status() == UNKNOWN && doubts(Doubt.Kind.PROBE_STARVED)) {
-      return new Item(Topic.QUORUM, UNKNOWN, "requests are slow while etcd-probe is short of CPU");
-    }
     String unwatched =
         watch.unwatched().stream()
             .map(other -> "; " + other.name() + " not checked: " + other.reason())
             .collect(Collectors.joining());
-    return new Item(
+    return row(
         Topic.QUORUM,
-        silent == 0 && !leader.isEmpty()
-            ? OK
-            : switch (watch.status()) {
-              case OK -> null;
-              case UNKNOWN -> UNKNOWN;
-              case WARNING, CRITICAL ->
-                  !leader.isEmpty() && silent == reachedByPeers() ? null : Status.WARNING;
-            },
-        text + unwatched + margin());
-  }
-
-  /** Returns the number of members that only this machine cannot reach. */
-  private long reachedByPeers() {
-    return watch.findings().stream()
-        .filter(found -> found.cause() == Cause.NOT_REACHABLE && found.severity() == Severity.INFO)
-        .count();
+        switch (new TopicStatus(watch).doubt(Topic.QUORUM).orElse(null)) {
+          case TESTS_FAIL -> text + "; test requests fail";
+          case TESTS_SLOW -> text + "; test requests are slow";
+          case TUNNEL -> "late or missing responses through the port-forward";
+          case PROBE_STARVED -> "requests are slow while etcd-probe is short of CPU";
+          case null, default -> text + unwatched + margin();
+        });
   }
 
   /** Names the members that do not respond, and says when no further member may fail. */
@@ -323,7 +297,7 @@ public record ClusterChecklist(WatchReport watch) {
     Long free = machine == null ? null : machine.freeBytes();
     return new Item(
         Topic.DISK,
-        unseen.isEmpty() ? OK : null,
+        new TopicStatus(watch).of(Topic.DISK, unseen.isEmpty()),
         (p99.isEmpty() ? "no slow fsync (too few writes for a p99)" : "fsync p99 " + p99)
             + whyOk()
             + (free == null ? "" : "; " + ValueText.bytes(free) + " free")
@@ -357,9 +331,8 @@ public record ClusterChecklist(WatchReport watch) {
     }
     MachineReading machine = watch.machine();
     Double steal = machine == null ? null : machine.stealRatio();
-    return new Item(
+    return row(
         Topic.CPU,
-        OK,
         "no long pauses"
             + (steal == null
                 ? "; steal not visible from here"
@@ -368,7 +341,7 @@ public record ClusterChecklist(WatchReport watch) {
 
   private Item network() {
     if (watch.known() == 1 && watch.cluster().size() == 1) {
-      return new Item(Topic.NETWORK, OK, "a single member has no peers");
+      return row(Topic.NETWORK, "a single member has no peers");
     }
     ClusterAvailability availability = watch.availability();
     if (availability != null && availability.countingLinks() && watch.status() == OK) {
@@ -385,9 +358,8 @@ public record ClusterChecklist(WatchReport watch) {
     if (roundTrip.isPresent()) {
       long lost = paths.stream().mapToLong(PeersReport.Peer::retransmittedSegments).sum();
       long sent = paths.stream().mapToLong(PeersReport.Peer::sentSegments).sum();
-      return new Item(
+      return row(
           Topic.NETWORK,
-          OK,
           "round trip up to %s, %s"
               .formatted(
                   ValueText.nanos((double) roundTrip.getAsLong()),
@@ -403,9 +375,8 @@ public record ClusterChecklist(WatchReport watch) {
             .max();
     // A slow read may be caused by a disk or a CPU, so it says nothing about the network.
     return read.isPresent() && read.getAsLong() < ElectionTiming.DEFAULT.heartbeatNanos()
-        ? new Item(
+        ? row(
             Topic.NETWORK,
-            OK,
             "round trip under "
                 + ValueText.nanos((double) read.getAsLong())
                 + (availability != null && availability.linksProven()
@@ -428,9 +399,8 @@ public record ClusterChecklist(WatchReport watch) {
     Long inUse = watch.dbInUseBytes(largest);
     boolean noAlarms =
         availability != null && availability.alarmsSeen() && availability.alarms().isEmpty();
-    return new Item(
+    return row(
         Topic.DATABASE,
-        doubts(Doubt.Kind.GROWING) ? UNKNOWN : OK,
         ValueText.bytes((double) largest.dbBytes())
             + (largest.quotaBytes() == 0
                 ? " (quota not visible)"
@@ -445,9 +415,8 @@ public record ClusterChecklist(WatchReport watch) {
         watch.certificates().stream().min(Comparator.comparing(CertificateExpiry::expires));
     if (first.isPresent()) {
       Duration left = Duration.between(watch.time(), first.get().expires());
-      return new Item(
+      return row(
           Topic.CERTIFICATES,
-          OK,
           "%d checked, the first expires in %s"
               .formatted(
                   watch.certificates().size(),
@@ -460,7 +429,7 @@ public record ClusterChecklist(WatchReport watch) {
                 && availability.members().stream().anyMatch(MemberAvailability::peerTls));
     return tls
         ? new Item(Topic.CERTIFICATES, null, "none could be read")
-        : new Item(Topic.CERTIFICATES, OK, "none, because TLS is off");
+        : row(Topic.CERTIFICATES, "none, because TLS is off");
   }
 
   private Item settings() {
@@ -471,7 +440,10 @@ public record ClusterChecklist(WatchReport watch) {
             .min(Comparator.comparing(MemberTiming::origin));
     String text = timing.map(ClusterChecklist::timing).orElse("timing not visible from here");
     return new Item(
-        Topic.SETTINGS, timing.filter(known -> !known.assumed()).isPresent() ? OK : null, text);
+        Topic.SETTINGS,
+        new TopicStatus(watch)
+            .of(Topic.SETTINGS, timing.filter(known -> !known.assumed()).isPresent()),
+        text);
   }
 
   private static String timing(MemberTiming known) {

@@ -125,6 +125,9 @@ record EpisodeText(Episode episode, Instant now) {
           + CounterText.times(event.count())
           + " without logging a stop or an error";
     }
+    if (event.is(EventType.SLOW_FDATASYNC)) {
+      return event.text() + ", including any wait for a CPU";
+    }
     boolean deposed = event.is(EventType.LEADER_LOST) && event.peer().equals(event.member());
     return deposed ? "stopped being the leader" : event.text();
   }

@@ -13,6 +13,7 @@ import io.etcdprobe.core.explain.Incident.Culprit;
 import io.etcdprobe.core.explain.MemberLog;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Harm;
 import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.history.Risk;
@@ -24,7 +25,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,7 +61,7 @@ public record PastText(CheckReport present) {
         next.add(step);
       }
     }
-    return lead(present, present.headline(), present.impact(), next);
+    return present.withNext(next);
   }
 
   /**
@@ -99,7 +99,7 @@ public record PastText(CheckReport present) {
     if (log != null && log.problem() != null) {
       rows.add(new Item(Topic.LOG, null, log.problem()));
     }
-    CheckReport report = withRows(rows, past);
+    CheckReport report = present.with(past).withRows(rows);
     if (report.status() == present.status()) {
       return report;
     }
@@ -107,16 +107,14 @@ public record PastText(CheckReport present) {
     if (!warns && !past.risks().isEmpty()) {
       Risk risk = past.risks().getFirst();
       List<Step> next = HistoryText.next(risk, risk.member().equals(local));
-      return lead(
-          report,
+      return report.withLead(
           HistoryText.title(risk) + unknown,
           HistoryText.impact(risk),
           Step.concat(next, List.of(EpisodeText.CONFIRM)));
     }
     EpisodeText main = text(past.episodes().getFirst());
     String now = past.over() ? ". It is fine now" : ". It may not be over";
-    return lead(
-        report,
+    return report.withLead(
         main.title()
             + (past.times() > 1 ? ". It happened " + past.times() + " times" : "")
             + (unknown.isEmpty() ? now : unknown),
@@ -154,18 +152,18 @@ public record PastText(CheckReport present) {
 
   /** Returns the result with a row that says why the history, or a part of it, is missing. */
   public CheckReport withHistoryProblem(String problem) {
-    return withRows(List.of(new Item(Topic.HISTORY, null, problem)), present.earlier());
+    return present.withRows(List.of(new Item(Topic.HISTORY, null, problem)));
   }
 
   /** Returns the result with the reason why the local member is down. */
   public CheckReport withExit(MemberLog log) {
     Culprit reason = log.exit().orElse(null);
     if (reason == null) {
-      return withRows(List.of(new Item(Topic.LOG, null, noReason(log))), present.earlier());
+      return present.withRows(List.of(new Item(Topic.LOG, null, noReason(log))));
     }
     Event error = reason.evidence().getFirst();
     String when = log.time().isEmpty() ? "" : ago(MemberLog.instant(error.toNanos())) + ", ";
-    Status status = present.status().worse(Status.WARNING);
+    CheckReport down = present.with(Harm.Kind.MEMBER_OUT);
     WatchReport watch = present.watch();
     // The cluster knows better than the log how to bring back a member that left without an error.
     boolean logKnowsBest =
@@ -176,12 +174,11 @@ public record PastText(CheckReport present) {
                     .finding()
                     .map(finding -> MISSING.contains(finding.cause()))
                     .orElse(true));
-    return lead(
-        withRows(
-            List.of(new Item(Topic.LOG, status, when + "etcd " + error.text())), present.earlier()),
-        present.headline() + ". Reason in its log: " + reason.why(),
-        present.impact(),
-        logKnowsBest ? afterExit(reason) : present.next());
+    return down.withRows(List.of(new Item(Topic.LOG, down.status(), when + "etcd " + error.text())))
+        .withLead(
+            present.headline() + ". Reason in its log: " + reason.why(),
+            present.impact(),
+            logKnowsBest ? afterExit(reason) : present.next());
   }
 
   /** Returns the steps that remove the reason for the local member's exit, and start it again. */
@@ -237,36 +234,5 @@ public record PastText(CheckReport present) {
 
   private String ago(Instant time) {
     return LatencyText.span(Duration.between(time, present.time())) + " ago";
-  }
-
-  private CheckReport withRows(List<Item> rows, @Nullable PastReport past) {
-    return new CheckReport(
-        present.tool(),
-        present.time(),
-        present.status(),
-        present.headline(),
-        present.subject(),
-        Stream.concat(present.items().stream(), rows.stream()).toList(),
-        present.impact(),
-        present.next(),
-        present.watch(),
-        present.disk(),
-        past);
-  }
-
-  private static CheckReport lead(
-      CheckReport report, String headline, String impact, List<Step> next) {
-    return new CheckReport(
-        report.tool(),
-        report.time(),
-        report.status(),
-        headline,
-        report.subject(),
-        report.items(),
-        impact,
-        next,
-        report.watch(),
-        report.disk(),
-        report.earlier());
   }
 }

@@ -41,7 +41,7 @@ public final class PodText {
    */
   public static CheckReport addTo(CheckReport report, PodReadings readings) {
     List<Risk> risks = risks(readings);
-    List<Item> items = new ArrayList<>(report.items());
+    List<Item> items = new ArrayList<>();
     items.add(pods(readings, risks, report.status()));
     List<Step> next = report.next();
     if (!readings.lacking().isEmpty() && readings.sidecars().isEmpty()) {
@@ -69,19 +69,12 @@ public final class PodText {
                   "If etcd rejects the credentials in %s, pass others with --user and --password-file, or with --cert and --key."
                       .formatted(secrets(readings))));
     }
-    boolean leads = report.status() == Status.OK && !risks.isEmpty();
-    return new CheckReport(
-        report.tool(),
-        report.time(),
-        report.status(),
-        leads ? risks.getFirst().title : report.headline(),
-        report.subject(),
-        items,
-        leads ? risks.getFirst().impact : report.impact(),
-        leads ? List.of(Step.of(risks.getFirst().remedy)) : next,
-        report.watch(),
-        report.disk(),
-        report.earlier());
+    CheckReport full = report.with(readings).withRows(items);
+    if (report.status() != Status.OK || risks.isEmpty()) {
+      return full.withNext(next);
+    }
+    Risk lead = risks.getFirst();
+    return full.withLead(lead.title, lead.impact, List.of(Step.of(lead.remedy)));
   }
 
   private static String secrets(PodReadings readings) {
@@ -92,7 +85,7 @@ public final class PodText {
 
   private static List<Risk> risks(PodReadings readings) {
     List<Risk> risks = new ArrayList<>();
-    if (volumes(readings).anyMatch(PodState.Volume::ephemeral)) {
+    if (readings.ephemeral()) {
       risks.add(
           new Risk(
               "The data is not on a persistent volume",
@@ -101,8 +94,8 @@ public final class PodText {
               "Save a snapshot. Then create the StatefulSet again with a volumeClaimTemplate (in"
                   + " Bitnami's chart, persistence.enabled=true), and restore the snapshot."));
     }
-    List<PodState> together = PodReadings.onOneNode(readings.pods());
-    if (!together.isEmpty() && !readings.singleNode()) {
+    List<PodState> together = readings.crowded();
+    if (!together.isEmpty()) {
       risks.add(
           new Risk(
               "A majority of the members shares one node",
@@ -112,10 +105,6 @@ public final class PodText {
                   + " chart, podAntiAffinityPreset=hard)."));
     }
     return risks;
-  }
-
-  private static Stream<PodState.Volume> volumes(PodReadings readings) {
-    return readings.pods().stream().flatMap(pod -> Stream.ofNullable(pod.volume()));
   }
 
   private static Item pods(PodReadings readings, List<Risk> risks, Status overall) {
@@ -128,7 +117,8 @@ public final class PodText {
       parts.add("all on the only node");
     }
     parts.add(Plural.of(pods.stream().mapToInt(PodState::restarts).sum(), "restart"));
-    volumes(readings)
+    pods.stream()
+        .flatMap(pod -> Stream.ofNullable(pod.volume()))
         .map(PodState.Volume::storageClass)
         .filter(name -> !name.isEmpty())
         .distinct()
@@ -137,11 +127,6 @@ public final class PodText {
         readings.sidecars().isEmpty()
             ? "no sidecar"
             : Plural.of(readings.sidecars().size(), "sidecar"));
-    // A pod that is not ready but serves requests may just not have been probed yet.
-    boolean down = ready < pods.size() && overall.compareTo(Status.WARNING) >= 0;
-    return new Item(
-        Topic.PODS,
-        down || !risks.isEmpty() ? Status.WARNING : Status.OK,
-        String.join(", ", parts));
+    return new Item(Topic.PODS, readings.status(overall), String.join(", ", parts));
   }
 }

@@ -46,6 +46,7 @@ class PastTextTest {
         failed,
         0L,
         0L,
+        0L,
         disconnects,
         List.of());
   }

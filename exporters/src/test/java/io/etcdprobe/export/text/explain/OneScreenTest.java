@@ -203,7 +203,7 @@ class OneScreenTest {
         Collections.nCopies(
             name.length() % 5,
             new ProcessTotals(
-                name, null, null, null, null, null, null, 9L, null, null, 9L, 9L, 9L, Map.of(),
+                name, null, null, null, null, null, null, 9L, null, null, 9L, 9L, 9L, 0L, Map.of(),
                 List.of())),
         null,
         incidents,

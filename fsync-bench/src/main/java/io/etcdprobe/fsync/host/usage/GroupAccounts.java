@@ -56,7 +56,7 @@ final class GroupAccounts {
   private enum Source {
     UNIFIED("", "cgroup.controllers"),
     BLOCK("blkio", "blkio.throttle.io_service_bytes_recursive"),
-    PROCESSOR("cpuacct", "cpuacct.usage"),
+    CPU("cpuacct", "cpuacct.usage"),
     MEMORY("memory", "memory.usage_in_bytes");
 
     private final String dir;
@@ -163,7 +163,7 @@ final class GroupAccounts {
     return switch (source) {
       case UNIFIED ->
           Files.exists(top.resolve(source.file)) && !Files.exists(top.resolve("cgroup.type"));
-      case BLOCK, PROCESSOR, MEMORY -> Files.exists(top.resolve("release_agent"));
+      case BLOCK, CPU, MEMORY -> Files.exists(top.resolve("release_agent"));
     };
   }
 
@@ -283,7 +283,7 @@ final class GroupAccounts {
         String text = io ? file.text() : "";
         yield new Amounts(block(text, disks, "Write"), block(text, disks, "Read"), 0, 0);
       }
-      case PROCESSOR ->
+      case CPU ->
           file.read(dir, source.file) ? new Amounts(0, 0, Math.max(0, file.after("")), 0) : null;
       case MEMORY ->
           file.read(dir, source.file) ? new Amounts(0, 0, 0, Math.max(0, file.after(""))) : null;

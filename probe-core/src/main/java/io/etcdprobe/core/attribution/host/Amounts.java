@@ -43,7 +43,7 @@ public record Amounts(long writtenBytes, long readBytes, long processorNanos, lo
   double of(Resource resource) {
     return switch (resource) {
       case DISK -> (double) writtenBytes + readBytes;
-      case PROCESSOR -> processorNanos;
+      case CPU -> processorNanos;
       case MEMORY -> memoryBytes;
     };
   }

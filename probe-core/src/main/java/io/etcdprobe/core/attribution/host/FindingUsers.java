@@ -345,7 +345,7 @@ public final class FindingUsers {
               pullsImage(user, examined)
                   ? Use.IMAGE_PULL
                   : user.reads() ? Use.DISK_READS : Use.DISK_WRITES;
-          case PROCESSOR -> Use.CPU;
+          case CPU -> Use.CPU;
           case MEMORY -> Use.MEMORY;
         };
     Place place = place(user.account());
@@ -358,7 +358,7 @@ public final class FindingUsers {
         place.unit(),
         place.container(),
         place.pod(),
-        resource == Resource.PROCESSOR ? user.perSecond() / 1e9 : user.perSecond(),
+        resource == Resource.CPU ? user.perSecond() / 1e9 : user.perSecond(),
         user.share(),
         since == null ? null : clock.instantAt(since),
         clock.instantAt(user.untilNanos()));

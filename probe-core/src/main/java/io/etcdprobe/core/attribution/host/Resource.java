@@ -12,7 +12,7 @@ public enum Resource {
   /** I/O on the disks that hold etcd's data. */
   DISK(500e3),
   /** CPU time. */
-  PROCESSOR(0.1e9),
+  CPU(0.1e9),
   /** Main memory. */
   MEMORY(2e6);
 
@@ -44,7 +44,7 @@ public enum Resource {
     StallReason reason = finding.reason();
     if (reason != null && !reason.kind().ofDisk()) {
       return reason.kind() == WaitReason.CPU_WAIT
-          ? PROCESSOR
+          ? CPU
           : reason.kind() == WaitReason.PAGE_FAULT ? MEMORY : null;
     }
     if (reason != null && reason.kind() == WaitReason.FROZEN_FILESYSTEM) {
@@ -56,6 +56,6 @@ public enum Resource {
     if (finding.cause() != Cause.CPU_STARVED || Measure.CPU_STEAL_RATIO.isIn(finding.evidence())) {
       return null;
     }
-    return Measure.MEMORY_PRESSURE_RATIO.isIn(finding.evidence()) ? MEMORY : PROCESSOR;
+    return Measure.MEMORY_PRESSURE_RATIO.isIn(finding.evidence()) ? MEMORY : CPU;
   }
 }

@@ -187,7 +187,7 @@ public final class UsageHistory {
    *     the history no longer has a stall-free period to compare with
    */
   synchronized Attribution attribute(Resource resource, Stalls stalls, Set<Account> named) {
-    return intervals.isEmpty() || (resource == Resource.PROCESSOR && hadIdleCpus(stalls))
+    return intervals.isEmpty() || (resource == Resource.CPU && hadIdleCpus(stalls))
         ? Attribution.of(Attribution.State.UNKNOWN)
         : new Attributor(resource, List.copyOf(totals), List.copyOf(intervals), stalls, named)
             .attribute();
@@ -209,7 +209,7 @@ public final class UsageHistory {
    */
   private boolean hadIdleCpus(Stalls stalls) {
     Span stall = stalls.examined(intervals.getFirst().fromNanos(), readNanos());
-    return new Totals(Resource.PROCESSOR, List.copyOf(totals))
+    return new Totals(Resource.CPU, List.copyOf(totals))
         .above(stall.fromNanos(), stall.toNanos(), SATURATED * cpus * SECOND)
         .isEmpty();
   }

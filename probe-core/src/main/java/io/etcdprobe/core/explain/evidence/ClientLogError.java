@@ -27,6 +27,9 @@ public record ClientLogError(long line, @Nullable String address, String error) 
 
   private static final int LONGEST = 160;
 
+  /** Matches etcd's client port, and those of its local test cluster, but not as a source port. */
+  private static final Pattern PORT = Pattern.compile("(?::|port=)[123]?2379\\b(?!->)");
+
   /**
    * Matches a gRPC dial error, such as {@code dial tcp 10.0.0.1:2379: connect: no route to host}.
    */
@@ -192,6 +195,12 @@ public record ClientLogError(long line, @Nullable String address, String error) 
     // if another member got the request.
     String answer = answered.group(1) == null ? answered.group(2) : answered.group(1);
     return Optional.of(new ClientLogError(number, null, shortened(answer)));
+  }
+
+  /** Returns whether a line has the address of an etcd member, as a client writes it. */
+  public static boolean namesEndpoint(String line) {
+    return (line.contains("2379") && PORT.matcher(line).find())
+        || line.contains("etcd-endpoints://");
   }
 
   private static Optional<String> handshake(String error) {

@@ -40,6 +40,8 @@ import org.jspecify.annotations.Nullable;
  * @param failedProposals the number of failed proposals (writes); null if unknown
  * @param lateHeartbeats the number of heartbeats sent late as leader; null if unknown
  * @param slowApplies the number of requests that took longer than 100ms; null if unknown
+ * @param slowReads how often linearizable reads waited so long for the leader that the member asked
+ *     again or gave up; null if unknown
  * @param disconnects how often the member lost its connection to each peer, by the peer's ID
  * @param slowPeers the IDs of the peers to which the smoothed round trip has been over 0.2s
  */
@@ -58,6 +60,7 @@ public record ProcessTotals(
     @Nullable Long failedProposals,
     @Nullable Long lateHeartbeats,
     @Nullable Long slowApplies,
+    @Nullable Long slowReads,
     Map<String, Long> disconnects,
     List<String> slowPeers) {
 
@@ -128,6 +131,7 @@ public record ProcessTotals(
         whole(page.value(EtcdMetric.PROPOSALS_FAILED)),
         whole(page.value(EtcdMetric.HEARTBEAT_SEND_FAILURES)),
         whole(page.value(EtcdMetric.SLOW_APPLY)),
+        whole(page.value(EtcdMetric.SLOW_READ_INDEXES)),
         new TreeMap<>(
             page.byLabel(EtcdMetric.DISCONNECTED_PEERS).entrySet().stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, peer -> Math.round(peer.getValue())))),

@@ -54,7 +54,7 @@ public final class ControlPlaneImpact {
   private static final Pattern OF_RESTART =
       Pattern.compile(
           "|[Cc]onnection re.*|.*(?:EOF|leader changed|server stopped|proposal dropped|future"
-              + " revision)");
+              + " revision|Unavailable|no such host|not capable|for learner)");
 
   private ControlPlaneImpact() {}
 

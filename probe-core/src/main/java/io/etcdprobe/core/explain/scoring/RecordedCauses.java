@@ -240,13 +240,7 @@ public record RecordedCauses(History history, Map<String, String> traces) {
                 .filter(each -> includes(List.of(near), each.time().toNanos()))
                 .mapToInt(Incident::elections)
                 .sum());
-    // A sidecar cannot always tell a transfer from an election, so the leader change alone is no
-    // harm.
-    boolean disrupted = incident.main().disrupted() && !incident.main().background();
-    boolean leadership =
-        (elections > 0 && (disrupted || !logged.isEmpty()))
-            || incident.findings().stream()
-                .anyMatch(each -> each.finding().cause() == Cause.NO_LEADER);
+    boolean leadership = incident.lostLeader() || (elections > 0 && !logged.isEmpty());
     Optional<Incident> worst = logged.stream().min(Incident.WORST_FIRST);
     return new Incident(
         time(incident.main()),

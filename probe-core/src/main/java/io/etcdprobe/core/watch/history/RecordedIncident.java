@@ -86,9 +86,21 @@ public record RecordedIncident(
 
   /** Returns the worst that clients lost. */
   public Optional<Harm> harm() {
+    Stream<Harm> election =
+        elections() > 0 || lostLeader()
+            ? Stream.of(harm(main(), Harm.Kind.LEADER_LOST))
+            : Stream.empty();
     return Harm.worst(
-        findings.stream()
-            .flatMap(each -> each.finding().harm().map(kind -> harm(each, kind)).stream()));
+        Stream.concat(
+            election,
+            findings.stream()
+                .flatMap(each -> each.finding().harm().map(kind -> harm(each, kind)).stream())));
+  }
+
+  /** Returns whether a leader was lost. A leader change alone may have been a transfer. */
+  public boolean lostLeader() {
+    return (elections() > 0 && main().disrupted() && !main().background())
+        || findings.stream().anyMatch(each -> each.finding().cause() == Cause.NO_LEADER);
   }
 
   private Harm harm(RecordedFinding finding, Harm.Kind kind) {

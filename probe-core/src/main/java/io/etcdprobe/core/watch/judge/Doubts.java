@@ -9,6 +9,7 @@ import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.fact.HarmedRequests;
 import io.etcdprobe.core.watch.fact.QuotaForecast;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.DatabaseSize;
@@ -74,7 +75,9 @@ final class Doubts {
                     ? Doubt.Kind.WAITING
                     : Doubt.Kind.TESTS_FAIL,
                 member.name()));
-      } else if (testsSlow(member, window) || keepsStalling(member, evaluation.facts())) {
+      } else if (testsSlow(member, window)
+          || HarmedRequests.justNow(member, evaluation.facts())
+          || keepsStalling(member, evaluation.facts())) {
         doubts.add(new Doubt(Doubt.Kind.TESTS_SLOW, member.name()));
       }
     }

@@ -42,6 +42,14 @@ record PodAdvice(PodReadings readings, PodState pod) {
     if (reason != null && reason.kind() == WaitReason.MEMORY_LIMIT) {
       return finding.withAdvice(moreMemory());
     }
+    if (finding.cause() == Cause.NETWORK_PARTITION) {
+      Step policies =
+          kubectl(
+                  "See whether a NetworkPolicy blocks its peer port",
+                  "describe networkpolicies --namespace")
+              .value(readings.namespace());
+      return finding.withAdvice(Step.concat(List.of(policies), finding.advice()));
+    }
     if (finding.cause() == Cause.UNRESPONSIVE) {
       return finding.withAdvice(
           Step.concat(

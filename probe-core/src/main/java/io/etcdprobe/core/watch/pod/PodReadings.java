@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.pod;
 
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
@@ -36,6 +37,24 @@ public record PodReadings(
    * @param advice the steps for that error, or none if it has no known cause
    */
   public record LoggedExit(Cause cause, String text, List<Step> advice) {}
+
+  /** Returns whether a member loses its data when its pod is deleted. */
+  public boolean ephemeral() {
+    return pods.stream().anyMatch(pod -> pod.volume() != null && pod.volume().ephemeral());
+  }
+
+  /** Returns the majority of pods that share a node although there are other nodes, or none. */
+  public List<PodState> crowded() {
+    return singleNode ? List.of() : onOneNode(pods);
+  }
+
+  /** Rates the pods. If the cluster has no problem, an unready pod has just not been probed yet. */
+  public Status status(Status cluster) {
+    boolean down =
+        cluster.compareTo(Status.WARNING) >= 0
+            && pods.stream().anyMatch(pod -> pod.phase() != PodState.Phase.READY);
+    return down || ephemeral() || !crowded().isEmpty() ? Status.WARNING : Status.OK;
+  }
 
   /** Returns the pods of a node that runs a majority of several members, or else none. */
   public static List<PodState> onOneNode(List<PodState> pods) {

@@ -432,9 +432,7 @@ class AttributionTest {
         120 * SECOND, List.of(new Usage(ScriptedMachine.account("daemon"), 1, 118 * SECOND, used)));
 
     assertThat(
-            names(
-                history.attribute(
-                    Resource.PROCESSOR, Stalls.of(119 * SECOND, 120 * SECOND), Set.of())))
+            names(history.attribute(Resource.CPU, Stalls.of(119 * SECOND, 120 * SECOND), Set.of())))
         .containsExactly("daemon");
   }
 }

@@ -302,8 +302,10 @@ class MissingDataTest {
   }
 
   @Test
-  void statusStaysOkAfterASingleTimeout() {
+  void statusIsUnknownOnlyJustAfterASingleTimeout() {
     assertThat(report(Samples.cluster(Samples.leader().healthy(5).hanging(1))).status())
+        .isEqualTo(Status.UNKNOWN);
+    assertThat(report(Samples.cluster(Samples.leader().healthy(5).hanging(1).healthy(20))).status())
         .isEqualTo(Status.OK);
   }
 }

@@ -11,16 +11,14 @@ import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.Facts;
-import io.etcdprobe.core.watch.fact.RequestWait;
+import io.etcdprobe.core.watch.fact.HarmedRequests;
 import io.etcdprobe.core.watch.rule.Rule;
 import io.etcdprobe.core.watch.rule.Suspicion;
-import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -38,7 +36,12 @@ public final class RequestRule implements Rule {
     List<String> through = new ArrayList<>();
     List<ReadResult<Long>> harmed = new ArrayList<>();
     for (MemberWindow member : facts.window().members()) {
-      List<ReadResult<Long>> own = harmed(member, facts);
+      List<ReadResult<Long>> own =
+          HarmedRequests.of(member, facts)
+              .filter(each ->
+                  !each.ok() || !facts.probe().explainsAround(each.endNanos(), each.nanos()))
+              .filter(each -> !lateWithoutQuorum(each, member))
+              .toList();
       if (steady(own, member, facts.window().nowNanos())
           || own.stream().anyMatch(each -> each.nanos() >= Lookback.SECOND)) {
         through.add(member.name());
@@ -71,30 +74,6 @@ public final class RequestRule implements Rule {
             latest.stream().takeWhile(harmed::contains).count() >= Thresholds.ENOUGH_SAMPLES);
   }
 
-  private static List<ReadResult<Long>> harmed(MemberWindow member, Facts facts) {
-    ClusterWindow cluster = facts.window();
-    long slow = member.distanceNanos() + cluster.timing(member).lateHeartbeatNanos();
-    return Stream.of(member.canary().puts(), member.canary().linearizable())
-        .flatMap(RequestRule::warm)
-        .filter(each -> cluster.nowNanos() - each.endNanos() <= Thresholds.EVENT_WINDOW_NANOS)
-        .filter(each ->
-            each.ok()
-                ? each.nanos() >= slow
-                : RequestWait.waited(each) || Objects.requireNonNull(each.error()).alarm())
-        .filter(each -> !facts.probe().explains(each) && !planned(each, member, facts))
-        .filter(each -> !each.ok() || !facts.probe().explainsAround(each.endNanos(), each.nanos()))
-        .filter(each -> !lateWithoutQuorum(each, member))
-        .toList();
-  }
-
-  /** Skips the first requests, which include the time to connect and to log in. */
-  private static Stream<ReadResult<Long>> warm(List<ReadResult<Long>> results) {
-    boolean connected = results.stream().anyMatch(ReadResult::ok);
-    return results.stream()
-        .dropWhile(each -> connected && !each.ok())
-        .skip(Thresholds.WARM_UP_RESPONSES);
-  }
-
   /**
    * Returns whether a request that needs no quorum was about as late. Our own link may then be at
    * fault, and the rules for pauses and missing responses decide, if they can read the Raft state.
@@ -106,20 +85,5 @@ public final class RequestRule implements Rule {
                 each.startNanos() - request.endNanos() < 0
                     && request.startNanos() - each.endNanos() < 0)
             .anyMatch(each -> each.nanos() >= request.nanos() / 2);
-  }
-
-  /**
-   * Returns whether planned work normally harms such a request. A leader drops the proposals during
-   * a transfer, and a member holds its own requests while it starts or defragments.
-   */
-  private static boolean planned(ReadResult<Long> request, MemberWindow member, Facts facts) {
-    ClusterWindow cluster = facts.window();
-    long age = cluster.nowNanos() - request.startNanos();
-    return member.learner()
-        || facts.of(member).defragmentations().stream()
-            .anyMatch(each -> request.ok() || !each.underWay())
-        || Lookback.startedWithin(member.raft(), cluster.nowNanos(), age + Thresholds.FRESH_NANOS)
-        || cluster.leaderMovesNanos().stream()
-            .anyMatch(move -> Math.abs(move - request.startNanos()) <= Thresholds.LASTING_NANOS);
   }
 }

@@ -1,0 +1,60 @@
+package io.etcdprobe.core.check;
+
+import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Doubt;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.WatchReport;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Divides the status of a cluster among the rows of the checklist. No row is worse than it. */
+public record TopicStatus(WatchReport watch) {
+
+  /**
+   * Returns the status of a row, or null if nothing is known about it.
+   *
+   * @param measured whether the row's values were measured
+   */
+  public @Nullable Status of(Topic topic, boolean measured) {
+    Status found = Finding.worst(topic.select(watch.findings()));
+    if (found != Status.OK) {
+      return found;
+    }
+    if (!topic.select(watch.unconfirmed()).isEmpty() || (measured && doubt(topic).isPresent())) {
+      return Status.UNKNOWN;
+    }
+    return !measured ? null : topic == Topic.QUORUM ? quorum() : Status.OK;
+  }
+
+  /** Returns why the measurements of a row prove nothing. A known problem explains most doubts. */
+  public Optional<Doubt.Kind> doubt(Topic topic) {
+    boolean open = watch.status() == Status.UNKNOWN;
+    return watch.doubts().stream()
+        .map(Doubt::kind)
+        .filter(kind ->
+            switch (kind) {
+              case TUNNEL -> topic == Topic.QUORUM;
+              case GROWING -> topic == Topic.DATABASE;
+              case TESTS_FAIL, TESTS_SLOW, PROBE_STARVED -> open && topic == Topic.QUORUM;
+              case WAITING, TOO_EARLY -> open && topic != Topic.QUORUM;
+              case PROXY, NO_RESPONSE, UNCONFIRMED, NOT_STARTED -> false;
+            })
+        .findFirst();
+  }
+
+  private @Nullable Status quorum() {
+    boolean led = !watch.cluster().leader().isEmpty();
+    int silent = watch.members().size() - watch.respondingCount();
+    long reachedByPeers =
+        watch.findings().stream().filter(found -> found.cause() == Cause.NOT_REACHABLE).count();
+    if (led && silent == 0) {
+      return Status.OK;
+    }
+    return switch (watch.status()) {
+      case OK -> null;
+      case UNKNOWN -> Status.UNKNOWN;
+      case WARNING, CRITICAL -> led && silent == reachedByPeers ? null : Status.WARNING;
+    };
+  }
+}
