@@ -131,11 +131,14 @@ public record Kubectl(List<String> program) {
     }
     if (forbidden.find()) {
       return new KubernetesException(
-          "you lack the permission to %s %s%s. See the role in examples/kubernetes/statefulset."
+          "you lack the permission to %s %s%s. See the role in examples/kubernetes/statefulset%s."
               .formatted(
                   forbidden.group(1),
                   forbidden.group(2),
-                  forbidden.group(3) == null ? "" : " in namespace " + forbidden.group(3)));
+                  forbidden.group(3) == null ? "" : " in namespace " + forbidden.group(3),
+                  forbidden.group(2).equals("secrets")
+                      ? ", and add the Secret to its resourceNames"
+                      : ""));
     }
     if (last.contains("localhost:8080")) {
       return new KubernetesException("found no kubeconfig. Pass --kubeconfig, or set KUBECONFIG.");
