@@ -46,6 +46,7 @@ class KubectlPluginIT {
       [ ! -e "$1-$name.error" ] || { cat "$1-$name.error" >&2; exit 1; }
       [ "$1" = port-forward ] || exec cat "$name"
       echo $$ >>tunnels
+      : >"$name.asked"
       echo "Forwarding from 127.0.0.1:$(cat "$name.port") -> 2379"
       exec sleep 600
       """;
@@ -322,6 +323,10 @@ class KubectlPluginIT {
         IntStream.range(0, 3)
             .mapToObj(i ->
                 pod.formatted(i, CONTAINER.formatted("m" + (i + 1), variables), states.get(i))));
+    return launch(arguments);
+  }
+
+  private ProbeProcess launch(String... arguments) throws Exception {
     return ProbeProcess.start(
         scratch,
         // Signals go to the first child.
@@ -341,5 +346,29 @@ class KubectlPluginIT {
 
   private void write(String name, String text) throws IOException {
     Files.writeString(scratch.resolve(name), text + "\n");
+  }
+
+  @Concurrent
+  @ParameterizedTest
+  @CsvSource({"kube-system, true", "tenant, false"})
+  void asksASidecarOfTheControlPlaneOnlyInItsNamespace(String namespace, boolean asked)
+      throws Exception {
+    String pod =
+        """
+        {"metadata": {"name": "%1$s", "namespace": "%2$s", "uid": "%1$s"},
+         "spec": {"nodeName": "m1", "hostNetwork": true, "containers": [{"name": "%1$s"}]},
+         "status": {"containerStatuses": [{"name": "%1$s", %3$s}]}}\
+        """;
+    items(
+        "pods",
+        Stream.of(
+            pod.formatted("etcd", "kube-system", READY),
+            pod.formatted("etcd-probe", namespace, READY)));
+    write("etcd.port", "1");
+    write("etcd-probe.port", "1");
+
+    launch("can-stop", "m1").await();
+
+    assertThat(Files.exists(scratch.resolve("etcd-probe.asked"))).isEqualTo(asked);
   }
 }

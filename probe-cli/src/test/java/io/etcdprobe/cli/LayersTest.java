@@ -22,11 +22,14 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
 import io.etcdprobe.cli.common.Environment;
+import io.etcdprobe.core.common.json.Json;
 import io.etcdprobe.core.watch.fact.ProbeLateness;
 import io.etcdprobe.core.watch.judge.Rules;
 import io.etcdprobe.core.watch.rule.Rule;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.ProbeDelay;
+import io.etcdprobe.export.json.DocumentType;
+import io.etcdprobe.export.json.ResultObject;
 import io.etcdprobe.watch.discovery.LocalMachine;
 import io.etcdprobe.watch.engine.ClusterProbe;
 import io.etcdprobe.watch.live.loop.Watch;
@@ -159,6 +162,10 @@ class LayersTest {
               List.of(
                   "watch.live.loop", "watch.engine", "core.watch.history", "core.watch.sidecar"),
               "can-stop runs a short watch and reads the history, or asks the sidecars"),
+          new Allowed(
+              Feature.CANSTOP,
+              List.of("core.check", "core.explain", "export.text.watch.HistoryText"),
+              "can-stop uses the episodes of check"),
           new Allowed(
               Feature.DEFRAG,
               List.of("core.watch.space"),
@@ -525,6 +532,52 @@ class LayersTest {
                     access.getName().equals("worse")
                         || (access.getName().equals("<init>")
                             && access.getTargetOwner().getSimpleName().equals("CheckReport"))))
+        .check(CLASSES);
+  }
+
+  @Test
+  void onlyABundlesOwnResultIsReadWithItsSteps() {
+    noClasses()
+        .that()
+        .doNotHaveSimpleName("DocumentType")
+        .should()
+        .callMethod(Json.class, "withSteps")
+        .check(CLASSES);
+    noClasses()
+        .that()
+        .doNotHaveSimpleName("BundleOutput")
+        .should()
+        .callMethod(DocumentType.class, "read", ResultObject.class)
+        .check(CLASSES);
+  }
+
+  /** Before you add an exception, add its input to the table in SECURITY.md. */
+  @Test
+  void filesOfAMemberOrASidecarAreOpenedOnlyThroughForeignFiles() {
+    noClasses()
+        .that()
+        .resideInAnyPackage(
+            "io.etcdprobe.watch..",
+            "io.etcdprobe.logs..",
+            "io.etcdprobe.cli.check..",
+            "io.etcdprobe.cli.gate..")
+        // These open what the user named, what only root can write, or their own files.
+        .and()
+        .haveNameNotMatching(
+            ".*\\.(HistoryReader|TraceReader|Recording|FileOpener|LogSource\\$Pods|Holds|BundleOutput|LocalEndpoint|HistoryWriter|ProtectionFile|TraceWriter)")
+        // These have checks of their own.
+        .and()
+        .haveNameNotMatching(".*\\.(EtcdFinder\\$OwnerFiles|StoredMembers)")
+        .should()
+        .accessTargetWhere(
+            describe(
+                "opens a file",
+                access ->
+                    access
+                        .getTarget()
+                        .getFullName()
+                        .matches(
+                            ".*\\.(Files\\.(newInputStream|newBufferedReader|newByteChannel|readString|readAll|lines)|FileChannel\\.open|FileInputStream\\.|RandomAccessFile\\.).*")))
         .check(CLASSES);
   }
 

@@ -51,7 +51,9 @@ class RecordingIT {
       cluster.member(2).kill();
       String endpoints = "--endpoints=" + cluster.url(0);
       check = ProbeProcess.inside("check", endpoints, "--timeout=30s", "--json", trace("check"));
-      canStop = ProbeProcess.inside("can-stop", "m2", endpoints, "--timeout=30s", trace("stop"));
+      canStop =
+          ProbeProcess.inside(
+              "can-stop", "m2", "--duration=0s", endpoints, "--timeout=30s", trace("stop"));
       refused = ProbeProcess.inside("check", "--endpoints=" + cluster.url(2), trace("refused"));
     }
 

@@ -6,6 +6,7 @@ import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.ReadResult;
+import io.etcdprobe.fsync.host.ForeignFiles;
 import io.etcdprobe.logs.local.LogTail;
 import io.etcdprobe.logs.log.BundleEntry;
 import io.etcdprobe.logs.scrub.SafeText;
@@ -14,11 +15,8 @@ import io.etcdprobe.watch.history.HistoryFiles;
 import io.etcdprobe.watch.live.loop.MemberSources;
 import io.etcdprobe.watch.live.loop.MemberSources.Snapshot;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URI;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -103,8 +101,8 @@ public record Collector(Bundle bundle) {
         continue;
       }
       int kind = name.endsWith(".gz") ? 1 : 0;
-      try (InputStream in = Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS)) {
-        byte[] content = in.readNBytes(left[kind] + 1);
+      try {
+        byte[] content = ForeignFiles.read(file, left[kind] + 1);
         boolean fits = content.length <= left[kind];
         files.put(name, fits ? content : new byte[0]);
         left[kind] -= fits ? content.length : 0;

@@ -279,7 +279,7 @@ public final class LogTail {
         continue; // Its end cannot be read without reading all of it.
       }
       String name = stored instanceof LogSource.OpenFile ? stored.name() : file.toString();
-      try (FileChannel channel = FileChannel.open(file)) {
+      try (FileChannel channel = stored.open(file)) {
         for (long end = channel.size(); end > 0; end -= BLOCK_BYTES) {
           cut = true;
           if (left <= 0) {

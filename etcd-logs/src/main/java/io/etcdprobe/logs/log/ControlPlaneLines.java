@@ -89,6 +89,19 @@ final class ControlPlaneLines {
   private static final Pattern REQUEST_TRACE =
       Pattern.compile("Trace\\[\\d+]: \"(?:Get|List|Create|Update|Patch|Delete)(?:\" .*url:| /)");
 
+  /** Matches etcd and Patroni's word for it, but not the name of a pod, a unit or a file. */
+  private static final Pattern NAMES_ETCD =
+      Pattern.compile("(?<![-/=])[Ee]tcd(?![-/]|\\.service)|\\bDCS\\b");
+
+  private static final Pattern ENTRY = Pattern.compile(".{0,30}?\\d:\\d\\d:\\d");
+  private static final Pattern FAILURE = Pattern.compile("(?i)err|exception|fail|fatal|warn");
+  private static final Pattern UNAVAILABLE =
+      Pattern.compile(
+          "(?i)timed out|timeout(?:error|exception)|(?:connection|i/o|request) timeout|deadline"
+              + " ?exceeded|unavailable|unreachable|connection refused|no"
+              + " healthy|disconnected|(?:lease|session|connection) (?:lost|expired)|error"
+              + " communicating");
+
   private static final Pattern CONTROLLER =
       Pattern.compile("kube-controller-manager|kube-scheduler|cloud-controller-manager");
 
@@ -135,10 +148,17 @@ final class ControlPlaneLines {
   private @Nullable ZoneOffset offset;
   private String line = "";
   private String previous = "";
+  private String header = "";
   private long number;
+  private long untimed;
 
   ControlPlaneLines(LogFile first) {
     this.file = first;
+  }
+
+  /** Returns the number of clients' errors that have no readable time, apart from etcdctl's. */
+  long untimed() {
+    return untimed;
   }
 
   /** Starts a file. */
@@ -148,6 +168,7 @@ final class ControlPlaneLines {
     apiServer = false;
     lostNanos = 0;
     line = "";
+    header = "";
   }
 
   /**
@@ -160,6 +181,8 @@ final class ControlPlaneLines {
       return;
     }
     previous = line;
+    // The start of an entry has its time, and a stack trace may follow.
+    header = ENTRY.matcher(line).lookingAt() ? line : header;
     line = text.substring(0, Math.min(text.length(), LONGEST_LINE));
     number = lineNumber;
     if (line.contains(LEADER_ELECTION)) {
@@ -233,11 +256,32 @@ final class ControlPlaneLines {
         && (line.contains(ETCD_ERROR)
             || ClientLogError.namesEndpoint(line)
             || line.contains("etcd status: "))) {
-      error(EventType.CLIENT_ERROR);
+      clientError(true);
+    } else if (!known
+        && (line.contains("tcd") || line.contains("DCS"))
+        && NAMES_ETCD.matcher(line).find()) {
+      clientError(false);
     }
   }
 
-  private void error(EventType type) {
+  /**
+   * Reads the error of any client. Each library has its own words, so the general ones count too.
+   *
+   * @param certain whether the line has etcd's address or one of its responses
+   */
+  private void clientError(boolean certain) {
+    if (certain && error(EventType.CLIENT_ERROR)) {
+      return;
+    }
+    // A stack trace names the library below the error.
+    String entry = line.startsWith(" ") || line.startsWith("\t") ? previous + line : line;
+    Matcher reason = UNAVAILABLE.matcher(entry);
+    if (reason.find() && FAILURE.matcher(entry).find()) {
+      add(EventType.CLIENT_ERROR, "a client", reason.group(), Double.NaN);
+    }
+  }
+
+  private boolean error(EventType type) {
 
     for (Pattern reason : REASONS) {
       Matcher found = reason.matcher(line);
@@ -247,9 +291,10 @@ final class ControlPlaneLines {
             type == EventType.CLIENT_ERROR ? "a client" : API_SERVER,
             found.group(),
             Double.NaN);
-        return;
+        return true;
       }
     }
+    return false;
   }
 
   private void trace() {
@@ -311,8 +356,9 @@ final class ControlPlaneLines {
     if (time == null) {
       Timestamp any = type == EventType.CLIENT_ERROR ? file.time(line) : null;
       // An exception follows the line that has its time.
-      any = any == null && type == EventType.CLIENT_ERROR ? file.time(previous) : any;
+      any = any == null && type == EventType.CLIENT_ERROR ? file.time(header) : any;
       if (any == null) {
+        untimed += type == EventType.CLIENT_ERROR && !line.startsWith("Error: ") ? 1 : 0;
         return;
       }
       time = new KubernetesLine(any.nanos(), any.zoned(), any.nanos() + line);

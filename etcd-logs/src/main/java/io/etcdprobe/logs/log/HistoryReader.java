@@ -3,10 +3,12 @@ package io.etcdprobe.logs.log;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import io.etcdprobe.core.common.json.Tool;
+import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Explanation.Working;
 import io.etcdprobe.core.explain.Incident;
+import io.etcdprobe.core.explain.LookbackPeriod;
 import io.etcdprobe.core.explain.ShortDelays;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventStore;
@@ -557,6 +559,22 @@ public final class HistoryReader {
           each -> withoutEtcd.contains(each) ? SourceFacts.unread(each.name(), null) : each);
     }
     sources.addAll(assigned.notes());
+    long untimed = logs.controlPlane().untimed();
+    if (untimed >= LookbackPeriod.RECURRING && sources.stream().anyMatch(SourceFacts::useful)) {
+      sources.add(
+          missed(
+              "a client's log", "has " + untimed + " errors about etcd without a readable time"));
+    }
+    logs.clockDifference()
+        .map(LatencyText::span)
+        .ifPresent(apart ->
+            sources.add(
+                SourceFacts.unread(
+                    "two logs",
+                    "show one vote "
+                        + apart
+                        + " apart. Unless a member hung, their clocks differ, and the causes are in"
+                        + " doubt")));
     List<SourceSummary> summaries = new ArrayList<>(assigned.summaries());
     summaries.replaceAll(
         each -> each.id().isEmpty() ? each.withMember(writer, each.name(), each.label()) : each);

@@ -10,7 +10,9 @@ import io.etcdprobe.logs.log.LogRecord.Format;
 import io.etcdprobe.logs.log.LogRecord.Level;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Duration;
 import java.time.ZoneId;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -106,6 +108,11 @@ public final class LogReader {
   /** Returns the records that etcd-probe itself wrote. */
   ProbeRecords watched() {
     return own;
+  }
+
+  /** See {@link VoteRequests#clockDifference}. */
+  Optional<Duration> clockDifference() {
+    return votes.clockDifference();
   }
 
   /** Returns the peer names and addresses that the members logged. */

@@ -3,12 +3,15 @@ package io.etcdprobe.logs.log;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventStore;
 import io.etcdprobe.core.explain.event.EventType;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.LongStream;
 
 /**
@@ -26,6 +29,8 @@ final class VoteRequests {
    * member reads it within milliseconds.
    */
   private static final long LATE_NANOS = 200_000_000;
+
+  private static final long APART_NANOS = 20_000_000_000L;
 
   /**
    * A vote request.
@@ -56,6 +61,24 @@ final class VoteRequests {
     if (size++ < MAX_ENTRIES) {
       requests.computeIfAbsent(request, each -> new Times()).read.add(line);
     }
+  }
+
+  /**
+   * Returns by how much two members' clocks seem to differ, if that is enough to split an incident.
+   * A member asks each peer for its vote only once per term, so both lines are about one moment.
+   */
+  Optional<Duration> clockDifference() {
+    Map<Set<String>, Long> least = new HashMap<>();
+    requests.forEach((request, times) -> {
+      if (request.kind.equals("MsgVote") && times.sent.size() == 1 && times.read.size() == 1) {
+        long nanos = Math.abs(times.read.getFirst().at() - times.sent.getFirst().at());
+        least.merge(Set.copyOf(List.of(request.from, request.to)), nanos, Math::min);
+      }
+    });
+    return least.values().stream()
+        .max(Long::compare)
+        .filter(nanos -> nanos >= APART_NANOS)
+        .map(Duration::ofNanos);
   }
 
   private record Path(String from, String to) {}

@@ -70,7 +70,9 @@ public final class LogScrubber {
               "[\\w./@-]+\\.[\\w.()*]+\\([\\p{XDigit}x{}?,. ]*\\)$",
               // systemd, the container runtime and the scripts of the Bitnami image.
               "(?:etcd|k3s|rke2-server)\\.service: |exec \\S+: |\\S+ exec user process caused",
-              "invalid boolean value |Error: ",
+              "invalid boolean value ",
+              "Error: (?:etcdserver: [a-z :-]+|context deadline exceeded|bad member ID arg .*\"\":"
+                  + " invalid syntax.*Hex)$",
               "etcd [\\d:.]+ +(?:ERROR|[A-Z]+ *==> (?:\\*\\* |Stopping etcd|Welcome to|$))"));
 
   private static final Pattern SCRIPT = Pattern.compile("etcd [\\d:.]+ +[A-Z]+ *==> ");

@@ -69,7 +69,8 @@ public final class SafeText {
           new Rule("ecret", "([Ss]ecrets? \\\\*[\"'])[^\"'\\\\]+"),
           new Rule("keyIndex ", "(keyIndex ).+"),
           new Rule("(hex)", "(\\(hex\\))\\p{XDigit}+"),
-          new Rule(" user ", "((?:for|to) user )" + WORD),
+          new Rule(" user ", "((?:for|to|the|as) user )" + WORD),
+          new Rule("ETCDCTL_USER=", "(ETCDCTL_USER=)" + WORD),
           new Rule("token", "(token: ?)" + WORD),
           new Rule("not a valid flag", "(').*(?=' is not a valid flag)"));
 

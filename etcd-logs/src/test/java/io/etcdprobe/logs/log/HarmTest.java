@@ -5,10 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.finding.Harm;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -105,6 +110,13 @@ class HarmTest {
         "2026-11-05T14:11:0%dZ put: etcdserver: corrupt cluster",
         "2026-11-05T14:11:0%dZ get: dial tcp 10.0.0.1:12379: i/o timeout",
         "2026-11-05T14:11:0%dZ get etcd-endpoints://0xc0/db:4001: code = DataLoss desc = novel",
+        "2026-11-05 14:11:0%d,000 ERROR: Error communicating with DCS",
+        "2026/11/05 14:11:0%d [error] 49#49: failed to fetch data from etcd: has no healthy"
+            + " endpoint",
+        "2026-11-05 14:11:0%d ERROR no job\n"
+            + "Traceback:\n"
+            + "  File w.py\n"
+            + "etcd3.exceptions.ConnectionTimeoutError",
         "I1105 14:11:0%d.000000 1 trace.go:236] Trace[1]: \"Create etcd3\" (total time: 9001ms):"
       })
   void warnsAboutHarmInLinesThatAreNotInEtcdsFormat(String line) {
@@ -122,7 +134,9 @@ class HarmTest {
         "dial tcp 10.0.0.1:23790: i/o timeout",
         "read tcp 10.0.0.1:32379->10.0.0.2:443: i/o timeout",
         "etcdserver: mvcc: required revision has been compacted",
-        "etcdserver: requested lease not found"
+        "etcdserver: requested lease not found",
+        "connecting to etcd with a request timeout of 5s",
+        "failed to get pod etcd-cp1: dial tcp 10.0.0.1:6443: i/o timeout"
       })
   void ignoresErrorsOfOtherServersAndOfBadRequests(String error) {
     String lines =
@@ -131,5 +145,28 @@ class HarmTest {
             .collect(Collectors.joining());
 
     assertThat(Answer.explained(QUIET + lines).verdict()).isEqualTo(Status.OK);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 0", "45, 1", "-7200, 1"})
+  void reportsTheHarmAndADoubtIfTheClocksOfTwoLogsDiffer(
+      int offset, int doubts, @TempDir Path directory) throws IOException {
+    String sent =
+        "aaaaaaaaaaaaaaa1 [logterm: 2, index: 9] sent MsgVote request to bbbbbbbbbbbbbbb2 at term"
+            + " 3";
+    String read =
+        "bbbbbbbbbbbbbbb2 [term: 2] received a MsgVote message with higher term from"
+            + " aaaaaaaaaaaaaaa1 [term: 3]";
+
+    Explanation explanation =
+        Answer.explained(
+            List.of(
+                Files.writeString(
+                    directory.resolve("m1.log"), line(700, "info", sent, "") + slow(701, "2s")),
+                Files.writeString(
+                    directory.resolve("m2.log"), line(700 + offset, "info", read, ""))));
+
+    assertThat(explanation.verdict()).isGreaterThanOrEqualTo(Status.WARNING);
+    assertThat(explanation.sources()).filteredOn(each -> each.problem() != null).hasSize(doubts);
   }
 }

@@ -54,6 +54,8 @@ class LogScrubberTest {
         "{\"log\":\"hush\\n\",\"stream\":\"stderr\",\"time\":\"2026-12-01T06:30:00.0Z\"}",
         "invalid value \"hush\" for flag -auth-token: parse error",
         "panic: open /etc/kubernetes/static-pod-certs/secrets/hush/tls.key: permission denied",
+        "Error: wrong password hush",
+        "panic: denied for the user hush",
         "hush"
       })
   void removesSecrets(String line) {

@@ -1,6 +1,8 @@
 package io.etcdprobe.watch.discovery;
 
+import io.etcdprobe.fsync.host.ForeignFiles;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -41,6 +43,9 @@ public sealed interface LogSource {
      * @throws IOException if there is no file, or a directory cannot be read
      */
     List<Path> files() throws IOException;
+
+    /** Opens one of the files for reading. */
+    FileChannel open(Path file) throws IOException;
   }
 
   /**
@@ -146,6 +151,11 @@ public sealed interface LogSource {
       return files;
     }
 
+    @Override
+    public FileChannel open(Path file) throws IOException {
+      return FileChannel.open(file);
+    }
+
     private static List<Path> list(Path parent, String glob) throws IOException {
       try (DirectoryStream<Path> entries = Files.newDirectoryStream(parent, glob)) {
         List<Path> all = new ArrayList<>();
@@ -173,6 +183,11 @@ public sealed interface LogSource {
     @Override
     public List<Path> files() {
       return List.of(descriptor);
+    }
+
+    @Override
+    public FileChannel open(Path file) throws IOException {
+      return ForeignFiles.ofProcess(file);
     }
   }
 }

@@ -5,14 +5,12 @@ import io.etcdprobe.core.common.json.Json;
 import io.etcdprobe.core.watch.heatmap.Heatmap;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.HistoryInterval;
+import io.etcdprobe.core.watch.history.HistoryRecorder;
 import io.etcdprobe.core.watch.history.RecordedIncident;
+import io.etcdprobe.fsync.host.ForeignFiles;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -41,6 +39,9 @@ public record HistoryFiles(Path directory) {
 
   /** The size at which a day's latencies are no longer saved. Seven members need about 300 kB. */
   static final long DAY_BYTES = 1_500_000;
+
+  /** The most days that are read, which is twice what a sidecar keeps. */
+  private static final int MAX_DAYS = 16;
 
   /** The size of the largest incident that is saved. A typical one has 3 kB. */
   static final long INCIDENT_BYTES = 40_000;
@@ -82,15 +83,10 @@ public record HistoryFiles(Path directory) {
    * @throws IOException if the directory cannot be read
    */
   public List<Path> list() throws IOException {
-    try (Stream<Path> all = Files.list(directory)) {
-      return all.filter(
-              file -> matcher(LATENCY, file).matches() || matcher(INCIDENT, file).matches())
-          .filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
-          .sorted()
-          .toList();
-    } catch (UncheckedIOException failed) {
-      throw failed.getCause();
-    }
+    return ForeignFiles.list(directory).stream()
+        .filter(file -> matcher(LATENCY, file).matches() || matcher(INCIDENT, file).matches())
+        .sorted()
+        .toList();
   }
 
   /** Returns the trace files that exist, by incident ID. */
@@ -125,13 +121,15 @@ public record HistoryFiles(Path directory) {
     List<RecordedIncident> incidents = new ArrayList<>();
     Instant yesterday = now.minus(Heatmap.DAY);
     int damaged = 0;
-    for (Path file : list()) {
-      if (!file.toString().endsWith(".json") && !file.toString().endsWith(".jsonl")) {
-        continue;
-      }
+    for (Path file :
+        Stream.concat(
+                newest(".json", 2 * HistoryRecorder.MAX_INCIDENTS), newest(".jsonl", MAX_DAYS))
+            .toList()) {
       byte[] bytes;
-      try (InputStream in = Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS)) {
-        bytes = in.readNBytes((int) DAY_BYTES);
+      try {
+        bytes =
+            ForeignFiles.read(
+                file, (int) (file.toString().endsWith(".json") ? INCIDENT_BYTES : DAY_BYTES));
       } catch (NoSuchFileException deleted) {
         continue;
       } catch (AccessDeniedException denied) {
@@ -154,6 +152,12 @@ public record HistoryFiles(Path directory) {
       }
     }
     return new Content(new History(now, intervals, incidents), damaged);
+  }
+
+  private Stream<Path> newest(String extension, int count) throws IOException {
+    return list().reversed().stream()
+        .filter(file -> file.toString().endsWith(extension))
+        .limit(count);
   }
 
   private static int endOfLine(byte[] bytes, int from) {

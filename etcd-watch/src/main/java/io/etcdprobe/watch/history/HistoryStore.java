@@ -12,6 +12,7 @@ import io.etcdprobe.core.watch.history.RecordedIncident;
 import io.etcdprobe.core.watch.history.WriteState;
 import io.etcdprobe.core.watch.sidecar.DiskSample;
 import io.etcdprobe.core.watch.window.WatchReadings;
+import io.etcdprobe.fsync.host.ForeignFiles;
 import io.etcdprobe.watch.trace.TraceWriter;
 import java.io.IOException;
 import java.nio.file.AccessMode;
@@ -182,6 +183,7 @@ public final class HistoryStore implements AutoCloseable {
     if (!Files.isDirectory(existing)) {
       throw new IOException(existing + " is not a directory");
     }
+    ForeignFiles.requireOwn(directory);
     existing.getFileSystem().provider().checkAccess(existing, AccessMode.WRITE);
   }
 

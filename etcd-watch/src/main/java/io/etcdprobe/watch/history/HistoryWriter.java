@@ -4,6 +4,7 @@ import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.HistoryInterval;
 import io.etcdprobe.core.watch.history.RecordedIncident;
 import io.etcdprobe.core.watch.window.WatchReadings;
+import io.etcdprobe.fsync.host.ForeignFiles;
 import io.etcdprobe.watch.trace.TraceEncoder;
 import java.io.Closeable;
 import java.io.IOException;
@@ -68,11 +69,14 @@ final class HistoryWriter implements Closeable {
   HistoryWriter(HistoryFiles files) throws IOException {
     this.files = files;
     refuseDataDirectory(files.directory());
+    ForeignFiles.requireOwn(files.directory());
     try {
       Files.createDirectories(files.directory(), PRIVATE_DIRECTORY);
     } catch (FileAlreadyExistsException other) {
       throw new IOException(other.getFile() + " is not a directory", other);
     }
+    // In a directory such as /tmp, someone else may have created it first.
+    ForeignFiles.requireOwn(files.directory());
     lock = open(lockFile(), StandardOpenOption.CREATE);
     try {
       if (lock.tryLock() == null) {

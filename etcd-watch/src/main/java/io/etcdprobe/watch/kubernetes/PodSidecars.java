@@ -2,6 +2,7 @@ package io.etcdprobe.watch.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.etcdprobe.core.watch.history.History;
+import io.etcdprobe.core.watch.pod.PodState;
 import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
 import io.etcdprobe.watch.client.access.Access;
 import io.etcdprobe.watch.client.access.AccessException;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -32,6 +34,7 @@ final class PodSidecars {
   private final List<JsonNode> onNodes;
 
   private final Map<String, SidecarVerdict> verdicts = new ConcurrentHashMap<>();
+  private final Set<String> refused = ConcurrentHashMap.newKeySet();
 
   PodSidecars(PodSet set, Tunnels tunnels) throws InterruptedException {
     this.tunnels = tunnels;
@@ -39,14 +42,18 @@ final class PodSidecars {
   }
 
   private static List<JsonNode> ofChart(PodSet set) throws InterruptedException {
-    for (String scope : List.of("--all-namespaces", "--namespace=" + set.namespace())) {
-      try {
-        return set.kubectl().get("", "pods", CHART, scope).path("items").valueStream().toList();
-      } catch (KubernetesException notAllowed) {
-        // The result says that no sidecar was used.
-      }
+    try {
+      // Anyone can give a pod our label in a namespace of their own.
+      return set.kubectl()
+          .get(set.namespace(), "pods", CHART)
+          .path("items")
+          .valueStream()
+          .filter(pod -> pod.at("/metadata/namespace").asText().equals(set.namespace()))
+          .toList();
+    } catch (KubernetesException notAllowed) {
+      // The result says that no sidecar was used.
+      return List.of();
     }
-    return List.of();
   }
 
   /** Returns the port of a member's running sidecar, or null if it has none. */
@@ -85,20 +92,35 @@ final class PodSidecars {
   }
 
   /** Asks a member's sidecar for its report. One that needs TLS or a password is not used. */
-  void ask(EtcdPod member) throws InterruptedException {
+  void ask(EtcdPod member, List<PodState> all) throws InterruptedException {
     URI url = url(member);
     try {
       if (url != null) {
-        verdicts.put(
-            member.name(),
+        SidecarVerdict verdict =
             SidecarHttp.lastVerdict(
-                Credentials.of(Access.PLAIN), url, TIMEOUT, SidecarHttp.MAX_REPORT_AGE, false));
-        return;
+                Credentials.of(Access.PLAIN), url, TIMEOUT, SidecarHttp.MAX_REPORT_AGE, false);
+        if (verdict.watches(
+            all.stream().map(PodState::member).toList(),
+            all.stream()
+                .filter(pod -> pod.name().equals(member.name()))
+                .map(PodState::member)
+                .findFirst()
+                .orElse(""))) {
+          refused.remove(member.name());
+          verdicts.put(member.name(), verdict);
+          return;
+        }
+        refused.add(member.name());
       }
     } catch (SourceException | AccessException silent) {
       // The result names the sidecars that were used.
     }
     verdicts.remove(member.name());
+  }
+
+  /** Returns the members' pods whose sidecars do not show that they watch this cluster. */
+  List<String> refused() {
+    return refused.stream().sorted().toList();
   }
 
   /** Returns the latest reports, by the name of the member's pod. */
@@ -110,7 +132,9 @@ final class PodSidecars {
   @Nullable History history(EtcdPod member) throws InterruptedException {
     URI url = url(member);
     try {
-      return url == null ? null : SidecarHttp.history(Credentials.of(Access.PLAIN), url, TIMEOUT);
+      return url == null || !verdicts.containsKey(member.name())
+          ? null
+          : SidecarHttp.history(Credentials.of(Access.PLAIN), url, TIMEOUT);
     } catch (SourceException | AccessException silent) {
       return null;
     }

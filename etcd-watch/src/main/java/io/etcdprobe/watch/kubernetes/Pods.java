@@ -27,7 +27,8 @@ public final class Pods {
   private static final Input<List<LogSource>> LOGS =
       Input.of("logs of pods", new TypeReference<>() {});
 
-  private static final Input<URI> SIDECAR = Input.of("sidecar in pod", URI.class);
+  private static final Input<Workload.Sidecar> SIDECAR =
+      Input.of("sidecar in pod", Workload.Sidecar.class);
 
   private static final Input<History> HISTORY = Input.of("history in pod", History.class);
 
@@ -65,7 +66,7 @@ public final class Pods {
   }
 
   /** See {@link Workload#sidecar}. */
-  public @Nullable URI sidecar() throws InterruptedException {
+  public Workload.@Nullable Sidecar sidecar() throws InterruptedException {
     return inputs.readOrNull(SIDECAR, () -> workload().sidecar());
   }
 

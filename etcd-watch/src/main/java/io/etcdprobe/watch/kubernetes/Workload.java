@@ -132,7 +132,7 @@ public final class Workload implements AutoCloseable {
     List<Task> tasks = new ArrayList<>(List.of(this::readStorageClasses, this::countNodes));
     for (EtcdPod pod : pods) {
       tasks.add(() -> explainExit(pod));
-      tasks.add(() -> sidecars.ask(pod));
+      tasks.add(() -> sidecars.ask(pod, states()));
       ClientUrl peer = pod.peer();
       if (pod.phase().runs()) {
         tasks.add(() -> tunnels.open(main(pod)));
@@ -237,11 +237,21 @@ public final class Workload implements AutoCloseable {
                 "--previous=" + previous));
   }
 
-  /** Returns the local URL of a sidecar that responds, or null if there is none. */
-  public @Nullable URI sidecar() throws InterruptedException {
+  /**
+   * A sidecar that watches this cluster.
+   *
+   * @param pod its pod, as NAMESPACE/NAME
+   * @param url its local URL
+   */
+  public record Sidecar(String pod, URI url) {}
+
+  /** Returns a sidecar that responds, or null if there is none. */
+  public @Nullable Sidecar sidecar() throws InterruptedException {
     for (EtcdPod pod : pods) {
-      if (sidecars.verdicts().containsKey(pod.name())) {
-        return sidecars.url(pod);
+      Tunnels.Target target = sidecars.target(pod);
+      URI url = sidecars.url(pod);
+      if (target != null && url != null && sidecars.verdicts().containsKey(pod.name())) {
+        return new Sidecar(target.namespace() + "/" + target.pod(), url);
       }
     }
     return null;
@@ -275,7 +285,8 @@ public final class Workload implements AutoCloseable {
         sidecars.verdicts(),
         singleNode,
         files.secrets(),
-        lacking());
+        lacking(),
+        sidecars.refused());
   }
 
   private List<PodState> states() {
@@ -344,7 +355,7 @@ public final class Workload implements AutoCloseable {
       running.add(pod.uid());
       Optional.ofNullable(sidecars.target(pod)).ifPresent(sidecar -> running.add(sidecar.uid()));
       tasks.add(() -> explainExit(pod));
-      tasks.add(() -> sidecars.ask(pod));
+      tasks.add(() -> sidecars.ask(pod, states()));
     }
     tunnels.retain(running);
     runAll(tasks);

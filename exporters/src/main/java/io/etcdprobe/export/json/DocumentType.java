@@ -221,7 +221,7 @@ public record DocumentType<R extends Record>(String name, Class<R> type) {
               + " --output FILE");
     }
     try {
-      return Json.mapper().treeToValue(result.tree(), type);
+      return Json.withSteps().treeToValue(result.tree(), type);
     } catch (JsonMappingException mismatch) {
       throw new ResultException(JsonErrors.describe(mismatch));
     } catch (JsonProcessingException impossible) {

@@ -3,14 +3,17 @@ package io.etcdprobe.export.server;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
+import com.sun.net.httpserver.HttpsExchange;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +24,10 @@ import org.jspecify.annotations.Nullable;
 final class RequestHandler implements HttpHandler {
 
   private static final int UNAUTHORIZED = 401;
+  private static final Pattern LOCAL_HOST =
+      Pattern.compile("(?i)(?:localhost|[\\d.]+|\\[[\\p{XDigit}:.]+])(?::\\d+)?");
+
+  private static final int MISDIRECTED = 421;
   private static final int METHOD_NOT_ALLOWED = 405;
   private static final int ERROR = 500;
   private static final int CHUNK_BYTES = 16 << 10;
@@ -100,6 +107,9 @@ final class RequestHandler implements HttpHandler {
     // The request is complete, and the client is now waiting for the server. Tell the executor, so
     // that it does not cancel the request during a slow password check.
     exchanges.requestReceived();
+    if (misdirected(exchange)) {
+      return WebResponse.plain(MISDIRECTED, "Use localhost or an IP address as the host name.");
+    }
     WebResponse refusal = refusal(exchange, users);
     if (refusal != null) {
       return refusal;
@@ -110,6 +120,20 @@ final class RequestHandler implements HttpHandler {
           WebResponse.plain(METHOD_NOT_ALLOWED, "Only GET and HEAD are allowed.")
               .with("Allow", "GET, HEAD");
     };
+  }
+
+  /**
+   * Returns whether a request to a loopback listener names another host. Any web site can point its
+   * own name at 127.0.0.1, and a browser then lets it read our pages. With TLS, the browser
+   * refuses.
+   */
+  private static boolean misdirected(HttpExchange exchange) {
+    InetSocketAddress own = exchange.getHttpContext().getServer().getAddress();
+    String host = exchange.getRequestHeaders().getFirst("Host");
+    return own.getAddress().isLoopbackAddress()
+        && !(exchange instanceof HttpsExchange)
+        && host != null
+        && !LOCAL_HOST.matcher(host).matches();
   }
 
   private WebResponse handleGet(HttpExchange exchange) {

@@ -154,7 +154,7 @@ class HttpListenerTest {
         raw(
             method
                 + " /metrics HTTP/1.1\r\n"
-                + "Host: x\r\n"
+                + "Host: localhost\r\n"
                 + "Content-Length: 0\r\n"
                 + "Connection: close\r\n\r\n");
 
@@ -163,7 +163,7 @@ class HttpListenerTest {
 
   @Test
   void sendsContentLengthWithoutBodyForHeadRequest() throws Exception {
-    String answer = raw("HEAD / HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n");
+    String answer = raw("HEAD / HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n");
 
     assertThat(answer).startsWith("HTTP/1.1 200").endsWith("\r\n\r\n").doesNotContain("<html");
     assertThat(answer.toLowerCase(Locale.ROOT)).containsPattern("content-length: [1-9]\\d{3,}\r\n");
@@ -284,7 +284,7 @@ class HttpListenerTest {
     List<Socket> others = new ArrayList<>();
     try {
       byte[] requests =
-          "GET /api/v1/status HTTP/1.1\r\nHost: x\r\n\r\n"
+          "GET /api/v1/status HTTP/1.1\r\nHost: localhost\r\n\r\n"
               .repeat(400)
               .getBytes(StandardCharsets.US_ASCII);
       for (int i = 0; i < 8; i++) {
@@ -334,13 +334,13 @@ class HttpListenerTest {
         Socket oldest = connectAndSend(small, "GET /metrics HT");
         Socket newest = connectAndSend(small, "GET /metrics HT");
         // Keep this socket open. The server would handle the close like another incoming request.
-        Socket whole = connectAndSend(small, "GET /metrics HTTP/1.1\r\nHost: x\r\n\r\n")) {
+        Socket whole = connectAndSend(small, "GET /metrics HTTP/1.1\r\nHost: localhost\r\n\r\n")) {
       assertThat(whole.getInputStream().readNBytes(12)).asString().isEqualTo("HTTP/1.1 200");
 
       assertThat(closedByServer(oldest)).as("the oldest connection is closed").isTrue();
       newest
           .getOutputStream()
-          .write("TP/1.1\r\nHost: x\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+          .write("TP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
       assertThat(newest.getInputStream().read())
           .as("the newest connection is served")
           .isEqualTo('H');
@@ -377,7 +377,9 @@ class HttpListenerTest {
     // Many requests are needed to block the server's writes, because the kernel first buffers a few
     // megabytes of responses.
     private static final byte[] REQUESTS =
-        "GET /metrics HTTP/1.1\r\nHost: x\r\n\r\n".repeat(400).getBytes(StandardCharsets.US_ASCII);
+        "GET /metrics HTTP/1.1\r\nHost: localhost\r\n\r\n"
+            .repeat(400)
+            .getBytes(StandardCharsets.US_ASCII);
 
     private final InetSocketAddress server;
     private volatile boolean ended;
@@ -416,7 +418,8 @@ class HttpListenerTest {
 
   @Test
   void rejectsOversizedHeaders() throws Exception {
-    String answer = raw("GET / HTTP/1.1\r\nHost: x\r\nX-Long: " + "a".repeat(100_000) + "\r\n\r\n");
+    String answer =
+        raw("GET / HTTP/1.1\r\nHost: localhost\r\nX-Long: " + "a".repeat(100_000) + "\r\n\r\n");
 
     assertThat(answer).doesNotContain("200 OK");
   }
@@ -462,5 +465,18 @@ class HttpListenerTest {
 
   private static String header(HttpResponse<String> response, String name) {
     return response.headers().firstValue(name).orElse("");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "localhost:9579, 200",
+    "127.0.0.1, 200",
+    "[::1]:80, 200",
+    "example.org, 421",
+    "localhost.example.org, 421"
+  })
+  void acceptsOnlyLocalHostNamesOnLoopback(String host, int status) throws Exception {
+    assertThat(raw("GET /-/healthy HTTP/1.1\r\nHost: " + host + "\r\nConnection: close\r\n\r\n"))
+        .startsWith("HTTP/1.1 " + status);
   }
 }

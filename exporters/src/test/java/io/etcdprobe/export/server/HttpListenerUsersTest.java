@@ -236,7 +236,7 @@ class HttpListenerUsersTest {
         Socket other = new Socket(InetAddress.getLoopbackAddress(), listener.address().getPort());
         others.add(other);
         String request =
-            "GET /metrics HTTP/1.1\r\nHost: x\r\nAuthorization: "
+            "GET /metrics HTTP/1.1\r\nHost: localhost\r\nAuthorization: "
                 + basic("prometheus", "wrong " + i)
                 + "\r\n\r\n";
         other.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));

@@ -129,7 +129,7 @@ public final class EtcdProcess {
     return unit.find() ? unit.group(1) : null;
   }
 
-  private static boolean isEtcd(Path process) {
+  static boolean isEtcd(Path process) {
     String head = SmallFile.head(process.resolve("cmdline"), PATH_BYTES);
     String program = head == null ? "" : fileName(head.split("\0", 2)[0]);
     if (!program.equals("etcd") && !program.startsWith("k3s")) {

@@ -13,7 +13,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
@@ -38,24 +37,10 @@ public record ProcessOwner(long uid, Set<Long> groups, boolean superuser) {
   private static final int READ = 4;
   private static final int WRITE = 2;
   private static final int SEARCH = 1;
-  private static final int TYPE = 0170000;
-  private static final int REGULAR_FILE = 0100000;
-  private static final int LINK = 0120000;
-  private static final int STICKY = 01000;
 
   /** Makes an immutable copy of the groups. */
   public ProcessOwner {
     groups = Set.copyOf(groups);
-  }
-
-  private record Inode(int mode, long uid, long gid) {
-    static Inode of(Path path, LinkOption... options) throws IOException {
-      Map<String, Object> read = Files.readAttributes(path, "unix:mode,uid,gid", options);
-      return new Inode(
-          (int) Objects.requireNonNull(read.get("mode")),
-          Integer.toUnsignedLong((int) Objects.requireNonNull(read.get("uid"))),
-          Integer.toUnsignedLong((int) Objects.requireNonNull(read.get("gid"))));
-    }
   }
 
   /** Reads the owner from a process's directory in /proc. */
@@ -108,7 +93,7 @@ public record ProcessOwner(long uid, Set<Long> groups, boolean superuser) {
         }
         Path next = parents.getLast().stablePath().resolve(name);
         Inode inode = Inode.of(next, LinkOption.NOFOLLOW_LINKS);
-        if ((inode.mode & TYPE) == LINK) {
+        if (inode.link()) {
           links++;
           Path target = Files.readSymbolicLink(next);
           for (int i = target.getNameCount() - 1; i >= 0; i--) {
@@ -117,7 +102,7 @@ public record ProcessOwner(long uid, Set<Long> groups, boolean superuser) {
           closeDownTo(parents, target.isAbsolute() ? 1 : parents.size());
         } else if (!names.isEmpty()) {
           parents.add(parents.getLast().openDirectory(name));
-        } else if ((inode.mode & TYPE) != REGULAR_FILE) {
+        } else if (!inode.regular()) {
           throw new FileSystemException(file.toString(), null, "not a regular file");
         } else if (!check || may(inode, READ)) {
           return Files.newInputStream(next, LinkOption.NOFOLLOW_LINKS);
@@ -150,8 +135,8 @@ public record ProcessOwner(long uid, Set<Long> groups, boolean superuser) {
       path = path.resolve(name);
       Inode child = Inode.of(path, LinkOption.NOFOLLOW_LINKS);
       // In a sticky directory such as /tmp, users can rename only their own entries.
-      boolean fixed = (inode.mode & STICKY) != 0 && inode.uid != uid && child.uid != uid;
-      if ((canChange(inode) && !fixed) || (child.mode & TYPE) == LINK) {
+      boolean fixed = inode.sticky() && inode.uid() != uid && child.uid() != uid;
+      if ((canChange(inode) && !fixed) || child.link()) {
         return false;
       }
       inode = child;
@@ -159,12 +144,16 @@ public record ProcessOwner(long uid, Set<Long> groups, boolean superuser) {
     return may(inode, WRITE | SEARCH);
   }
 
+  boolean mayRead(Inode file) {
+    return may(file, READ);
+  }
+
   private boolean canChange(Inode directory) {
-    return directory.uid == uid || may(directory, WRITE);
+    return directory.uid() == uid || may(directory, WRITE);
   }
 
   private boolean may(Inode inode, int access) {
-    int shift = inode.uid == uid ? 6 : groups.contains(inode.gid) ? 3 : 0;
-    return superuser || ((inode.mode >> shift) & access) == access;
+    int shift = inode.uid() == uid ? 6 : groups.contains(inode.gid()) ? 3 : 0;
+    return superuser || ((inode.mode() >> shift) & access) == access;
   }
 }

@@ -25,14 +25,19 @@ import io.etcdprobe.cli.settings.Target;
 import io.etcdprobe.core.canstop.StopAnswer;
 import io.etcdprobe.core.canstop.StopPurpose;
 import io.etcdprobe.core.common.installation.Installation;
+import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.common.text.OneLine;
+import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.watch.pod.PodState;
 import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.text.Style;
 import io.etcdprobe.export.text.canstop.StopText;
 import io.etcdprobe.fsync.ProbeException;
+import io.etcdprobe.fsync.posix.Terminal;
 import io.etcdprobe.watch.engine.CarrierWatchdog;
 import io.etcdprobe.watch.engine.ClusterProbe;
 import io.etcdprobe.watch.kubernetes.Pods;
+import io.etcdprobe.watch.kubernetes.Workload;
 import io.etcdprobe.watch.live.loop.Canary;
 import io.etcdprobe.watch.live.loop.MemberSources;
 import io.etcdprobe.watch.live.loop.WatchOptions;
@@ -47,6 +52,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -65,7 +71,7 @@ import picocli.CommandLine.Spec;
     name = "can-stop",
     description = {
       "Check whether a member can be stopped without losing quorum.",
-      "Usually takes 3 to 20 seconds. Only --hold stores anything in etcd."
+      "A yes takes about 40 seconds. Only --hold stores anything in etcd."
     },
     exitCodeList = {
       "0:OK: the member can be stopped",
@@ -101,6 +107,7 @@ public final class CanStopCommand extends ProbeCommand {
                   "--trace",
                   "--purpose",
                   "--wait",
+                  "--duration",
                   "--format",
                   "--verbose",
                   "--no-color"),
@@ -130,6 +137,18 @@ public final class CanStopCommand extends ProbeCommand {
         "Standard error shows the reason for the wait."
       })
   private Duration wait;
+
+  @Option(
+      names = "--duration",
+      paramLabel = "TIME",
+      converter = DurationText.class,
+      defaultValue = "35s",
+      description = {
+        "watch for this long before a yes (default: 35s)",
+        "A shorter time misses a member that pauses every 30s. With --sidecar, the time that the"
+            + " sidecar has watched counts."
+      })
+  private Duration duration;
 
   @Option(
       names = "--move-leader",
@@ -196,7 +215,7 @@ public final class CanStopCommand extends ProbeCommand {
     }
     return print(
         switch (target) {
-          case Target.Sidecar other -> ask(other.address());
+          case Target.Sidecar other -> ask(other.address(), List::of);
           case Target.InPods pods -> inPods(pods);
           case Target.Stopped stopped -> besideStopped(stopped);
           // With --wait, members may still be restarting, and connection errors appear in the
@@ -205,8 +224,9 @@ public final class CanStopCommand extends ProbeCommand {
         });
   }
 
-  private StopAnswer ask(String address) throws Exception {
-    return gate(new Reports.OfSidecar(address, access), null).await(wait);
+  private StopAnswer ask(String address, Supplier<List<Finding>> others) throws Exception {
+    StopGate gate = gate(new Reports.OfSidecar(address, access, others), null);
+    return gate.qualified(gate.await(wait));
   }
 
   private StopAnswer inPods(Target.InPods target) throws Exception {
@@ -228,12 +248,19 @@ public final class CanStopCommand extends ProbeCommand {
               + " pod is deleted. Run check.");
     }
     boolean onlyAsks = !moveLeader && holding.time() == null;
-    URI informed = !pods.readings().lacking().isEmpty() && onlyAsks ? pods.sidecar() : null;
+    Workload.Sidecar informed =
+        !pods.readings().lacking().isEmpty() && onlyAsks ? pods.sidecar() : null;
     if (informed == null) {
       return live(target, true);
     }
     installation = target.installation(environment());
-    return ask(informed.toString());
+    environment().err().println(OneLine.of("Asking the sidecar in pod " + informed.pod()));
+    return ask(
+        informed.url().toString(),
+        () ->
+            pods.readings().sidecars().values().stream()
+                .flatMap(each -> each.local().findings().stream())
+                .toList());
   }
 
   private int release(Target target) throws Exception {
@@ -280,13 +307,14 @@ public final class CanStopCommand extends ProbeCommand {
 
   private StopGate gate(Reports reports, @Nullable Handover handover) throws UsageException {
     return new StopGate(
-        reports,
-        member,
-        purpose(),
-        handover,
-        environment()::nanoTime,
-        new Interrupt(stop, environment().inputs()),
-        progress());
+            reports,
+            member,
+            purpose(),
+            handover,
+            environment()::nanoTime,
+            new Interrupt(stop, environment().inputs()),
+            progress())
+        .watching(duration);
   }
 
   /**
@@ -342,9 +370,12 @@ public final class CanStopCommand extends ProbeCommand {
         access.checkConnection(target, sources, probe.watch()::source);
       }
       access.announce(target);
+      if (duration.isPositive() && Terminal.STDERR.interactive()) {
+        environment().err().println("Watching for pauses, for up to " + LatencyText.span(duration));
+      }
       installation = probe.installation();
       HistoryOption.Found past = reading.await(environment().now());
-      if (moveLeader && past.problem() != null) {
+      if (past.problem() != null) {
         environment().err().println("history: " + past.problem());
       }
       StopGate gate =
@@ -352,7 +383,7 @@ public final class CanStopCommand extends ProbeCommand {
               new Reports.OfProbe(probe, past.history()),
               moveLeader ? Handover.through(sources, environment().inputs()) : null);
       Duration hold = holding.time();
-      return hold == null ? gate.await(wait) : gate.awaitHolding(wait, holds, hold);
+      return gate.qualified(hold == null ? gate.await(wait) : gate.awaitHolding(wait, holds, hold));
     }
   }
 

@@ -18,7 +18,6 @@ import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
 import io.etcdprobe.export.text.check.PastText;
@@ -29,8 +28,6 @@ import io.etcdprobe.watch.discovery.LogSource;
 import io.etcdprobe.watch.engine.ClusterProbe;
 import java.net.URI;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -96,22 +93,10 @@ record PastCheck(
   /** Adds the earlier problems and the members at risk to a result. */
   CheckReport lookBack(CheckReport present, ClusterProbe probe) throws InterruptedException {
     WatchReport all = probe.latest();
-    Map<String, MetricsReading> metrics = probe.pastMetrics();
-    List<ProcessTotals> totals = new ArrayList<>();
+    List<ProcessTotals> totals = PastJudge.totals(all, probe.pastMetrics());
     Map<String, String> names = new HashMap<>();
     String localId = "";
     for (MemberReport member : all.members()) {
-      MetricsReading page = metrics.get(member.name());
-      if (page != null) {
-        // The member's own clock, because its start time comes from that clock too.
-        Long seconds = page.serverSeconds();
-        totals.add(
-            ProcessTotals.of(
-                member.name(),
-                page,
-                member.timing() == null ? ElectionTiming.DEFAULT : member.timing().timing(),
-                seconds == null ? all.time() : Instant.ofEpochSecond(seconds)));
-      }
       if (!member.id().isEmpty()) {
         names.put(member.id(), member.name());
       }

@@ -83,13 +83,19 @@ final class DatabaseReader implements AutoCloseable {
     for (int attempt = 1; ; attempt++) {
       Databases cluster = read(probe.evaluateWithFreeSpace());
       boolean down = error != null && error.kind() == ReadError.Kind.REFUSED;
-      if (cluster.failure() == null
+      if ((cluster.failure() == null && (attempt >= ATTEMPTS || !awaitsApiServers()))
           || refusal() != null
           || (attempt >= ATTEMPTS && (down || System.nanoTime() - deadline >= 0))
           || stop.await(RETRY_MILLIS, TimeUnit.MILLISECONDS)) {
         return cluster;
       }
     }
+  }
+
+  /** Returns whether it is still open if Kubernetes uses the cluster. */
+  private boolean awaitsApiServers() {
+    ClusterAvailability cluster = probe.latest().availability();
+    return cluster != null && cluster.kubernetes() != null && cluster.kubernetes().time() == null;
   }
 
   private Databases read(WatchReport report) throws InterruptedException {
@@ -114,6 +120,10 @@ final class DatabaseReader implements AutoCloseable {
               Math.min(revision, answer(database.member().serializableRead(Canary.DEFAULT_KEY)));
         }
       } catch (Unreadable failed) {
+        if (member.learner()) {
+          // It neither votes nor is defragmented.
+          continue;
+        }
         failure =
             new Databases.Failure(
                 member.name(),

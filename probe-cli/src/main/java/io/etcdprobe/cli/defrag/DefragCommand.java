@@ -7,6 +7,7 @@ import io.etcdprobe.cli.common.FormatOption;
 import io.etcdprobe.cli.common.LibraryLogs;
 import io.etcdprobe.cli.common.ProbeCommand;
 import io.etcdprobe.cli.common.StopSignals;
+import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.gate.Reports;
 import io.etcdprobe.cli.settings.AccessOptions;
 import io.etcdprobe.cli.settings.HistoryOption;
@@ -46,7 +47,7 @@ import picocli.CommandLine.Option;
     },
     exitCodeList = {
       "0:OK: done, or nothing to do",
-      "1:WARNING: a database stays close to its quota",
+      "1:WARNING: a database stays close to its quota, or its disk is unchecked",
       "2:CRITICAL: the alarm stays, or it is not safe to go on",
       "3:UNKNOWN: not confirmed, interrupted, a failed request, or a usage error"
     })
@@ -76,6 +77,14 @@ public final class DefragCommand extends ProbeCommand {
       description = "do not ask (needed without a terminal)")
   private boolean yes;
 
+  @Option(
+      names = "--assume-space",
+      description = {
+        "with --yes, include members whose free disk space is unknown",
+        "A member needs room for a copy of its database. Only its own node sees that."
+      })
+  private boolean assumeSpace;
+
   @Mixin private final HistoryOption history = new HistoryOption();
   @Mixin private final AccessOptions access = new AccessOptions();
   @Mixin private final FormatOption format = FormatOption.textOrJson();
@@ -87,6 +96,10 @@ public final class DefragCommand extends ProbeCommand {
   public Integer call() throws Exception {
     LibraryLogs.silence();
     StopSignals.handle(stop::countDown, () -> {});
+    if (assumeSpace && !yes) {
+      throw new UsageException(
+          "--assume-space has no effect without --yes. Add --yes, or remove it.");
+    }
     Target target = access.target();
     target.requireNodeMember();
     HistoryOption.Reading past = history.start();
@@ -147,6 +160,10 @@ public final class DefragCommand extends ProbeCommand {
     }
     Long live = DefragPlanner.needsLiveBytes(found, compact) ? databases.liveBytes(found) : null;
     DefragReport plan = DefragPlanner.plan(found, compact, live);
+    if (yes && !assumeSpace) {
+      // Nobody reads the plan's note about them.
+      plan = DefragPlanner.withoutUnchecked(plan, found);
+    }
     return stop.getCount() == 0 ? plan.ended(Outcome.INTERRUPTED, null, null) : plan;
   }
 

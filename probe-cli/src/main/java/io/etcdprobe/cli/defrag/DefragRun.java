@@ -170,7 +170,9 @@ final class DefragRun {
           }
         }
       } finally {
-        if (held) {
+        if (held && !report.with(Action.UNFINISHED).isEmpty()) {
+          progress.keep(DefragText.holdStays(member.name() + " may still be defragmenting"));
+        } else if (held) {
           release(holds, member);
         }
       }

@@ -3,15 +3,27 @@ package io.etcdprobe.cli.gate;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.settings.AccessOptions;
 import io.etcdprobe.cli.settings.SidecarAddress;
+import io.etcdprobe.core.check.Episode;
+import io.etcdprobe.core.check.PastJudge;
+import io.etcdprobe.core.explain.LookbackPeriod;
+import io.etcdprobe.core.explain.evidence.ProcessTotals;
+import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.LongestStalls;
 import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
+import io.etcdprobe.export.text.watch.HistoryText;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.engine.ClusterProbe;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Provides the cluster reports that {@code can-stop} uses for its answer. The command either
@@ -54,17 +66,67 @@ public interface Reports {
     return INTERVAL;
   }
 
-  /**
-   * Provides reports from the engine in this process.
-   *
-   * @param history the history on this machine, which adds the members' earlier stalls
-   */
-  record OfProbe(ClusterProbe probe, History history) implements Reports {
+  /** Provides reports from the engine in this process. */
+  final class OfProbe implements Reports {
+    private final ClusterProbe probe;
+    private final History history;
+    private @Nullable Instant first;
+
+    /** The number of members whose counters have been searched for episodes. */
+    private int recalled = -1;
+
+    /**
+     * Provides the reports of a probe.
+     *
+     * @param history the history on this machine, which adds the members' earlier stalls
+     */
+    public OfProbe(ClusterProbe probe, History history) {
+      this.probe = probe;
+      this.history = history;
+    }
+
     @Override
     public WatchReport next() {
       WatchReport report = probe.evaluateForStop();
+      first = Objects.requireNonNullElse(first, report.time());
+      if (ready() && probe.pastMetrics().size() > recalled) {
+        recall(report, first);
+      }
+      return LongestStalls.of(own(report)).addTo(report);
+    }
+
+    private History own(WatchReport report) {
       String cluster = report.cluster().id();
-      return cluster.isEmpty() ? report : LongestStalls.of(history.of(cluster)).addTo(report);
+      return cluster.isEmpty() ? History.empty(history.time()) : history.of(cluster);
+    }
+
+    /** Passes on the episodes that check shows. One without a date may have only just ended. */
+    private void recall(WatchReport report, Instant start) {
+      List<ProcessTotals> totals = PastJudge.totals(report, probe.pastMetrics());
+      recalled = totals.size();
+      List<Episode> episodes =
+          new PastJudge(own(report), null, List.of(), LookbackPeriod.DEFAULT)
+              .judge(totals, report.known(), List.of(), _ -> true).episodes().stream()
+                  .filter(Episode::unsteady)
+                  .sorted(
+                      Comparator.comparing(each -> Objects.requireNonNullElse(each.to(), start)))
+                  .toList();
+      for (Episode each : episodes) {
+        String text =
+            each.to() == null
+                ? "has long delays in the counters"
+                : "had an incident at " + HistoryText.time(each.to(), start);
+        report.members().stream()
+            .filter(member -> member.name().equals(each.member()))
+            .forEach(member ->
+                probe
+                    .watch()
+                    .recall(
+                        member.id(),
+                        Objects.requireNonNullElse(each.from(), start),
+                        Objects.requireNonNullElse(each.to(), start),
+                        text));
+      }
     }
 
     @Override
@@ -101,14 +163,17 @@ public interface Reports {
 
     private final String address;
     private final AccessOptions access;
+    private final Supplier<List<Finding>> others;
     private String member = "";
 
     /**
      * Provides the reports of the sidecar at the given address.
      *
      * @param access the certificates and user for connecting to the sidecar
+     * @param others what other sidecars have found on their own nodes
      */
-    public OfSidecar(String address, AccessOptions access) {
+    public OfSidecar(String address, AccessOptions access, Supplier<List<Finding>> others) {
+      this.others = others;
       this.address = address;
       this.access = access;
     }
@@ -117,7 +182,10 @@ public interface Reports {
     public WatchReport next() throws UsageException, ProbeException, InterruptedException {
       SidecarVerdict latest = SidecarAddress.ask(address, access, MAX_REPORT_AGE, true);
       member = latest.member();
-      return latest.watch();
+      return latest
+          .watch()
+          .withFindings(
+              Stream.concat(latest.watch().findings().stream(), others.get().stream()).toList());
     }
 
     @Override

@@ -3,9 +3,12 @@ package io.etcdprobe.cli.gate;
 import io.etcdprobe.cli.common.Interrupt;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.core.canstop.ClusterAvailability;
+import io.etcdprobe.core.canstop.ServingState;
 import io.etcdprobe.core.canstop.StopAnswer;
 import io.etcdprobe.core.canstop.StopPurpose;
+import io.etcdprobe.core.canstop.StopReason;
 import io.etcdprobe.core.canstop.StopVerdict;
+import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.timing.NanoClock;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
@@ -15,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -59,6 +63,8 @@ public final class StopGate {
   private @Nullable StopVerdict estimate;
 
   private long steadySince;
+  private @Nullable Instant first;
+  private Duration duration = Duration.ZERO;
 
   /** Whether any report has ruled out the stop. */
   private boolean refused;
@@ -94,6 +100,39 @@ public final class StopGate {
     this.startNanos = clock.nanoTime();
   }
 
+  /** Sets how long the cluster is watched at least before a yes, and returns this gate. */
+  public StopGate watching(Duration least) {
+    duration = least;
+    return this;
+  }
+
+  /** Adds to a yes what the reports could not see. */
+  public StopAnswer qualified(StopAnswer answer) {
+    return answer.allowed() && losesVote()
+        ? answer.with(
+            StopReason.note(
+                "the cluster was watched for "
+                    + LatencyText.span(watched())
+                    + ". That shows neither rarer pauses nor blocked log output on other nodes"))
+        : answer;
+  }
+
+  private Duration watched() {
+    ClusterAvailability cluster = report.availability();
+    return cluster == null || cluster.watched() == null
+        ? Duration.between(Objects.requireNonNull(first), report.time())
+        : cluster.watched();
+  }
+
+  /** Returns whether the stop makes writes depend on fewer voters than they do now. */
+  private boolean losesVote() {
+    ClusterAvailability cluster = report.availability();
+    return purpose.kind() != StopPurpose.Kind.DEFRAG
+        && cluster != null
+        && cluster.find(query().member()).stream()
+            .anyMatch(each -> !each.learner() && each.service().state() != ServingState.DOWN);
+  }
+
   /**
    * Waits until the member can safely be stopped, and returns that answer. If the wait times out,
    * returns the current answer.
@@ -114,6 +153,7 @@ public final class StopGate {
     long asked = clock.nanoTime();
     report = reports.next();
     Instant before = report.time();
+    first = Objects.requireNonNullElse(first, before);
     // The time when polling started. It is taken from the first new report and not from the local
     // clock, because the reports may come from another machine.
     Instant since = null;
@@ -129,6 +169,14 @@ public final class StopGate {
         since = notBefore(since, report.time(), latest.verdict());
       }
       StopAnswer answer = query.confirm(report, since == null ? Instant.MAX : since);
+      if (proceeds(latest)
+          && answer.verdict() != StopVerdict.NO
+          && losesVote()
+          && watched().compareTo(duration) < 0) {
+        // The time limit for an answer begins when a yes becomes possible.
+        asked = clock.nanoTime();
+        continue;
+      }
       answer = proceeds(latest) ? doubted(answer, asked) : latest;
       // Give the links time to be verified before the leadership is moved without that proof.
       if (awaitsMove(answer) && clock.nanoTime() - steadySince >= CONFIRMATION_TIMEOUT.toNanos()) {

@@ -6,6 +6,7 @@ import io.etcdprobe.core.canstop.MemberAvailability;
 import io.etcdprobe.core.canstop.StopAnswer;
 import io.etcdprobe.core.canstop.StopJudge;
 import io.etcdprobe.core.canstop.StopPurpose;
+import io.etcdprobe.core.finding.Impairments;
 import io.etcdprobe.core.finding.WatchReport;
 import java.time.Instant;
 import java.util.List;
@@ -48,7 +49,8 @@ record StopQuery(String member, StopPurpose purpose) {
     ClusterAvailability cluster = report.availability();
     List<MemberAvailability> found = cluster == null ? List.of() : cluster.find(member);
     if (cluster != null && found.size() == 1) {
-      return judge.apply(cluster, found.getFirst());
+      ClusterAvailability full = cluster.with(name -> Impairments.of(name, report.findings()));
+      return judge.apply(full, full.find(member).getFirst());
     }
     String listError = cluster == null ? "there are no readings yet" : cluster.listError();
     return StopAnswer.unknown(

@@ -57,7 +57,8 @@ class CanStopIT {
   Path data;
 
   private static Result ask(EtcdCluster cluster, String... words) {
-    List<String> all = new ArrayList<>(List.of("can-stop", "--endpoints", cluster.endpoints()));
+    List<String> all =
+        new ArrayList<>(List.of("can-stop", "--duration=0s", "--endpoints", cluster.endpoints()));
     all.addAll(List.of(words));
     return ProbeProcess.inside(all.toArray(String[]::new));
   }
@@ -657,7 +658,8 @@ class CanStopIT {
   }
 
   private static Result sidecar(int port, String... words) {
-    List<String> all = new ArrayList<>(List.of("can-stop", "--sidecar=http://127.0.0.1:" + port));
+    List<String> all =
+        new ArrayList<>(List.of("can-stop", "--duration=0s", "--sidecar=http://127.0.0.1:" + port));
     all.addAll(List.of(words));
     return ProbeProcess.inside(all.toArray(String[]::new));
   }

@@ -15,6 +15,7 @@ import io.etcdprobe.testing.EtcdCluster;
 import io.etcdprobe.testing.EtcdMember;
 import io.etcdprobe.testing.MemoryDirectory;
 import io.etcdprobe.testing.Nightly;
+import io.etcdprobe.testing.Require;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -184,6 +185,29 @@ class DefragIT {
             .contains("OK  Writes work again", "exit status 0");
       }
       cluster.member(0).put("after", new byte[100_000]);
+    }
+  }
+
+  @Concurrent
+  @Test
+  void skipsAMemberWhoseDiskItCannotSeeUnlessTheUserAcceptsThat() throws Exception {
+    Require.root();
+    Require.programs("unshare");
+    try (EtcdCluster cluster = new EtcdCluster(data, 1)) {
+      fill(cluster, _ -> "rewritten");
+      List<String> elsewhere = List.of("unshare", "--pid", "--fork", "--mount-proc");
+      String command =
+          "defrag --compact --yes --dry-run --format=json --timeout=30s --endpoints="
+              + cluster.url(0);
+
+      Result skipped = ProbeProcess.start(data, elsewhere, command.split(" ")).await();
+      Result accepted =
+          ProbeProcess.start(data, elsewhere, (command + " --assume-space").split(" ")).await();
+
+      assertThat(new ObjectMapper().readTree(skipped.out()).findValuesAsText("action"))
+          .containsExactly("unchecked");
+      assertThat(new ObjectMapper().readTree(accepted.out()).findValuesAsText("action"))
+          .containsExactly("planned");
     }
   }
 }

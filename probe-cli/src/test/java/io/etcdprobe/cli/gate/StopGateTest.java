@@ -136,4 +136,11 @@ class StopGateTest {
 
     assertThat(ask("m2", Duration.ofMinutes(5))).isEqualTo("unknown: m2: interrupted");
   }
+
+  @Test
+  void watchesForTheWholeDurationBeforeAYes() throws Exception {
+    assertThat(reports.gate("m2").watching(Duration.ofSeconds(35)).await(Duration.ZERO).allowed())
+        .isTrue();
+    assertThat(reports.millis).isBetween(35_000L, 36_000L);
+  }
 }

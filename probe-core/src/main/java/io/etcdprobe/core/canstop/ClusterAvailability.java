@@ -3,10 +3,13 @@ package io.etcdprobe.core.canstop;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.member.Alarm;
 import io.etcdprobe.core.member.ApiServer;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  *     has just requested it; otherwise null
  * @param kubernetes the state of the API servers; null if the cluster has no Kubernetes data, or if
  *     etcd-probe may not read the API servers' keys
+ * @param doubt why any voter may have delays that were not seen or attributed; null if none may
+ * @param watched for how long the members' delays have been watched; null if unknown
  */
 public record ClusterAvailability(
     @Nullable String listError,
@@ -37,7 +42,9 @@ public record ClusterAvailability(
     boolean comparing,
     @Nullable String notCompared,
     @Nullable HoldReading hold,
-    @Nullable KubernetesState kubernetes) {
+    @Nullable KubernetesState kubernetes,
+    @Nullable String doubt,
+    @Nullable Duration watched) {
 
   /**
    * The Kubernetes API servers that use the cluster. Each API server shows that it is alive by
@@ -82,10 +89,39 @@ public record ClusterAvailability(
 
   /** Returns a copy in which the member with the given ID has the given free space. */
   public ClusterAvailability with(String id, FreeSpace free) {
-    List<MemberAvailability> all =
-        members.stream().map(each -> id.equals(each.id()) ? each.with(free) : each).toList();
+    return withMembers(
+        members.stream()
+            .map(each -> id.equals(each.id()) ? each.with(each.impairment(), free) : each)
+            .toList());
+  }
+
+  /** Returns a copy in which the findings of other sources, such as sidecars, count too. */
+  public ClusterAvailability with(
+      Function<String, Optional<MemberAvailability.Impairment>> byName) {
+    return withMembers(
+        members.stream()
+            .map(each ->
+                byName
+                    .apply(each.name())
+                    .filter(found -> found.severe() && each.keepsUp())
+                    .map(found -> each.with(found, each.freeSpace()))
+                    .orElse(each))
+            .toList());
+  }
+
+  private ClusterAvailability withMembers(List<MemberAvailability> all) {
     return new ClusterAvailability(
-        listError, all, alarmsSeen, alarms, version, comparing, notCompared, hold, kubernetes);
+        listError,
+        all,
+        alarmsSeen,
+        alarms,
+        version,
+        comparing,
+        notCompared,
+        hold,
+        kubernetes,
+        doubt,
+        watched);
   }
 
   /** Returns the voting members, including those that are not serving. */

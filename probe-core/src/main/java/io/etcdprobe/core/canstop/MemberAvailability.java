@@ -100,8 +100,7 @@ public record MemberAvailability(
     differsFrom = List.copyOf(differsFrom);
   }
 
-  /** Returns a copy with the free space that was read on the member's machine. */
-  public MemberAvailability with(FreeSpace free) {
+  MemberAvailability with(@Nullable Impairment slowdown, @Nullable FreeSpace free) {
     return new MemberAvailability(
         name,
         id,
@@ -109,7 +108,7 @@ public record MemberAvailability(
         learner,
         leader,
         service,
-        impairment,
+        slowdown,
         links,
         differsFrom,
         quotaTooSmall,

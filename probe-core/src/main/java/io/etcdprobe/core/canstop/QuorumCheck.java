@@ -17,6 +17,9 @@ import java.util.stream.Collectors;
  */
 final class QuorumCheck {
 
+  static final Step WAIT =
+      Step.of("Use --wait 5m instead of asking again, because a new run may miss the problem.");
+
   private final ClusterAvailability cluster;
   private final MemberAvailability member;
   private final StopPurpose purpose;
@@ -96,8 +99,7 @@ final class QuorumCheck {
     }
     List<MemberAvailability> able = where(others, MemberAvailability::keepsUp);
     if (able.size() < neededThen) {
-      List<MemberAvailability> slow = where(others, voter -> voter.votes() && !voter.keepsUp());
-      return List.of(StopReason.no("the remaining members are too slow: " + impairments(slow)));
+      return List.of(unsteady());
     }
     List<StopReason> reasons = new ArrayList<>(stale(able, neededThen));
     if (member.leader()) {
@@ -116,6 +118,12 @@ final class QuorumCheck {
     return reasons;
   }
 
+  private StopReason unsteady() {
+    List<MemberAvailability> slow = where(others, voter -> voter.votes() && !voter.keepsUp());
+    return StopReason.no(
+        "writes would depend on " + impairments(slow), Step.check("See why", names(slow)), WAIT);
+  }
+
   private List<StopReason> defragmented() {
     List<MemberAvailability> busy =
         where(
@@ -126,6 +134,13 @@ final class QuorumCheck {
                     : voter.service().state() == ServingState.DEFRAGMENTING);
     if (!busy.isEmpty()) {
       return List.of(StopReason.no(states(busy)));
+    }
+    // During an alarm, there are no writes to lose.
+    if (purpose.rolling()
+        && cluster.alarms().isEmpty()
+        && serving(others) >= needed
+        && where(others, MemberAvailability::keepsUp).size() < needed) {
+      return List.of(unsteady());
     }
     List<StopReason> reasons =
         new ArrayList<>(

@@ -15,8 +15,8 @@ public final class StopJudge {
 
   /**
    * Decides whether the member may be stopped, based on the latest data about the cluster. Does not
-   * check how old that data is. Also does not check whether somebody has the exclusive permission
-   * to stop a member ({@link StopHold}).
+   * check how old that data is, or {@link ClusterAvailability#doubt}. Also does not check whether
+   * somebody has the exclusive permission to stop a member ({@link StopHold}).
    *
    * @param time the time of the cluster state
    * @param member a member of the cluster
@@ -43,7 +43,7 @@ public final class StopJudge {
     return cluster == null
         ? List.of()
         : cluster.members().stream()
-            .map(member -> judge(time, cluster, member, purpose, ranking))
+            .map(member -> doubted(judge(time, cluster, member, purpose, ranking), cluster, member))
             .toList();
   }
 
@@ -62,7 +62,8 @@ public final class StopJudge {
       StopPurpose purpose,
       Instant requestTime,
       StallRanking ranking) {
-    StopAnswer answer = judge(time, cluster, member, purpose, requestTime, ranking);
+    StopAnswer answer =
+        doubted(judge(time, cluster, member, purpose, requestTime, ranking), cluster, member);
     ClusterAvailability.HoldReading reading = cluster.hold();
     StopHold hold = reading == null ? null : reading.held();
     if (hold != null && !hold.member().equals(member.id())) {
@@ -77,6 +78,14 @@ public final class StopJudge {
     return reading.error() == null
         ? answer.held(hold)
         : answer.with(StopReason.unknown(reading.error()));
+  }
+
+  /** Adds the doubt about all voters, unless the cluster loses no vote. */
+  private static StopAnswer doubted(
+      StopAnswer answer, ClusterAvailability cluster, MemberAvailability member) {
+    return cluster.doubt() != null && member.votes() && answer.purpose() != StopPurpose.Kind.DEFRAG
+        ? answer.with(StopReason.unknown(cluster.doubt(), QuorumCheck.WAIT))
+        : answer;
   }
 
   private static StopAnswer judge(

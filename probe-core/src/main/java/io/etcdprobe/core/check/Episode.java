@@ -125,6 +125,22 @@ public record Episode(
     return members.test(member) || (seen != null && seen.members().stream().anyMatch(members));
   }
 
+  /** Returns whether the member stalled, paused or lagged, in a way that can come back. */
+  public boolean unsteady() {
+    if (counted != null) {
+      return warns()
+          && switch (counted.kind()) {
+            case DISK_STALLS, SLOW_TO_PEERS, LOST_LEADER, SLOW_READS -> true;
+            default -> false;
+          };
+    }
+    return warns()
+        && harm != null
+        && cause != null
+        && cause != Cause.DEFRAGMENTATION
+        && (cause.affectsAllMembers() || cause == Cause.NETWORK_PARTITION);
+  }
+
   boolean warns() {
     return status == Status.WARNING;
   }

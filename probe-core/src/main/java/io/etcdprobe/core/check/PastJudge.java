@@ -18,7 +18,10 @@ import io.etcdprobe.core.explain.scoring.RecordedCauses;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Harm;
+import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.RecordedIncident;
 import io.etcdprobe.core.watch.history.Risk;
@@ -118,6 +121,25 @@ public record PastJudge(
         episodes.isEmpty() || over(episodes.getFirst(), series),
         episodes,
         risks.stream().filter(risk -> shown.test(risk.member()) && isNew(risk, dated)).toList());
+  }
+
+  /** Returns the counters of the members that have a metrics page, which are given by name. */
+  public static List<ProcessTotals> totals(WatchReport all, Map<String, MetricsReading> metrics) {
+    List<ProcessTotals> totals = new ArrayList<>();
+    for (MemberReport member : all.members()) {
+      MetricsReading page = metrics.get(member.name());
+      if (page != null) {
+        // The member's own clock, because its start time comes from that clock too.
+        Long seconds = page.serverSeconds();
+        totals.add(
+            ProcessTotals.of(
+                member.name(),
+                page,
+                member.timing() == null ? ElectionTiming.DEFAULT : member.timing().timing(),
+                seconds == null ? all.time() : Instant.ofEpochSecond(seconds)));
+      }
+    }
+    return totals;
   }
 
   /** Returns the members at risk. If the user chose the period, older stalls don't count. */

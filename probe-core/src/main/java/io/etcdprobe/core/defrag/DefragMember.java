@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param id the member ID in lowercase hexadecimal
  * @param leader whether the member was the leader when it was last planned
  * @param action planned, done, unfinished (etcd may still be defragmenting it), skipped (there is
- *     little to gain) or learner (etcd does not defragment learners)
+ *     little to gain), unchecked (skipped, because its free disk space is unknown) or learner (etcd
+ *     does not defragment learners)
  * @param beforeBytes the size of the database file before the defragmentation
  * @param afterBytes the size afterwards. It is an estimate unless the action is done
  * @param quotaBytes the database quota; null if it is disabled
@@ -50,6 +51,7 @@ public record DefragMember(
     DONE,
     UNFINISHED,
     SKIPPED,
+    UNCHECKED,
     LEARNER
   }
 
@@ -68,6 +70,10 @@ public record DefragMember(
   /** Returns a copy for a defragmentation that was requested but not confirmed. */
   public DefragMember unfinished() {
     return with(Action.UNFINISHED, afterBytes, pauseNanos, pauseSource);
+  }
+
+  DefragMember unchecked() {
+    return with(Action.UNCHECKED, afterBytes, pauseNanos, pauseSource);
   }
 
   DefragMember resized(long bytes) {

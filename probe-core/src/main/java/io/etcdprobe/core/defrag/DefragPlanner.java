@@ -63,6 +63,15 @@ public final class DefragPlanner {
     return update(start, cluster);
   }
 
+  /** Returns a plan without the members whose free disk space is unknown. */
+  public static DefragReport withoutUnchecked(DefragReport plan, Databases cluster) {
+    DefragReport rest = plan;
+    for (DefragMember member : plan.with(Action.PLANNED)) {
+      rest = member.freeDiskBytes() == null ? rest.replaced(member.unchecked()) : rest;
+    }
+    return update(rest, cluster);
+  }
+
   /** Returns whether the plan depends on the size of the current keys. */
   public static boolean needsLiveBytes(Databases cluster, boolean compact) {
     return compact ? cluster.history() : worthCompacting(cluster, 0);
@@ -142,8 +151,11 @@ public final class DefragPlanner {
     double quota = quota(member, cluster);
     boolean allowed =
         previous.members().isEmpty() || (before != null && before.action() == Action.PLANNED);
+    // The user has confirmed the pause, so only a defragmentation by someone else cancels it.
     boolean wanted =
-        previous.compaction() == Compaction.PLANNED
+        (before != null && member.bytes() >= before.beforeBytes())
+            || (previous.compaction() == Compaction.PLANNED
+                && (previous.liveBytes() == null || cluster.raised(Alarm.NOSPACE)))
             || worthAPause(member.bytes(), after, quota)
             || (cluster.raised(Alarm.NOSPACE)
                 && mayClearAlarm(member.bytes(), after, quota, previous.history()));
@@ -152,7 +164,7 @@ public final class DefragPlanner {
         member.name(),
         member.id(),
         member.leader(),
-        member.learner() ? Action.LEARNER : allowed && wanted ? Action.PLANNED : Action.SKIPPED,
+        member.learner() ? Action.LEARNER : allowed && wanted ? Action.PLANNED : skipped(before),
         member.bytes(),
         after,
         Double.isInfinite(quota) ? null : (long) quota,
@@ -160,6 +172,12 @@ public final class DefragPlanner {
         member.freeDiskBytes(),
         pause.nanos(),
         pause.source());
+  }
+
+  private static Action skipped(@Nullable DefragMember before) {
+    return before != null && before.action() == Action.UNCHECKED
+        ? Action.UNCHECKED
+        : Action.SKIPPED;
   }
 
   private static double quota(Databases.Member member, Databases cluster) {

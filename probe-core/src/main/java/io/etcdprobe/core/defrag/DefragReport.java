@@ -9,8 +9,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The plan of a defragmentation, or its result.
  *
- * @param status ok, warning (a database stays close to its quota), critical (the alarm stays, or it
- *     is not safe to go on) or unknown (the run was not confirmed, was interrupted or failed)
+ * @param status ok, warning (a database stays close to its quota, or is unchecked), critical (the
+ *     alarm stays, or it is not safe to go on) or unknown (the run was not confirmed, was
+ *     interrupted or failed)
  * @param outcome planned, finished, or why the run stopped: unconfirmed, declined, unreachable,
  *     busy, corrupt, disk-full, unsafe, interrupted, timed-out or failed
  * @param member the member at which the run stopped; null if there is none
@@ -95,7 +96,8 @@ public record DefragReport(
     if (status == Status.OK && compaction != Compaction.PLANNED) {
       if (nospace == Nospace.RAISED && !members.stream().allMatch(DefragMember::fits)) {
         status = Status.CRITICAL;
-      } else if (members.stream().anyMatch(DefragMember::nearlyFull)) {
+      } else if (members.stream()
+          .anyMatch(each -> each.nearlyFull() || each.action() == Action.UNCHECKED)) {
         status = Status.WARNING;
       }
     }

@@ -177,7 +177,7 @@ class StopJudgeTest {
     ClusterAvailability three = change(healthy(3), "m3", "impairment", severe);
 
     assertThat(judge(three, "m2", "restart"))
-        .isEqualTo("no; the remaining members are too slow: m3 (an fdatasync took" + " 1.2s)");
+        .startsWith("no; writes would depend on m3 (an fdatasync took 1.2s)");
     assertThat(judge(three, "m3", "restart")).isEqualTo(YES);
     assertThat(judge(change(healthy(5), "m3", "impairment", severe), "m2", "restart"))
         .startsWith("yes");

@@ -26,7 +26,7 @@ class VolumeSpaceCheckTest {
     MemberAvailability member =
         Clusters.with(
                 Clusters.member("m1", ServingState.SERVING, false, false), "dbInUseBytes", 100 * MB)
-            .with(new FreeSpace(data * MB, wal * MB));
+            .with(null, new FreeSpace(data * MB, wal * MB));
 
     assertThat(
             VolumeSpaceCheck.check(member, StopPurpose.parse(purpose)).stream()

@@ -178,4 +178,31 @@ class DefragPlannerTest {
 
     assertThat(planned(DefragPlanner.update(confirmed, grown))).containsExactly("m1");
   }
+
+  @Test
+  void leavesOutTheMembersWhoseFreeSpaceIsUnknown() {
+    Databases cluster =
+        cluster(
+            List.of(),
+            false,
+            with(member("m1", 900, 100), "freeDiskBytes", 900 * MB),
+            member("m2", 900, 100));
+
+    DefragReport plan =
+        DefragPlanner.withoutUnchecked(DefragPlanner.plan(cluster, false, null), cluster);
+
+    assertThat(planned(DefragPlanner.update(plan, cluster))).containsExactly("m1");
+    assertThat(plan.status()).isEqualTo(Status.WARNING);
+  }
+
+  @Test
+  void defragmentsExactlyTheMembersThatThePlanOfACompactionNames() {
+    Databases small = cluster(List.of(), true, member("m1", 10, 9));
+    DefragReport uncounted = DefragPlanner.plan(small, true, null);
+
+    assertThat(planned(DefragPlanner.plan(small, true, 5 * MB))).isEmpty();
+    assertThat(
+            planned(DefragPlanner.update(uncounted.compacted(DefragReport.Compaction.DONE), small)))
+        .containsExactly("m1");
+  }
 }

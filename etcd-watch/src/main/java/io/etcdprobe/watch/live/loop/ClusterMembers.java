@@ -79,7 +79,7 @@ final class ClusterMembers {
     return samplers.values();
   }
 
-  private List<WatchedMember> watched() {
+  List<WatchedMember> watched() {
     return samplers.values().stream().map(sampler -> sampler.member).toList();
   }
 

@@ -102,7 +102,7 @@ final class MemberSampler implements AutoCloseable {
   }
 
   /** Starts one polling thread for each kind of request to the member. */
-  void start(MemberIntervals intervals, Canary canary) {
+  void start(MemberIntervals intervals, Canary canary, WriteGate writes) {
     SourceInterval usual = intervals.usual();
     String key = canary.key();
     long nanos = usual.nanos();
@@ -116,7 +116,7 @@ final class MemberSampler implements AutoCloseable {
     threads.start("status", usual, this::pollStatus);
     threads.start("serializable", usual, () -> pollSerializable(key));
     if (canary.written()) {
-      threads.start("put", intervals.write(), () -> pollWrite(key, intervals.supervised()));
+      threads.start("put", intervals.write(), () -> pollWrite(key, intervals.supervised(), writes));
     }
     threads.start("health", intervals.health(), this::pollHealth);
     // The alarms and the member list are the same on every member.
@@ -241,7 +241,14 @@ final class MemberSampler implements AutoCloseable {
    * @param supervised whether all members are polled immediately if this write hangs. Otherwise, a
    *     hang is noticed only when the write times out.
    */
-  private void pollWrite(String key, boolean supervised) throws InterruptedException {
+  private void pollWrite(String key, boolean supervised, WriteGate gate)
+      throws InterruptedException {
+    while (gate.waits(clock.nanoTime()) && !threads.closed()) {
+      clock.sleep(member.heartbeatNanos() / 4);
+    }
+    if (threads.closed() || gate.overQuota() || WriteGate.refused(member, clock.nanoTime())) {
+      return;
+    }
     if (supervised) {
       long limit = hangLimit(member.puts);
       clock.start(Thread.ofVirtual(), () -> hurryIfWriteHangs(limit));

@@ -9,6 +9,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
@@ -107,7 +108,11 @@ final class ProtectionFile implements AutoCloseable {
     try {
       Path fresh = Files.createTempFile(file.toAbsolutePath().getParent(), "protect-", ".new");
       try {
-        Files.write(fresh, Json.mapper().writeValueAsBytes(state));
+        Files.write(
+            fresh,
+            Json.mapper().writeValueAsBytes(state),
+            StandardOpenOption.WRITE,
+            LinkOption.NOFOLLOW_LINKS);
         Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
       } finally {
         Files.deleteIfExists(fresh);

@@ -15,6 +15,7 @@ import io.etcdprobe.core.watch.judge.AvailabilityFacts;
 import io.etcdprobe.core.watch.judge.ClusterJudge;
 import io.etcdprobe.core.watch.judge.ClusterReport;
 import io.etcdprobe.core.watch.judge.Evaluation;
+import io.etcdprobe.core.watch.judge.Probation;
 import io.etcdprobe.core.watch.judge.SettledVerdict;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Inspection;
@@ -93,6 +94,8 @@ public final class Watch implements AutoCloseable {
   private Supplier<LongestStalls> stalls = history::longestStalls;
   private final ClockJumpDetector wallClock = new ClockJumpDetector();
   private final ClusterJudge judge;
+  private final Probation probation = new Probation();
+  private final WriteGate writes = new WriteGate();
   private final LocalSampler local;
   private final ClusterMembers members;
   private final Inspector inspector;
@@ -184,7 +187,7 @@ public final class Watch implements AutoCloseable {
     if (inputs.replayed()) {
       return sampler;
     }
-    sampler.start(options.intervals(endpoint), options.canary());
+    sampler.start(options.intervals(endpoint), options.canary(), writes);
     if (endpoint.equals(options.endpoints().getFirst())) {
       local.start(sampler.threads, sampler.member);
     }
@@ -456,7 +459,7 @@ public final class Watch implements AutoCloseable {
             evaluation,
             findings,
             AvailabilityFacts.of(
-                evaluation.facts(), details.list(), findings, details.inspection()));
+                evaluation.facts(), details.list(), findings, details.inspection(), probation));
     report = details.peers() == null ? report : report.with(details.peers());
 
     history.add(window);
@@ -468,16 +471,27 @@ public final class Watch implements AutoCloseable {
         : report.withProtection(protection.update(evaluation, report));
   }
 
+  /** Puts a member on {@link Probation} for an earlier episode. Call {@link #judge} first. */
+  public void recall(String id, Instant from, Instant to, String text) {
+    ClusterWindow window = Objects.requireNonNull(lastEvaluation).facts().window();
+    probation.recall(id, window.nanosAt(from), window.nanosAt(to), text);
+  }
+
   /** Collects what the samplers have read, and updates {@link #ready}. */
   private WatchReadings collect() {
     // A response that arrives during the evaluation is not in the report, so check this first.
     boolean wasReady = polled();
+    boolean listed =
+        members.samplers().stream()
+            .allMatch(each -> WriteGate.tried(each.member.members, clock.nanoTime()));
     members.update(
         clock.nanoTime(),
         node == null ? NodeReading.NONE : node.update(members.samplers().iterator().next()));
     // The update may have discovered more members.
     ready = wasReady && polled();
     long now = clock.nanoTime();
+    writes.update(
+        members.watched(), listed || !members.listed().isEmpty(), !members.alarms(now).isEmpty());
     Instant wall = clock.instant();
     List<String> awaited = awaited(wasReady, now);
     return new WatchReadings(
@@ -505,7 +519,7 @@ public final class Watch implements AutoCloseable {
   /** Returns {@link WatchReadings#awaited}. */
   private List<String> awaited(boolean wasReady, long now) {
     List<String> names = new ArrayList<>();
-    boolean written = !options.canary().written();
+    boolean written = !options.canary().written() || writes.overQuota();
     for (MemberSampler sampler : members.samplers()) {
       History<Long> puts = sampler.member.puts;
       written |= puts.latest() != null;

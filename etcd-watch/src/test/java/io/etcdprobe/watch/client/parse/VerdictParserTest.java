@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.etcdprobe.core.common.json.Json;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.WaitReason;
@@ -165,5 +166,26 @@ public class VerdictParserTest {
     String page = page().replace("\"novel\":[1,", "\"novel\":[1," + "0,".repeat(3 << 20));
 
     assertThat(catchThrowable(() -> parse(page))).isInstanceOf(SourceException.class);
+  }
+
+  @Test
+  void buildsTheStepsFromTheCauseInsteadOfReadingThem() throws Exception {
+    SidecarVerdict verdict =
+        VerdictParser.parse(new ByteArrayInputStream(page().getBytes(StandardCharsets.UTF_8)));
+
+    assertThat(verdict.watch().findings().getFirst().advice())
+        .isEqualTo(Cause.DISK_SLOW.advice("m1"));
+    assertThat(Json.mapper().readValue(page(), WatchReport.class).findings().getFirst().advice())
+        .isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"m1 m2 m3, m1, true", "m1 m2 m3, m2, false", "m1 b c, m1, false"})
+  void watchesOnlyTheClusterWithItsMembers(String members, String beside, boolean same)
+      throws Exception {
+    SidecarVerdict verdict =
+        VerdictParser.parse(new ByteArrayInputStream(page().getBytes(StandardCharsets.UTF_8)));
+
+    assertThat(verdict.watches(List.of(members.split(" ")), beside)).isEqualTo(same);
   }
 }

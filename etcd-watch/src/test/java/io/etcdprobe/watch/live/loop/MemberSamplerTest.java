@@ -153,7 +153,7 @@ class MemberSamplerTest {
     Counting member = new Counting();
     try (MemberSampler sampler =
         sampler("http://m1:1", member, new QuietPeriod(clock, QuietPeriod.NEVER))) {
-      sampler.start(MemberIntervals.of(OFTEN, OFTEN), READ_ONLY);
+      sampler.start(MemberIntervals.of(OFTEN, OFTEN), READ_ONLY, new WriteGate());
       raftDuring(member, member.serializable, 3);
       assertThat(raftDuring(member, member.serializable, 10))
           .as("all responses are fast")
@@ -185,7 +185,7 @@ class MemberSamplerTest {
     Counting member = new Counting();
     try (MemberSampler sampler =
         sampler("http://m1:1", member, new QuietPeriod(clock, QuietPeriod.NEVER))) {
-      sampler.start(MemberIntervals.of(OFTEN, OFTEN), READ_ONLY);
+      sampler.start(MemberIntervals.of(OFTEN, OFTEN), READ_ONLY, new WriteGate());
       // The Raft state is polled twice per interval, and the status once every four intervals. So
       // there are 8 Raft state requests for each status request.
       assertThat(raftDuring(member, 10)).as("all requests get a response").isGreaterThan(50);
@@ -227,9 +227,9 @@ class MemberSamplerTest {
         MemberSampler third =
             sampler("http://m3:1", always, new QuietPeriod(clock, QuietPeriod.NEVER))) {
       SourceInterval eased = new SourceInterval(OFTEN.nanos(), Duration.ofHours(2).toNanos());
-      first.start(MemberIntervals.of(eased, eased), READ_ONLY);
-      second.start(MemberIntervals.of(OFTEN, OFTEN), READ_ONLY);
-      third.start(MemberIntervals.of(OFTEN, OFTEN), READ_ONLY);
+      first.start(MemberIntervals.of(eased, eased), READ_ONLY, new WriteGate());
+      second.start(MemberIntervals.of(OFTEN, OFTEN), READ_ONLY, new WriteGate());
+      third.start(MemberIntervals.of(OFTEN, OFTEN), READ_ONLY, new WriteGate());
       clock.runUntil("a quiet period begins", MINUTE, () -> quiet.at(clock.nanoTime()));
       quorumDuring(quietly, always, 5);
       int raft = quietly.raft.get();
@@ -253,7 +253,7 @@ class MemberSamplerTest {
     Counting member = new Counting();
     QuietPeriod quiet = new QuietPeriod(clock, 100_000_000);
     try (MemberSampler sampler = sampler("http://m1:1", member, quiet)) {
-      sampler.start(MemberIntervals.of(OFTEN, OFTEN), READ_ONLY);
+      sampler.start(MemberIntervals.of(OFTEN, OFTEN), READ_ONLY, new WriteGate());
       clock.runUntil("a quiet period begins", MINUTE, () -> quiet.at(clock.nanoTime()));
 
       member.quorumLatency = member.quorumLatency.plusMillis(16);
@@ -278,7 +278,7 @@ class MemberSamplerTest {
     member.quorumAnswers = false;
     QuietPeriod quiet = new QuietPeriod(clock, 100_000_000);
     try (MemberSampler sampler = sampler("http://m1:1", member, quiet)) {
-      sampler.start(MemberIntervals.of(OFTEN, OFTEN), READ_ONLY);
+      sampler.start(MemberIntervals.of(OFTEN, OFTEN), READ_ONLY, new WriteGate());
       quorumDuring(member, member, 3);
       clock.runUntil("a quiet period begins", MINUTE, () -> quiet.at(clock.nanoTime()));
 
@@ -306,7 +306,7 @@ class MemberSamplerTest {
             new SchedulingDelay(clock),
             new QuietPeriod(clock, QuietPeriod.NEVER),
             100_000_000)) {
-      sampler.start(MemberIntervals.of(OFTEN, OFTEN), READ_ONLY);
+      sampler.start(MemberIntervals.of(OFTEN, OFTEN), READ_ONLY, new WriteGate());
       quorumDuring(member, member, 5);
       int status = member.status.get();
       int raft = member.raft.get();

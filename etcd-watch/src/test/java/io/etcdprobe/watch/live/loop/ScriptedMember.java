@@ -78,6 +78,9 @@ public final class ScriptedMember implements PollingOnlySource {
   /** The number of metrics requests received. */
   public volatile int metricsReads;
 
+  volatile int writes;
+  volatile boolean forbidsWrites;
+
   /** The number of committed entries that are waiting for the member's disk. */
   volatile long backlog;
 
@@ -362,6 +365,10 @@ public final class ScriptedMember implements PollingOnlySource {
 
   @Override
   public ReadResult<Long> emptyWrite(String key) {
+    writes++;
+    if (forbidsWrites) {
+      return answered(1L).failed(new ReadError(ReadError.Kind.FORBIDDEN, "permission denied"));
+    }
     return stuck ? timesOut() : answered(1L);
   }
 

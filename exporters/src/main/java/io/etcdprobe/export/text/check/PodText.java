@@ -43,6 +43,15 @@ public final class PodText {
     List<Risk> risks = risks(readings);
     List<Item> items = new ArrayList<>();
     items.add(pods(readings, risks, report.status()));
+    if (!readings.strangers().isEmpty()) {
+      items.add(
+          new Item(
+              Topic.ACCESS,
+              null,
+              "ignored the sidecar of "
+                  + WordList.of(readings.strangers())
+                  + ", which reports other members"));
+    }
     List<Step> next = report.next();
     if (!readings.lacking().isEmpty() && readings.sidecars().isEmpty()) {
       items.add(

@@ -116,6 +116,13 @@ public final class DefragText {
           ? "Writes work again. " + changes
           : changes.isEmpty() ? "Nothing to do, because no file would shrink much." : changes;
     }
+    if (!report.with(Action.UNCHECKED).isEmpty()) {
+      return (report.nospace() == Nospace.RAISED ? "NOSPACE still blocks writes. " : "")
+          + "Skipped "
+          + names(report.with(Action.UNCHECKED))
+          + ", whose free disk space cannot be seen from here. "
+          + (changes.isEmpty() ? "Nothing was changed." : changes);
+    }
     return (report.nospace() == Nospace.RAISED
             ? "NOSPACE still blocks writes, because "
             : report.nospace() == Nospace.DISARMED ? "Writes work again, but " : "")
@@ -283,6 +290,7 @@ public final class DefragText {
           case UNFINISHED -> COLUMNS.formatted(before, "?", "?", "started");
           case SKIPPED ->
               COLUMNS.formatted(before, "-", "-", "skipped, frees only ~" + freed(member));
+          case UNCHECKED -> COLUMNS.formatted(before, "-", "-", "skipped, disk space unknown");
           case LEARNER -> COLUMNS.formatted(before, "-", "-", "skipped, a learner");
         };
     return row.stripTrailing();
@@ -329,6 +337,14 @@ public final class DefragText {
   }
 
   private static List<Step> makeRoom(DefragReport report) {
+    List<DefragMember> unchecked = report.with(Action.UNCHECKED);
+    if (!unchecked.isEmpty()) {
+      return List.of(
+          Step.of(
+              "Run this command on %s too. Or, if each has %s of free disk space, add --assume-space."
+                  .formatted(
+                      names(unchecked), bytes(largest(unchecked, DefragMember::afterBytes)))));
+    }
     DefragMember fullest = fullest(report);
     if (fullest.action() == Action.LEARNER
         && !report.disarms()

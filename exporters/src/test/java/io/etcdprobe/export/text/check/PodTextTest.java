@@ -39,7 +39,8 @@ class PodTextTest {
             List.of(),
             null,
             null),
-        new PodReadings("shop", "etcd", pods, Map.of(), Map.of(), singleNode, List.of(), ""));
+        new PodReadings(
+            "shop", "etcd", pods, Map.of(), Map.of(), singleNode, List.of(), "", List.of()));
   }
 
   @Test

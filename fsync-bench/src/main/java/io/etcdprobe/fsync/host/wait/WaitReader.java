@@ -100,7 +100,8 @@ public final class WaitReader {
 
   /** Returns whether a thread seems to be blocked or stopped. This reads no counters. */
   boolean blocked() {
-    return threads.read(0).stream().anyMatch(each -> each.state() == 'D' || each.state() == 'T');
+    return threads.read(0).stream()
+        .anyMatch(each -> each.state() == 'D' || each.state() == 'T' || writesLog(each));
   }
 
   /**
@@ -140,8 +141,7 @@ public final class WaitReader {
     if (disk != null) {
       return disk;
     }
-    if (all.stream()
-        .anyMatch(each -> !each.ran() && (each.descriptor() == 1 || each.descriptor() == 2))) {
+    if (all.stream().anyMatch(each -> !each.ran() && writesLog(each))) {
       return new Found(WaitReason.LOG_OUTPUT, null);
     }
     if (all.stream().anyMatch(thread -> thread.inFault() && !thread.ran())) {
@@ -238,6 +238,10 @@ public final class WaitReader {
         || (working
             && writes > 0
             && now.writeMillis() - then.writeMillis() >= SLOW_DEVICE_MILLIS * writes);
+  }
+
+  private static boolean writesLog(Activity thread) {
+    return thread.descriptor() == 1 || thread.descriptor() == 2;
   }
 
   private Counters firstWith(String device) {

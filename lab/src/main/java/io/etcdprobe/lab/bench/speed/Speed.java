@@ -82,7 +82,7 @@ public final class Speed extends Benchmark {
               "ours not 0",
               "theirs not 0");
       compare(table, cluster, "check");
-      compare(table, cluster, "can-stop", follower(cluster));
+      compare(table, cluster, "can-stop", "--duration=0s", follower(cluster));
       out.table(table);
       if (sidecarSeconds > 0) {
         out.table(sidecars(cleanup, directory, cluster));

@@ -14,6 +14,7 @@ import com.fasterxml.jackson.databind.introspect.AnnotatedField;
 import com.fasterxml.jackson.databind.introspect.AnnotatedMethod;
 import com.fasterxml.jackson.databind.introspect.AnnotatedParameter;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.type.LogicalType;
 import java.time.Duration;
 
@@ -22,30 +23,38 @@ import java.time.Duration;
  * handles no JSON does not load it.
  *
  * <p>Reading ignores unknown keys, because a later version may add them. It never converts between
- * strings, numbers and booleans.
+ * strings, numbers and booleans, and it drops all steps (SECURITY.md).
  */
 public final class Json {
 
   private static final ObjectMapper MAPPER =
-      JsonMapper.builder()
-          .propertyNamingStrategy(new SnakeCaseWithUnits())
-          .annotationIntrospector(new NullHandling())
-          .addModule(new ScalarModule())
-          .visibility(PropertyAccessor.IS_GETTER, Visibility.NONE)
-          .disable(SerializationFeature.FLUSH_AFTER_WRITE_VALUE)
-          .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-          .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
-          .enable(DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
-          .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
-          .withCoercionConfig(
-              LogicalType.Textual,
-              text ->
-                  text.setCoercion(CoercionInputShape.Integer, CoercionAction.Fail)
-                      .setCoercion(CoercionInputShape.Float, CoercionAction.Fail)
-                      .setCoercion(CoercionInputShape.Boolean, CoercionAction.Fail))
-          .build();
+      builder().addModule(new SimpleModule().setDeserializerModifier(new WithoutSteps())).build();
 
   private Json() {}
+
+  private static JsonMapper.Builder builder() {
+    return JsonMapper.builder()
+        .propertyNamingStrategy(new SnakeCaseWithUnits())
+        .annotationIntrospector(new NullHandling())
+        .addModule(new ScalarModule())
+        .visibility(PropertyAccessor.IS_GETTER, Visibility.NONE)
+        .disable(SerializationFeature.FLUSH_AFTER_WRITE_VALUE)
+        .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+        .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
+        .enable(DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
+        .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
+        .withCoercionConfig(
+            LogicalType.Textual,
+            text ->
+                text.setCoercion(CoercionInputShape.Integer, CoercionAction.Fail)
+                    .setCoercion(CoercionInputShape.Float, CoercionAction.Fail)
+                    .setCoercion(CoercionInputShape.Boolean, CoercionAction.Fail));
+  }
+
+  /** Creates a mapper that also reads steps. Use it only for JSON that this process has written. */
+  public static ObjectMapper withSteps() {
+    return builder().build();
+  }
 
   /** Returns the shared mapper. Do not reconfigure it. */
   public static ObjectMapper mapper() {

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.common.text;
 
+import io.etcdprobe.core.common.json.Advice;
 import io.etcdprobe.core.common.json.Keyed;
 import java.util.List;
 import java.util.Objects;
@@ -20,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  *     null if it runs where etcd-probe ran
  */
 public record Step(
-    String text, List<String> command, @Nullable Action action, @Nullable String node) {
+    String text, List<String> command, @Nullable Action action, @Nullable String node)
+    implements Advice {
 
   /** What a step does. The command of all but the first three depends on the installation. */
   public enum Action implements Keyed {
@@ -126,6 +128,11 @@ public record Step(
   /** Creates a step that renews a member's certificates. The text is a full sentence. */
   public static Step renewCertificates(String text, @Nullable String node) {
     return of(text).as(Action.RENEW_CERTIFICATES).on(node);
+  }
+
+  /** Returns a member's name for use in a step, unless it could read as an instruction. */
+  public static String name(String member) {
+    return member.matches("[\\w.:\\[\\]-]{1,253}") ? member : "that member";
   }
 
   /** Returns the steps of both lists, in order. */

@@ -4,11 +4,13 @@ import io.etcdprobe.core.canstop.ClusterAvailability;
 import io.etcdprobe.core.canstop.ClusterAvailability.HoldReading;
 import io.etcdprobe.core.canstop.ClusterAvailability.KubernetesState;
 import io.etcdprobe.core.canstop.MemberAvailability;
+import io.etcdprobe.core.canstop.MemberAvailability.Impairment;
 import io.etcdprobe.core.canstop.MemberAvailability.Links;
 import io.etcdprobe.core.canstop.MemberAvailability.Service;
 import io.etcdprobe.core.canstop.ServingState;
 import io.etcdprobe.core.canstop.StopHold;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Impairments;
 import io.etcdprobe.core.member.ApiServerKeys;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.EtcdVersion;
@@ -53,15 +55,18 @@ public final class AvailabilityFacts {
   private final ClusterWindow window;
   private final List<Finding> findings;
   private final Inspection inspection;
+  private final Probation probation;
 
   /** The serving state of each member, in the order of the member list. */
   private final Map<MemberInfo, Service> services = new LinkedHashMap<>();
 
-  private AvailabilityFacts(Facts facts, List<Finding> findings, Inspection inspection) {
+  private AvailabilityFacts(
+      Facts facts, List<Finding> findings, Inspection inspection, Probation probation) {
     this.facts = facts;
     this.window = facts.window();
     this.findings = findings;
     this.inspection = inspection;
+    this.probation = probation;
   }
 
   /**
@@ -69,13 +74,15 @@ public final class AvailabilityFacts {
    *
    * @param list the result of reading the cluster's member list; null before the first result
    * @param findings the current findings, worst first
+   * @param probation the delays so far, to which the new ones are added
    */
   public static ClusterAvailability of(
       Facts facts,
       @Nullable ReadResult<List<MemberInfo>> list,
       List<Finding> findings,
-      Inspection inspection) {
-    AvailabilityFacts builder = new AvailabilityFacts(facts, findings, inspection);
+      Inspection inspection,
+      Probation probation) {
+    AvailabilityFacts builder = new AvailabilityFacts(facts, findings, inspection, probation);
     List<MemberInfo> listed = list == null ? null : list.answer();
     for (MemberInfo info :
         listed != null
@@ -97,7 +104,16 @@ public final class AvailabilityFacts {
         inspection.hashing(),
         builder.notCompared(),
         builder.hold(),
-        builder.kubernetes());
+        builder.kubernetes(),
+        probation.doubt(
+            facts,
+            facts
+                .window()
+                .leader()
+                .flatMap(leader -> Impairments.of(leader.name(), findings))
+                .filter(Impairment::severe)
+                .isPresent()),
+        probation.watched(facts.window()));
   }
 
   private @Nullable MemberWindow watched(MemberInfo info) {
@@ -240,7 +256,7 @@ public final class AvailabilityFacts {
         info.learner(),
         !info.id().isEmpty() && window.leaderId().equals(info.id()),
         service,
-        Impairments.of(info.id(), member, window, findings),
+        impairment(info, member),
         member == null ? null : links(member),
         member == null ? List.of() : differsFrom(member),
         member != null && quotaTooSmall(member),
@@ -253,6 +269,15 @@ public final class AvailabilityFacts {
         status == null || status.storageVersion().isEmpty() ? null : status.storageVersion(),
         member == null ? null : inUse(member, status),
         FreeSpaceFacts.of(member, window.nowNanos()));
+  }
+
+  private @Nullable Impairment impairment(MemberInfo info, @Nullable MemberWindow member) {
+    Impairment delayed =
+        probation.see(
+            info.id(), member, member == null ? null : started(member).orElse(null), facts);
+    return delayed != null || member == null
+        ? delayed
+        : Impairments.of(member.name(), findings).orElse(null);
   }
 
   private @Nullable Links links(MemberWindow member) {

@@ -1,5 +1,7 @@
 package io.etcdprobe.core.watch.pod;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
@@ -19,6 +21,7 @@ import java.util.stream.Collectors;
  * @param singleNode whether the Kubernetes cluster is known to have only one node
  * @param secrets the names of the Secrets that the credentials come from
  * @param lacking why there are no credentials although etcd needs them; empty otherwise
+ * @param strangers the pods whose sidecars were ignored, because they report other members
  */
 public record PodReadings(
     String namespace,
@@ -28,7 +31,8 @@ public record PodReadings(
     Map<String, SidecarVerdict> sidecars,
     boolean singleNode,
     List<String> secrets,
-    String lacking) {
+    String lacking,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> strangers) {
 
   /**
    * The reason for an exit.

@@ -8,9 +8,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.etcdprobe.core.canstop.ClusterAvailability;
 import io.etcdprobe.core.canstop.MemberAvailability;
 import io.etcdprobe.core.canstop.ServingState;
+import io.etcdprobe.core.canstop.StopJudge;
+import io.etcdprobe.core.canstop.StopPurpose;
+import io.etcdprobe.core.canstop.StopVerdict;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.Alarm;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.MemberInfo;
@@ -25,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -50,7 +55,8 @@ class AvailabilityFactsTest {
                 window, new Membership(listed.size(), 0, true, unwatched, List.of()))),
         list(listed),
         List.of(),
-        Inspection.NONE);
+        Inspection.NONE,
+        new Probation());
   }
 
   private static ReadResult<List<MemberInfo>> list(List<MemberInfo> listed) {
@@ -170,7 +176,8 @@ class AvailabilityFactsTest {
             Facts.of(Samples.unlisted(nothing)),
             ReadResult.failed(0, 0, new ReadError(ReadError.Kind.REFUSED, "refused")),
             List.of(),
-            Inspection.NONE);
+            Inspection.NONE,
+            new Probation());
 
     assertThat(cluster.listError()).isEqualTo("the member list could not be read: refused");
     assertThat(cluster.alarmsSeen()).isFalse();
@@ -190,11 +197,15 @@ class AvailabilityFactsTest {
 
     ClusterAvailability cluster =
         AvailabilityFacts.of(
-            Facts.of(window), list(THREE.subList(0, 2)), findings, Inspection.NONE);
+            Facts.of(window),
+            list(THREE.subList(0, 2)),
+            findings,
+            Inspection.NONE,
+            new Probation());
 
     assertThat(cluster.members())
         .extracting(MemberAvailability::impairment)
-        .containsExactly(null, new MemberAvailability.Impairment("disk stalls", false));
+        .containsExactly(null, new MemberAvailability.Impairment("disk stalls", true));
     assertThat(cluster.alarms()).containsExactly(new Alarm("m2", "NOSPACE"));
   }
 
@@ -249,13 +260,14 @@ class AvailabilityFactsTest {
 
   @Test
   void detectsSlowMembersBeforeAnyRuleReportsAProblem() {
-    assertThat(impairment(leading(6, 0), follower("m3").healthy(5).fsync(0.3).healthy(1))).isNull();
-    assertThat(impairment(leading(6, 0), follower("m3").healthy(5).fsync(0.7).healthy(1)))
-        .startsWith("fsync took ");
+    assertThat(impairment(leading(16, 0), follower("m3").healthy(15).fsync(0.3).healthy(1)))
+        .isNull();
+    assertThat(impairment(leading(16, 0), follower("m3").healthy(15).fsync(0.7).healthy(1)))
+        .contains("for an fsync");
     assertThat(impairment(leading(6, 2), follower("m3").silent(ReadError.Kind.NO_CONNECTION, 6)))
-        .startsWith("it confirmed a write at least ");
-    assertThat(impairment(leading(1, 0), follower("m3").second(MS, 1200 * MS, MS, MS)))
-        .startsWith("requests take ");
+        .startsWith("confirmed a write at least ");
+    assertThat(impairment(leading(16, 0), follower("m3").healthy(15).second(MS, 1200 * MS, MS, MS)))
+        .startsWith("held a request");
   }
 
   private static @Nullable String impairment(Samples leader, Samples third) {
@@ -276,5 +288,26 @@ class AvailabilityFactsTest {
 
     assertThat(facts(THREE, older.healthy(6), newer.healthy(6)).version()).isEqualTo("3.10");
     assertThat(facts(THREE, both.healthy(6)).version()).isEqualTo("3.10");
+  }
+
+  @Test
+  void saysUnknownWhileTheProbeIsStarved() {
+    ClusterWindow window =
+        Samples.cluster(leading(16, 0), follower("m2").healthy(16), follower("m3").healthy(16));
+
+    assertThat(
+            Stream.of(window, Samples.throttled(window, 90))
+                .map(each ->
+                    AvailabilityFacts.of(
+                        Facts.of(each), list(THREE), List.of(), Inspection.NONE, new Probation()))
+                .map(each ->
+                    StopJudge.all(
+                            window.now(),
+                            each,
+                            StopPurpose.RESTART,
+                            WatchReport.unknown(window.now()).ranking())
+                        .get(1)
+                        .verdict()))
+        .containsExactly(StopVerdict.YES, StopVerdict.UNKNOWN);
   }
 }

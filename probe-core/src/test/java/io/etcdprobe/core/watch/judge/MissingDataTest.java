@@ -196,7 +196,7 @@ class MissingDataTest {
         new WatchReadings(cluster, List.of(), List.of(), 5, 0, 0, List.of()),
         new Evaluation(Facts.of(cluster), List.of(), List.of(), 0),
         List.of(),
-        AvailabilityFacts.of(Facts.of(cluster), null, List.of(), Inspection.NONE));
+        AvailabilityFacts.of(Facts.of(cluster), null, List.of(), Inspection.NONE, new Probation()));
   }
 
   @Test
@@ -250,7 +250,8 @@ class MissingDataTest {
             new WatchReadings(cluster, List.of(), List.of(), 5, 0, 0, List.of()),
             new Evaluation(Facts.of(cluster), List.of(), List.of(), 0),
             notice,
-            AvailabilityFacts.of(Facts.of(cluster), null, notice, Inspection.NONE));
+            AvailabilityFacts.of(
+                Facts.of(cluster), null, notice, Inspection.NONE, new Probation()));
 
     assertThat(report.of("m1").status()).isEqualTo(Status.UNKNOWN);
   }

@@ -85,7 +85,7 @@ class PodJudgeTest {
       pods.add(name.equals("m2") ? m2Pod.apply(RecordBuilder.from(pod)).build() : pod);
     }
     PodReadings readings =
-        new PodReadings("shop", "etcd", pods, exits, sidecars, false, List.of(), "");
+        new PodReadings("shop", "etcd", pods, exits, sidecars, false, List.of(), "", List.of());
     return new PodJudge(readings, window, Duration.ofHours(1)).complete(report(measured));
   }
 

@@ -1,0 +1,135 @@
+package io.etcdprobe.fsync.host;
+
+import io.etcdprobe.fsync.posix.PinnedPath;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Opens the files that another user may control, so that this user gains nothing from our rights
+ * (SECURITY.md). Each refusal is an {@link IOException} whose message gives the reason.
+ */
+public final class ForeignFiles {
+
+  private static final int MAX_LINKS = 40;
+  private static final boolean ROOT = ProcessOwner.of(Path.of("/proc/self")).uid() == 0;
+
+  private ForeignFiles() {}
+
+  /**
+   * Opens a file that an etcd process has open, if that process's user may read it.
+   *
+   * @param descriptor its link, /proc/PID/fd/N
+   */
+  public static FileChannel ofProcess(Path descriptor) throws IOException {
+    Path process = descriptor.resolve("../..").normalize();
+    try (PinnedPath file = new PinnedPath(descriptor, true)) {
+      ProcessOwner owner = ProcessOwner.of(process);
+      // Since it was found, the process may have started a program that runs as root.
+      if (!owner.mayRead(Inode.of(file.path()))
+          || (owner.uid() == 0 && !EtcdProcess.isEtcd(process))) {
+        throw new IOException("etcd's own user may not read it");
+      }
+      return FileChannel.open(file.path());
+    }
+  }
+
+  /** Returns the names in a directory that root trusts, as described at {@link #read}. */
+  public static List<Path> list(Path directory) throws IOException {
+    try (PinnedPath pinned = pin(directory, false);
+        Stream<Path> all = Files.list(pinned.path())) {
+      return all.filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
+          .map(file -> directory.resolve(file.getFileName()))
+          .toList();
+    } catch (UncheckedIOException failed) {
+      throw failed.getCause();
+    }
+  }
+
+  /**
+   * Reads the start of a regular file. Root does so only if nobody can have written it but root and
+   * the one account that root gave its directory to. That account must be allowed to read it, and
+   * its links are not followed.
+   */
+  public static byte[] read(Path file, int maxBytes) throws IOException {
+    try (PinnedPath directory = pin(file.toAbsolutePath().resolveSibling(""), false);
+        PinnedPath pinned = new PinnedPath(directory.path().resolve(file.getFileName()), false)) {
+      Inode inode = Inode.of(pinned.path());
+      if (!inode.regular()
+          || (ROOT && (inode.shared() || inode.uid() != Inode.of(directory.path()).uid()))) {
+        throw new IOException(file + " is not a private file of its directory's owner");
+      }
+      try (InputStream in = Files.newInputStream(pinned.path())) {
+        return in.readNBytes(maxBytes);
+      }
+    }
+  }
+
+  /** Fails for root if another user could change a directory, or where its path leads. */
+  public static void requireOwn(Path directory) throws IOException {
+    try {
+      pin(directory, true).close();
+    } catch (NoSuchFileException notYet) {
+      // All of the path that exists has been checked.
+    }
+  }
+
+  private static PinnedPath pin(Path directory, boolean onlyRoot) throws IOException {
+    return ROOT
+        ? walk(directory.toAbsolutePath(), onlyRoot, MAX_LINKS)
+        : new PinnedPath(directory, true);
+  }
+
+  private static PinnedPath walk(Path directory, boolean onlyRoot, int links) throws IOException {
+    Path at = Path.of("/");
+    PinnedPath pinned = new PinnedPath(at, true);
+    boolean given = false;
+    for (int i = 0; i < directory.getNameCount(); i++) {
+      Inode parent;
+      try (PinnedPath above = pinned) {
+        parent = Inode.of(above.path());
+        pinned = new PinnedPath(above.path().resolve(directory.getName(i)), false);
+      }
+      at = at.resolve(directory.getName(i));
+      boolean last = i == directory.getNameCount() - 1;
+      given |= parent.uid() != 0;
+      Inode inode;
+      try {
+        inode = Inode.of(pinned.path());
+        if (inode.link() && (given || links == 0)) {
+          throw new IOException(at + " is a link that root does not follow");
+        }
+        check(at, inode, onlyRoot || parent.shared(), last);
+      } catch (IOException refused) {
+        pinned.close();
+        throw refused;
+      }
+      if (inode.link()) {
+        pinned.close();
+        Path target = at.resolveSibling(Files.readSymbolicLink(at));
+        return walk(
+            last ? target : target.resolve(directory.subpath(i + 1, directory.getNameCount())),
+            onlyRoot,
+            links - 1);
+      }
+    }
+    return pinned;
+  }
+
+  private static void check(Path path, Inode inode, boolean onlyRoot, boolean last)
+      throws IOException {
+    if (onlyRoot && inode.uid() != 0) {
+      throw new IOException(path + " belongs to user " + inode.uid() + ", not to root");
+    }
+    if (!inode.link() && inode.shared() && (last || !inode.sticky())) {
+      throw new IOException("other users can write to " + path);
+    }
+  }
+}

@@ -1,0 +1,178 @@
+package io.etcdprobe.core.watch.judge;
+
+import io.etcdprobe.core.canstop.MemberAvailability.Impairment;
+import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.core.watch.fact.Defragmentation;
+import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.judge.Delays.Delay;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Remembers the members' long delays, so that a quiet moment between two of them does not allow a
+ * stop (decision 0074). Not thread-safe.
+ */
+public final class Probation {
+
+  /**
+   * Twice the longest period at which trouble should never get a yes, because polls can miss it.
+   */
+  private static final long LEAST_NANOS = 60 * Lookback.SECOND;
+
+  /** Delays that are further apart than this are unrelated. It is also the longest probation. */
+  private static final long MEMORY_NANOS = 600 * Lookback.SECOND;
+
+  /** As in check, trouble is over after this many times its longest gap. */
+  private static final int GAPS = 3;
+
+  /**
+   * A member's latest delay, and the longest gap between it and those before it.
+   *
+   * @param before the series as it was before the last gap; null if there was none
+   */
+  private record Series(Delay latest, long gapNanos, @Nullable Series before) {
+    Series and(Series next) {
+      long gap = next.latest.fromNanos() - latest.toNanos();
+      if (next.latest.toNanos() - latest.toNanos() <= 0) {
+        return this;
+      }
+      Series earlier = gap > Thresholds.LASTING_NANOS ? new Series(latest, gapNanos, null) : before;
+      return gap > MEMORY_NANOS ? next : new Series(next.latest, Math.max(gapNanos, gap), earlier);
+    }
+
+    long quietNanos() {
+      return Math.clamp(GAPS * gapNanos, LEAST_NANOS, MEMORY_NANOS);
+    }
+
+    boolean lasts(long now) {
+      return now - latest.toNanos() < quietNanos();
+    }
+
+    String quiet() {
+      return LatencyText.span(Duration.ofNanos(quietNanos()));
+    }
+  }
+
+  private final Map<String, Series> byId = new HashMap<>();
+
+  /** The slow requests that no member's delay or absence explains. */
+  private @Nullable Series unexplained;
+
+  /** When a member was last known to be delayed or missing. */
+  private @Nullable Long explainedAt;
+
+  private @Nullable Long firstAt;
+
+  /**
+   * Adds an episode from before the watch. Add them oldest first.
+   *
+   * @param text what the member did, such as "stalled"
+   */
+  public void recall(String id, long fromNanos, long toNanos, String text) {
+    add(id, new Delay(fromNanos, toNanos, text));
+  }
+
+  /** Returns the time since the cluster was first seen with a leader. */
+  Duration watched(ClusterWindow cluster) {
+    if (firstAt == null && cluster.leader().isPresent()) {
+      firstAt = cluster.nowNanos();
+    }
+    return Duration.ofNanos(firstAt == null ? 0 : cluster.nowNanos() - firstAt);
+  }
+
+  private void add(String id, Delay delay) {
+    byId.merge(id, new Series(delay, 0, null), Series::and);
+  }
+
+  /**
+   * Records a member's new delays, and returns why it is on probation, or null if it is not.
+   *
+   * @param member its readings; null if it is not watched
+   * @param started when its process started; null if unknown
+   */
+  @Nullable Impairment see(
+      String id, @Nullable MemberWindow member, @Nullable Instant started, Facts facts) {
+    long now = facts.window().nowNanos();
+    Delays delays = new Delays(facts);
+    List<Delay> seen =
+        Stream.concat(delays.lag(id).stream(), member == null ? Stream.empty() : delays.of(member))
+            .sorted(Comparator.comparingLong(each -> each.toNanos() - now))
+            .toList();
+    Long start = started == null ? null : facts.window().nanosAt(started);
+    if (start != null) {
+      // A member lags while it is down. That ends with its restart, but its earlier stalls may not.
+      byId.computeIfPresent(
+          id,
+          (_, known) ->
+              Math.abs(known.latest.toNanos() - start) < Thresholds.FRESH_NANOS
+                  ? known.before
+                  : known);
+    }
+    for (Delay delay : seen) {
+      explain(delay.toNanos());
+      boolean starting = start != null && delay.toNanos() - start < Thresholds.FRESH_NANOS;
+      if (!starting
+          && (member == null || !defragmented(delay, facts.of(member).defragmentations()))) {
+        add(id, delay);
+      }
+    }
+    byId.values().removeIf(each -> now - each.latest.toNanos() > MEMORY_NANOS);
+    Series series = byId.get(id);
+    return series == null || !series.lasts(now)
+        ? null
+        : new Impairment(
+            series.latest.text() + ", and must stay healthy for " + series.quiet(), true);
+  }
+
+  private static boolean defragmented(Delay delay, List<Defragmentation> all) {
+    return all.stream()
+        .anyMatch(each ->
+            delay.toNanos() - each.fromNanos() >= 0
+                && (each.underWay() || each.toNanos() - delay.fromNanos() >= 0));
+  }
+
+  private void explain(long nanos) {
+    explainedAt = explainedAt == null || nanos - explainedAt > 0 ? nanos : explainedAt;
+    if (unexplained != null
+        && Math.abs(unexplained.latest.toNanos() - nanos) <= Thresholds.FRESH_NANOS) {
+      unexplained = null;
+    }
+  }
+
+  /**
+   * Returns why any voter may have delays, or null if there is no such doubt. Call {@link #see} for
+   * each member first.
+   *
+   * @param leaderSlow whether the leader has a known problem, which delays all requests
+   */
+  @Nullable String doubt(Facts facts, boolean leaderSlow) {
+    long now = facts.window().nowNanos();
+    if (leaderSlow || facts.window().leader().isEmpty()) {
+      explain(now);
+    }
+    Delays delays = new Delays(facts);
+    for (Delay delay : delays.ofCluster().toList()) {
+      if (explainedAt == null || delay.fromNanos() - explainedAt > Thresholds.FRESH_NANOS) {
+        Series next = new Series(delay, 0, null);
+        unexplained = unexplained == null ? next : unexplained.and(next);
+      }
+    }
+    if (unexplained != null && unexplained.lasts(now)) {
+      return "%s for an unknown reason, so the cluster must stay healthy for %s"
+          .formatted(unexplained.latest.text(), unexplained.quiet());
+    }
+    return delays.hidden()
+        ? "etcd-probe is short of CPU, so it could miss a member's pauses"
+        : null;
+  }
+}
