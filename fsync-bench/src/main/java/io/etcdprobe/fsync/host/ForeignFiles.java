@@ -82,9 +82,14 @@ public final class ForeignFiles {
   }
 
   private static PinnedPath pin(Path directory, boolean onlyRoot) throws IOException {
-    return ROOT
-        ? walk(directory.toAbsolutePath(), onlyRoot, MAX_LINKS)
-        : new PinnedPath(directory, true);
+    try {
+      return ROOT
+          ? walk(directory.toAbsolutePath(), onlyRoot, MAX_LINKS)
+          : new PinnedPath(directory, true);
+    } catch (NoSuchFileException missing) {
+      // Its own path leads through a descriptor.
+      throw new NoSuchFileException(directory.toString());
+    }
   }
 
   private static PinnedPath walk(Path directory, boolean onlyRoot, int links) throws IOException {

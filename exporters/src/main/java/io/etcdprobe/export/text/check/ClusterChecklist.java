@@ -175,7 +175,9 @@ public record ClusterChecklist(WatchReport watch) {
   private String apiServers() {
     List<ApiServer> servers = watch.cluster().apiServers();
     // Their keys also expire while etcd refuses writes.
-    return servers == null || servers.stream().noneMatch(ApiServer::alive)
+    return servers == null
+            || (servers.stream().noneMatch(ApiServer::alive)
+                && watch.findings().stream().anyMatch(found -> found.cause() == Cause.ALARM))
         ? ""
         : ", " + Plural.of(servers.stream().filter(ApiServer::alive).count(), "API server");
   }
