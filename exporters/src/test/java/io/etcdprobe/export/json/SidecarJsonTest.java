@@ -70,7 +70,7 @@ class SidecarJsonTest {
     assertThat(status.at("/findings/0/reason/waited_ns/io-limit").asLong())
         .isEqualTo(4_500_000_000L);
     assertThat(Json.mapper().treeToValue(status, WatchReport.class).findings())
-        .isEqualTo(watch.findings());
+        .isEqualTo(watch.findings().stream().map(each -> each.withAdvice(List.of())).toList());
   }
 
   @Test
