@@ -234,7 +234,7 @@ class CheckIT {
   /** The README tells users both halves of this. */
   @Concurrent
   @Test
-  void triggersTheAlarmOfAMemberAboveItsQuotaOnlyWithTestWrites() throws Exception {
+  void reportsAMemberAboveItsQuotaWithoutTriggeringTheAlarm() throws Exception {
     try (EtcdCluster cluster = new EtcdCluster(scratch, 1)) {
       EtcdMember member = cluster.member(0);
       member.put("large", new byte[500_000]);
@@ -244,13 +244,10 @@ class CheckIT {
       EtcdMember.awaitHealthy(member.url());
       String endpoints = "--endpoints=" + member.url();
 
-      assertThat(ProbeProcess.inside("check", endpoints, "--duration=5s", "--no-writes").text())
+      assertThat(ProbeProcess.inside("check", endpoints, "--duration=5s").text())
           .contains("quota")
           .doesNotStartWith("OK");
       assertThat(member.ctl("alarm", "list")).doesNotContain("NOSPACE");
-
-      ProbeProcess.inside("check", endpoints, "--duration=5s");
-      assertThat(member.ctl("alarm", "list")).contains("NOSPACE");
     }
   }
 
