@@ -2,7 +2,7 @@
 # Source it after lib.sh. The functions act on the StatefulSet in $namespace.
 
 examples=$root/examples/kubernetes/statefulset
-faults=(slow-volume cpu-limit oom-kill removed-member pending-pod nospace)
+faults=(slow-volume cpu-limit oom-kill removed-member pending-pod cut-off nospace)
 certificates=/opt/bitnami/etcd/certs/client
 password=correct-horse-battery
 client_home=$state/client
@@ -323,6 +323,14 @@ removed-member() {
 pending-pod() {
   set_resources --requests=cpu=64
   retry 120 "etcd-2 to be pending" pod_has etcd-2 '.status.conditions[*].reason' Unschedulable
+}
+
+# The node's network plugin ignores NetworkPolicies, so this drops what one would drop.
+cut-off() {
+  local pid chain
+  pid=$(for pid in $(node exec pgrep -x etcd); do node exec grep -qzx HOSTNAME=etcd-2 "/proc/$pid/environ" && echo "$pid"; done | tail -n 1) || true
+  for chain in INPUT OUTPUT; do node exec nsenter --net --target "$pid" iptables -A $chain -p tcp --dport 2380 -j DROP; done
+  sleep 15
 }
 
 nospace() {

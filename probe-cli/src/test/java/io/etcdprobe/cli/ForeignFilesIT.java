@@ -2,8 +2,11 @@ package io.etcdprobe.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.etcdprobe.cli.common.OutputFile;
+import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.fsync.host.ForeignFiles;
 import io.etcdprobe.fsync.host.ProcessOwner;
 import io.etcdprobe.logs.local.LogTail;
@@ -13,11 +16,13 @@ import io.etcdprobe.watch.history.HistoryFiles;
 import io.etcdprobe.watch.history.HistoryStore;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,10 +52,21 @@ class ForeignFilesIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"rw-------, true", "rw-r--r--, false"})
-  void readsTheLogOfAProcessOnlyIfItsUserMay(String mode, boolean refused) throws Exception {
-    Require.programs("setpriv");
+  @CsvSource({
+    "rw-------, , true",
+    "rw-r--r--, , false",
+    "rw-r--r--, u:1234:-, true",
+    "rw-r--r--, g:1234:-, true",
+    "rw-------, u:1234:r, false"
+  })
+  void readsTheLogOfAProcessOnlyIfItsUserMay(String mode, @Nullable String acl, boolean refused)
+      throws Exception {
+    Require.programs("setpriv", "setfacl");
     Path log = set(Files.writeString(directory.resolve("log"), "marker\n"), 0, mode);
+    if (acl != null) {
+      assertThat(new ProcessBuilder("setfacl", "-m", acl, log.toString()).start().waitFor())
+          .isZero();
+    }
     Process process =
         new ProcessBuilder("setpriv", "--reuid=" + USER, "--regid=" + USER, "--clear-groups", "cat")
             .redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()))
@@ -105,6 +121,35 @@ class ForeignFilesIT {
     assertThatIOException().isThrownBy(() -> ForeignFiles.requireOwn(given.resolve("new")));
     set(file, 0, "rw-------");
     assertThatIOException().isThrownBy(() -> ForeignFiles.read(file, 10));
+  }
+
+  @Test
+  void createsNoOutputBehindTheLinkOfAnotherUser() throws IOException {
+    Path target = create("private", 0, "rwx------");
+    Path link = Files.createSymbolicLink(directory.resolve("link"), target);
+    Files.setAttribute(link, "unix:uid", USER, LinkOption.NOFOLLOW_LINKS);
+    assertThatThrownBy(() -> OutputFile.create("--output", link.resolve("result.json")))
+        .isInstanceOf(UsageException.class);
+    assertThat(target).isEmptyDirectory();
+  }
+
+  @Test
+  void namesAnUnreadableSubdirectoryAndExplainsTheRest() throws Exception {
+    Require.programs("setpriv");
+    Path logs = create("logs", 0, "rwx------");
+    create("logs/closed", USER, "rwx------");
+    Files.writeString(
+        logs.resolve("m1.log"),
+        "2026-01-01 00:00:00.000000 W | wal: sync duration of 5.1s, expected less than 1s\n");
+    ProbeProcess.Result result =
+        ProbeProcess.start(
+                directory,
+                List.of("setpriv", "--bounding-set=-dac_override,-dac_read_search"),
+                "explain",
+                logs.toString())
+            .await();
+    assertThat(result.status()).isOne();
+    assertThat(result.out()).contains("closed");
   }
 
   @Test

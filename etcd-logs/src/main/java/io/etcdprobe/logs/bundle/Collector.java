@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -82,7 +83,8 @@ public record Collector(Bundle bundle) {
       bundle.missing("history", directory + " is empty");
     } else if (skipped > 0) {
       bundle.missing(
-          skipped + " of the history's files", "they are empty or exceed the size limit");
+          skipped + " of the history's files",
+          "they are empty, too large, unreadable or not trusted");
     }
     files.forEach((name, content) -> {
       if (content.length > 0) {
@@ -91,7 +93,7 @@ public record Collector(Bundle bundle) {
     });
   }
 
-  /** Reads the newest files first. A file beyond the size limit has no content. */
+  /** Reads the newest files first. A file that is refused or too large has no content. */
   private static SortedMap<String, byte[]> read(Path directory) throws IOException {
     SortedMap<String, byte[]> files = new TreeMap<>();
     int[] left = {MAX_RECORD_BYTES, MAX_TRACE_BYTES};
@@ -108,6 +110,8 @@ public record Collector(Bundle bundle) {
         left[kind] -= fits ? content.length : 0;
       } catch (NoSuchFileException expired) {
         // The sidecar has just deleted it.
+      } catch (IOException refused) {
+        files.put(name, new byte[0]);
       }
     }
     return files;
@@ -221,7 +225,8 @@ public record Collector(Bundle bundle) {
           switch (failed.getCause()) {
             case NoSuchFileException file -> file.getFile() + " does not exist";
             case AccessDeniedException _ -> "permission denied. Run with sudo";
-            case null, default -> String.valueOf(failed.getMessage());
+            case null, default ->
+                String.valueOf(Objects.requireNonNullElse(failed.getCause(), failed).getMessage());
           });
     }
     return null;

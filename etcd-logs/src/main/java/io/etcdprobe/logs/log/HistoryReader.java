@@ -34,12 +34,14 @@ import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.AccessMode;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +50,6 @@ import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.commons.io.input.CloseShieldInputStream;
 import org.apache.commons.io.input.ProxyInputStream;
 import org.jspecify.annotations.Nullable;
@@ -205,16 +206,9 @@ public final class HistoryReader {
         return new Listing(path, false, List.of(new InputFile(path, path.toString())), 0);
       }
       Path root = path.toRealPath();
-      List<Path> entries;
-      try (Stream<Path> walk = Files.walk(root, MAX_DIRECTORY_DEPTH)) {
-        entries =
-            walk.filter(each -> !Files.isDirectory(each, NOFOLLOW_LINKS))
-                .limit(MAX_FILES + 1L)
-                .sorted()
-                .toList();
-      } catch (UncheckedIOException failed) {
-        throw failed.getCause();
-      }
+      List<Path> entries = new ArrayList<>();
+      collect(root, MAX_DIRECTORY_DEPTH, entries);
+      Collections.sort(entries);
       if (entries.size() > MAX_FILES) {
         throw new UnsupportedInputException(
             path + " has more than " + MAX_FILES + " files. Pass the directory with etcd's logs.");
@@ -223,10 +217,31 @@ public final class HistoryReader {
           path,
           true,
           entries.stream()
-              .filter(each -> Files.isRegularFile(each, NOFOLLOW_LINKS))
+              .filter(each -> Files.isRegularFile(each, NOFOLLOW_LINKS) || inaccessible(each))
               .map(each -> new InputFile(each, root.relativize(each).toString()))
               .toList(),
           entries.stream().filter(each -> leadsOut(each, root)).count());
+    }
+
+    /** Adds a tree's files. A subdirectory that cannot be listed counts as an unreadable file. */
+    private static void collect(Path directory, int depth, List<Path> entries) throws IOException {
+      try (DirectoryStream<Path> children = Files.newDirectoryStream(directory)) {
+        for (Path child : children) {
+          if (entries.size() > MAX_FILES) {
+            return;
+          } else if (!Files.isDirectory(child, NOFOLLOW_LINKS) || inaccessible(child)) {
+            entries.add(child);
+          } else if (depth > 1) {
+            collect(child, depth - 1, entries);
+          }
+        }
+      } catch (DirectoryIteratorException failed) {
+        throw failed.getCause();
+      }
+    }
+
+    private static boolean inaccessible(Path entry) {
+      return !Files.isSymbolicLink(entry) && !Files.isReadable(entry);
     }
 
     /**
@@ -549,6 +564,10 @@ public final class HistoryReader {
    * @throws UnsupportedInputException if the logs are from several clusters
    */
   public Explanation explain(String toolVersion) {
+    return explain(toolVersion, true);
+  }
+
+  Explanation explain(String toolVersion, boolean causes) {
     if (client != null && sources.stream().noneMatch(SourceFacts::useful)) {
       sources.add(client);
     }
@@ -614,7 +633,7 @@ public final class HistoryReader {
     boolean excerpt = working != Working.SHOWN && nanos(summaries) < EXCERPT_NANOS;
     List<Event> controlPlane = logs.controlPlane().events(members);
     List<Incident> incidents =
-        new IncidentJudge(timing, excerpt)
+        new IncidentJudge(timing, excerpt, causes)
                 .judge(
                     named,
                     MemberCoverage.withUnknown(members, named.events()),

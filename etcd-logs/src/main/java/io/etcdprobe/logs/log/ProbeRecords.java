@@ -2,6 +2,7 @@ package io.etcdprobe.logs.log;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.etcdprobe.core.common.json.Json;
+import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.Event.Origin;
@@ -226,7 +227,7 @@ final class ProbeRecords {
     seen(member, at);
     harm(finding, at);
     String load = OneLine.cut(load(finding.path("culprit").path("contributors")), QUOTED);
-    String quote = load.isEmpty() ? null : "load from " + load;
+    String quote = load.isEmpty() ? reason(finding.path("reason")) : "load from " + load;
     add(
         EventType.WARNED_OF,
         member,
@@ -274,6 +275,16 @@ final class ProbeRecords {
                   new Harm(kind, through, found.since(), Instant.EPOCH.plusNanos(at))));
     } catch (IOException ofAnotherVersion) {
       // The finding is still a warning.
+    }
+  }
+
+  private static @Nullable String reason(JsonNode reason) {
+    try {
+      return reason.isObject()
+          ? OneLine.brief(Json.mapper().treeToValue(reason, StallReason.class).text("etcd"))
+          : null;
+    } catch (IOException ofAnotherVersion) {
+      return null;
     }
   }
 

@@ -35,13 +35,17 @@ final class Answer {
   }
 
   static Explanation explained(List<Path> files) throws IOException {
+    return read(files).explain("test");
+  }
+
+  static HistoryReader read(List<Path> files) throws IOException {
     HistoryReader reader = reader();
     for (Path file : files) {
       try (InputStream in = Files.newInputStream(file)) {
         reader.read(in, String.valueOf(file.getFileName()));
       }
     }
-    return reader.explain("test");
+    return reader;
   }
 
   /** Returns the summary for a single log named {@code m1.log}. */

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.explain.Explanation;
-import io.etcdprobe.testing.RecordBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,14 +49,7 @@ class ReportedIncidentsTest {
     assertThat(Answer.of(lines))
         .isEqualTo(Files.readString(directory.resolve("answer.txt")).strip());
     Explanation full = Answer.explained(lines);
-    Explanation bare =
-        RecordBuilder.from(full)
-            .with(
-                "incidents",
-                full.incidents().stream()
-                    .map(each -> RecordBuilder.from(each).with("suspects", List.of()).build())
-                    .toList())
-            .build();
+    Explanation bare = Answer.read(lines).explain("test", false);
     assertThat(bare.verdict() == Status.OK)
         .as("OK without any cause")
         .isEqualTo(full.verdict() == Status.OK);

@@ -4,7 +4,7 @@ import io.etcdprobe.core.attribution.host.Place;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.WaitDetail;
-import io.etcdprobe.core.common.text.OneLine;
+import io.etcdprobe.core.common.text.Step;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -79,7 +79,7 @@ public record WaitText(StallReason reason) {
             ? "container " + place.container()
             : place.pod() != null
                 ? "pod " + place.pod()
-                : place.unit() != null ? OneLine.brief(place.unit()) : "the cgroup " + group;
+                : place.unit() != null ? Step.name(place.unit()) : "the cgroup " + Step.name(group);
     return "The limit is set on " + owner;
   }
 }

@@ -81,6 +81,15 @@ public final class ForeignFiles {
     }
   }
 
+  /** Fails for root if a path leads through a link that another user made. */
+  public static void requireOwnLinks(Path path) throws IOException {
+    for (Path at = path; ROOT && at != null; at = at.getParent()) {
+      if (Files.isSymbolicLink(at) && Inode.of(at, LinkOption.NOFOLLOW_LINKS).uid() != 0) {
+        throw new IOException(at + " is another user's link, which root does not follow");
+      }
+    }
+  }
+
   private static PinnedPath pin(Path directory, boolean onlyRoot) throws IOException {
     try {
       return ROOT

@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 
-/** The type, permissions and owner of a file (inode(7)). */
-record Inode(int mode, long uid, long gid) {
+/** The type, permissions and owner of a file (inode(7)), and where they were read. */
+record Inode(int mode, long uid, long gid, Path path) {
 
   private static final int TYPE = 0170000;
 
@@ -17,7 +17,8 @@ record Inode(int mode, long uid, long gid) {
     return new Inode(
         (int) Objects.requireNonNull(read.get("mode")),
         Integer.toUnsignedLong((int) Objects.requireNonNull(read.get("uid"))),
-        Integer.toUnsignedLong((int) Objects.requireNonNull(read.get("gid"))));
+        Integer.toUnsignedLong((int) Objects.requireNonNull(read.get("gid"))),
+        path);
   }
 
   boolean link() {

@@ -1,6 +1,7 @@
 package io.etcdprobe.fsync.host;
 
 import io.etcdprobe.fsync.host.facts.SmallFile;
+import io.etcdprobe.fsync.posix.Acl;
 import io.etcdprobe.fsync.posix.PosixDirectory;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,12 +15,13 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 
 /**
  * Identifies the user that a process runs as. Any user can start a process named etcd. So
  * etcd-probe accesses a file or directory of such a process only if its user has access too. The
- * checks use mode bits and ignore ACLs.
+ * checks use mode bits and POSIX ACLs.
  *
  * @param uid the real user ID, or -1 if it is unknown
  * @param groups the real and the supplementary group IDs
@@ -153,7 +155,11 @@ public record ProcessOwner(long uid, Set<Long> groups, boolean superuser) {
   }
 
   private boolean may(Inode inode, int access) {
-    int shift = inode.uid() == uid ? 6 : groups.contains(inode.gid()) ? 3 : 0;
-    return superuser || ((inode.mode() >> shift) & access) == access;
+    if (superuser || inode.uid() == uid) {
+      return superuser || ((inode.mode() >> 6) & access) == access;
+    }
+    Optional<Boolean> listed = new Acl(inode.path()).grants(uid, groups, inode.gid(), access);
+    int shift = listed.isPresent() || groups.contains(inode.gid()) ? 3 : 0;
+    return listed.orElse(true) && ((inode.mode() >> shift) & access) == access;
   }
 }

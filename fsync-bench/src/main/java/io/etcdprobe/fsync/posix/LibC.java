@@ -57,6 +57,7 @@ final class LibC {
   static final Function FLOCK = new Function("flock");
   static final Function STATVFS = new Function("statvfs");
   static final Function FSTATVFS = new Function("fstatvfs");
+  static final Function GETXATTR = new Function("getxattr");
   static final Function PRCTL = new Function("prctl");
   static final Function ISATTY = new Function("isatty");
   static final Function IOCTL = new Function("ioctl");

@@ -370,8 +370,12 @@ public final class CanStopCommand extends ProbeCommand {
         access.checkConnection(target, sources, probe.watch()::source);
       }
       access.announce(target);
-      if (duration.isPositive() && Terminal.STDERR.interactive()) {
-        environment().err().println("Watching for pauses, for up to " + LatencyText.span(duration));
+      if (duration.isPositive()
+          && purpose().kind() != StopPurpose.Kind.DEFRAG
+          && Terminal.STDERR.interactive()) {
+        environment()
+            .err()
+            .println("Watching for pauses. A yes takes about " + LatencyText.span(duration) + ".");
       }
       installation = probe.installation();
       HistoryOption.Found past = reading.await(environment().now());
@@ -388,17 +392,18 @@ public final class CanStopCommand extends ProbeCommand {
   }
 
   /**
-   * Returns a consumer that prints each answer to standard error. It skips an answer that is the
-   * same as the previous one.
+   * Returns a consumer that prints each answer to standard error. It skips an answer that differs
+   * from the previous one only in its durations.
    */
   private Consumer<StopAnswer> progress() {
     StringBuilder last = new StringBuilder();
     return answer -> {
       String line = StopText.line(answer);
-      if (!line.contentEquals(last)) {
+      String gist = line.replaceAll("\\b[\\d.]+m?s\\b", "");
+      if (!gist.contentEquals(last)) {
         environment().err().println("waiting: " + line);
         last.setLength(0);
-        last.append(line);
+        last.append(gist);
       }
     };
   }

@@ -1,5 +1,6 @@
 package io.etcdprobe.cli.common;
 
+import io.etcdprobe.fsync.host.ForeignFiles;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
@@ -42,6 +43,7 @@ public final class OutputFile implements AutoCloseable {
       throw new UsageException(option + " needs a file name. To print JSON, use --format json.");
     }
     try {
+      ForeignFiles.requireOwnLinks(path);
       return new OutputFile(
           path,
           Channels.newOutputStream(

@@ -161,10 +161,14 @@ public interface Reports {
     /** The maximum age of a usable report. A sidecar produces a report every one or two seconds. */
     private static final Duration MAX_REPORT_AGE = Duration.ofSeconds(5);
 
+    /** Keeps one slow response from ending a long wait. */
+    private static final int RETRIES = 3;
+
     private final String address;
     private final AccessOptions access;
     private final Supplier<List<Finding>> others;
     private String member = "";
+    private boolean answered;
 
     /**
      * Provides the reports of the sidecar at the given address.
@@ -180,12 +184,25 @@ public interface Reports {
 
     @Override
     public WatchReport next() throws UsageException, ProbeException, InterruptedException {
-      SidecarVerdict latest = SidecarAddress.ask(address, access, MAX_REPORT_AGE, true);
+      SidecarVerdict latest = ask(answered ? RETRIES : 0);
+      answered = true;
       member = latest.member();
       return latest
           .watch()
           .withFindings(
               Stream.concat(latest.watch().findings().stream(), others.get().stream()).toList());
+    }
+
+    private SidecarVerdict ask(int retries)
+        throws UsageException, ProbeException, InterruptedException {
+      try {
+        return SidecarAddress.ask(address, access, MAX_REPORT_AGE, true);
+      } catch (ProbeException failed) {
+        if (retries == 0) {
+          throw failed;
+        }
+        return ask(retries - 1);
+      }
     }
 
     @Override

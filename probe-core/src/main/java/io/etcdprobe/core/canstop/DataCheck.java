@@ -29,7 +29,7 @@ final class DataCheck {
       return List.of(
           StopReason.no(
               "the data of " + names + " differs from that of the majority",
-              Step.of("Replace " + names + " first.")));
+              Step.of("Replace " + Step.name(names) + " first.")));
     }
     if (cluster.members().stream().anyMatch(each -> !each.differsFrom().isEmpty())) {
       return List.of(

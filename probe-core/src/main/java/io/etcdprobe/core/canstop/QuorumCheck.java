@@ -17,9 +17,6 @@ import java.util.stream.Collectors;
  */
 final class QuorumCheck {
 
-  static final Step WAIT =
-      Step.of("Use --wait 5m instead of asking again, because a new run may miss the problem.");
-
   private final ClusterAvailability cluster;
   private final MemberAvailability member;
   private final StopPurpose purpose;
@@ -121,7 +118,9 @@ final class QuorumCheck {
   private StopReason unsteady() {
     List<MemberAvailability> slow = where(others, voter -> voter.votes() && !voter.keepsUp());
     return StopReason.no(
-        "writes would depend on " + impairments(slow), Step.check("See why", names(slow)), WAIT);
+        "writes would depend on " + impairments(slow),
+        Step.check("See why", names(slow)),
+        StopReason.WAIT);
   }
 
   private List<StopReason> defragmented() {
@@ -147,12 +146,11 @@ final class QuorumCheck {
             stale(
                 where(voters, MemberAvailability::votes),
                 purpose.rolling() ? serving(voters) : needed));
-    if (serving(others) < needed) {
+    List<MemberAvailability> able = where(others, MemberAvailability::keepsUp);
+    if (able.size() < needed) {
       reasons.add(
           StopReason.note(
-              (serving(others) == 0
-                      ? "no other member"
-                      : "only " + names(where(others, MemberAvailability::votes)))
+              (able.isEmpty() ? "no other member" : "only " + names(able))
                   + " serves requests meanwhile",
               Step.of("Defragment at a quiet time.")));
     }

@@ -84,7 +84,7 @@ public final class StopJudge {
   private static StopAnswer doubted(
       StopAnswer answer, ClusterAvailability cluster, MemberAvailability member) {
     return cluster.doubt() != null && member.votes() && answer.purpose() != StopPurpose.Kind.DEFRAG
-        ? answer.with(StopReason.unknown(cluster.doubt(), QuorumCheck.WAIT))
+        ? answer.with(StopReason.unknown(cluster.doubt(), StopReason.WAIT))
         : answer;
   }
 
@@ -113,7 +113,7 @@ public final class StopJudge {
               "it is the leader",
               Step.of(
                   "To move the leadership to "
-                      + successor.member().name()
+                      + Step.name(successor.member().name())
                       + " before the stop, add --move-leader."
                       + (successor.reason().isEmpty()
                           ? ""

@@ -12,6 +12,10 @@ import java.util.List;
  */
 public record StopReason(StopVerdict verdict, String text, List<Step> advice) {
 
+  /** The step after a problem that comes and goes. */
+  public static final Step WAIT =
+      Step.of("Use --wait 5m instead of asking again, because a new run may miss the problem.");
+
   public StopReason {
     advice = List.copyOf(advice);
   }

@@ -188,7 +188,9 @@ final class VersionCheck {
             StopReason.note(
                 "old keys in the v2 store would keep 3.6 from starting, and no v2 API shows them",
                 Step.run(
-                    "Check once " + member.name() + " is stopped, with the etcdutl of 3.5",
+                    "Check once "
+                        + Step.name(member.name())
+                        + " is stopped, with the etcdutl of 3.5",
                     check)));
   }
 }

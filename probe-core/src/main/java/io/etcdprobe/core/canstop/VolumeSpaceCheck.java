@@ -42,7 +42,10 @@ final class VolumeSpaceCheck {
           member.service().state() == ServingState.DOWN
               ? List.of()
               : List.of(
-                  Step.of("To check it, run this command with sudo on " + member.name() + "."));
+                  Step.of(
+                      "To check it, run this command with sudo on "
+                          + Step.name(member.name())
+                          + "."));
       // The free space is unknown. This matters only if a defragmentation has to copy a large
       // database. Otherwise, the member needs room for about one WAL segment, and a running member
       // normally has that.

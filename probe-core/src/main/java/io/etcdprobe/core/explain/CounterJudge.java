@@ -81,7 +81,8 @@ public final class CounterJudge {
               .anyMatch(other -> other != null && other.compareTo(uptime.plus(TOGETHER)) > 0)) {
         problems.add(new CountedProblem(Kind.LATE_START, null, 1, false, member));
       }
-      slowReads(member, plannedChanges(member, totals, members), period).ifPresent(problems::add);
+      slowReads(member, totals, plannedChanges(member, totals, members), period)
+          .ifPresent(problems::add);
       long failed = count(member.failedRequests());
       if (failed > 0) {
         // Never called recurring, because one outage of a busy cluster fails thousands of requests.
@@ -134,16 +135,30 @@ public final class CounterJudge {
 
   /** Finds the waits for the leader that slowed several requests, and no planned change caused. */
   private static Optional<CountedProblem> slowReads(
-      ProcessTotals member, long planned, LookbackPeriod period) {
-    long waits = Math.min(count(member.slowReads()), count(member.slowApplies()) / FAILURES);
-    return waits <= planned
+      ProcessTotals member, List<ProcessTotals> all, long planned, LookbackPeriod period) {
+    long waits =
+        Math.min(count(member.slowReads()), count(member.slowApplies()) / FAILURES) - planned;
+    if (all.size() > 1) {
+      // If all members waited, only a change of the leader excuses it. A follower's restart does
+      // not.
+      waits =
+          Math.max(
+              waits,
+              all.stream()
+                  .mapToLong(each ->
+                      Math.min(count(each.slowReads()), count(each.slowApplies()))
+                          - Math.max(0, count(each.leaderChanges()) - 1))
+                  .min()
+                  .orElse(0));
+    }
+    return waits <= 0
         ? Optional.empty()
         : Optional.of(
             new CountedProblem(
                 Kind.SLOW_READS,
                 null,
                 count(member.slowReads()),
-                recent(waits - planned, member, period),
+                recent(waits, member, period),
                 member));
   }
 

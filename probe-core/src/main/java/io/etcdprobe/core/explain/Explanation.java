@@ -318,7 +318,7 @@ public record Explanation(
     String names = WordList.of(others.stream().map(UnreadMember::name).toList());
     return List.of(
         Step.of(
-            (names.isEmpty() ? "" : "Add the logs of " + names + ". ")
+            (names.isEmpty() ? "" : "Add the logs of " + Step.name(names) + ". ")
                 + "Logs do not show fsync delays under 1s. Add the metrics of all members."));
   }
 
@@ -328,7 +328,8 @@ public record Explanation(
    * other errors.
    */
   private static List<Step> connection(String log, ClientLogError client) {
-    Step error = Step.of("In %s:%d, %s.".formatted(log, client.line(), client.text()));
+    Step error =
+        Step.of("A client could not connect (see %s:%d).".formatted(Step.name(log), client.line()));
     return client.ofConnection() ? Step.concat(List.of(error), client.advice()) : List.of();
   }
 

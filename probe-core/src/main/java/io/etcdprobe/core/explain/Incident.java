@@ -330,7 +330,7 @@ public record Incident(
         String client =
             "%s is a client or a peer; the log does not say which. If it is a client, %s. If it is a peer:"
                 .formatted(
-                    member,
+                    Step.name(member),
                     cause == Cause.ONE_SIDED_TLS
                         ? "change its endpoint to https://, and leave etcd as it is"
                         : "replace its client certificate, not etcd's");

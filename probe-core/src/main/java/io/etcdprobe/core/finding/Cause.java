@@ -525,7 +525,7 @@ public enum Cause implements Keyed {
    * Returns the steps with a member's name in place of each {@code %}, in texts and as the node.
    */
   public static List<Step> forMember(List<Step> templates, String member) {
-    String name = member.equals(Finding.CLUSTER) ? Step.EACH_MEMBER : member;
+    String name = member.equals(Finding.CLUSTER) ? Step.EACH_MEMBER : Step.name(member);
     return templates.stream()
         .map(step -> step.withText(step.text().replace("%", name)))
         .map(step -> "%".equals(step.node()) ? step.on(name) : step)

@@ -6,6 +6,7 @@ import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.text.OneLine;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,14 +75,23 @@ public record Contributor(
    * jobs/nightly-1)}.
    */
   public String name() {
+    return name(OneLine::brief);
+  }
+
+  /** Returns the same, with a function that makes each part safe, such as {@code Step::name}. */
+  public String name(UnaryOperator<String> safe) {
     String place =
         pod != null
-            ? (container == null ? "" : "container " + container + " of ") + "pod " + pod
-            : container != null ? "container " + container : unit == null ? "" : unit;
+            ? (container == null ? "" : "container " + safe.apply(container) + " of ")
+                + "pod "
+                + safe.apply(pod)
+            : container != null
+                ? "container " + safe.apply(container)
+                : unit == null ? "" : safe.apply(unit);
     if (process == null) {
       return place.isEmpty() ? "an unknown process" : OneLine.brief(place);
     }
-    return OneLine.brief(process) + (place.isEmpty() ? "" : " (" + OneLine.brief(place) + ")");
+    return safe.apply(process) + (place.isEmpty() ? "" : " (" + OneLine.brief(place) + ")");
   }
 
   /** Returns the amount of load with its unit, such as {@code 31 MB/s} or {@code 1.9 CPUs}. */

@@ -28,6 +28,7 @@ import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the report of {@code top} from one member, and the load from all given members. */
@@ -92,7 +93,7 @@ public final class TopReader implements AutoCloseable {
         boolean alarm =
             status != null
                 && status.errors().stream().anyMatch(error -> error.contains(Alarm.NOSPACE));
-        SpaceAdvice advice = new SpaceAdvice(space, alarm, false);
+        SpaceAdvice advice = new SpaceAdvice(space, alarm, false, largestQuota(after));
         return new TopReport(
             tool,
             Instant.now(),
@@ -105,6 +106,16 @@ public final class TopReader implements AutoCloseable {
             prefix.isEmpty() && advice.needed() ? advice.steps(stored) : List.of());
       }
     }
+  }
+
+  private static long largestQuota(Map<URI, ReadResult<MetricsReading>> pages) {
+    return (long)
+        pages.values().stream()
+            .flatMap(page -> Stream.ofNullable(page.answer()))
+            .mapToDouble(MetricsReading::quotaBytes)
+            .filter(Double::isFinite)
+            .max()
+            .orElse(0);
   }
 
   private static <T> T require(ReadResult<T> result) throws ProbeException {

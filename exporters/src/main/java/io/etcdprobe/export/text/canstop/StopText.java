@@ -18,12 +18,15 @@ public final class StopText {
 
   private StopText() {}
 
-  /** Returns the verdict, its reasons and their advice on one line, for logs. */
+  /** Returns the verdict, its reasons and their advice on one line, for the log of a wait. */
   public static String line(StopAnswer answer) {
     return OneLine.of(
         StepText.line(
             answer.verdict().key() + headline(answer),
-            advice(answer).flatMap(List::stream).toList()));
+            advice(answer)
+                .flatMap(List::stream)
+                .filter(step -> !step.equals(StopReason.WAIT))
+                .toList()));
   }
 
   /** Returns the reasons that determine the verdict, without their advice. */

@@ -103,7 +103,8 @@ public record PastText(CheckReport present) {
     if (report.status() == present.status()) {
       return report;
     }
-    String unknown = present.status() == Status.OK ? "" : ". The present is unknown";
+    String unknown =
+        present.status() == Status.OK ? "" : ". The present is unknown: " + present.headline();
     if (!warns && !past.risks().isEmpty()) {
       Risk risk = past.risks().getFirst();
       List<Step> next = HistoryText.next(risk, risk.member().equals(local));

@@ -222,7 +222,7 @@ record IncidentText(
         ? List.of(
             Step.of(
                 "Start %s first, to restore the quorum."
-                    .formatted(layout.name(WordList.of(outage.out())))))
+                    .formatted(Step.name(layout.name(WordList.of(outage.out()))))))
         : List.of();
   }
 

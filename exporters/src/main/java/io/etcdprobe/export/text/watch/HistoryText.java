@@ -216,7 +216,7 @@ public final class HistoryText {
       steps.add(
           Step.of(
               "Look for a job at that time on "
-                  + risk.member()
+                  + Step.name(risk.member())
                   + " or its storage, such as a backup."));
     }
     steps.addAll(
@@ -241,7 +241,7 @@ public final class HistoryText {
           Step.of(
               "Limit %s, or move it to another %s."
                   .formatted(
-                      finding.contributors().getFirst().name(),
+                      finding.contributors().getFirst().name(Step::name),
                       Resource.of(finding) == Resource.DISK ? "disk" : "node")));
     }
     String owner = reason == null ? "" : new WaitText(reason).limitOwner();

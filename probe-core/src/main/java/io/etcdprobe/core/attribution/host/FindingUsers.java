@@ -8,7 +8,6 @@ import io.etcdprobe.core.attribution.host.Totals.Span;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.common.text.HostCommand;
-import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Contributor;
 import io.etcdprobe.core.finding.Contributor.Use;
@@ -243,7 +242,7 @@ public final class FindingUsers {
     if (source.pid() != null && source.pid() > 1) {
       return List.of(
           Step.run(
-                  "If %s can wait, pause it (-CONT resumes it)".formatted(source.name()),
+                  "If %s can wait, pause it (-CONT resumes it)".formatted(source.name(Step::name)),
                   HostCommand.PAUSE_PROCESS)
               .value(source.pid().toString())
               .on(member));
@@ -253,7 +252,7 @@ public final class FindingUsers {
         ? List.of()
         : List.of(
             Step.run(
-                    "If pod " + OneLine.brief(pod) + " can be interrupted, delete it",
+                    "If pod " + Step.name(pod) + " can be interrupted, delete it",
                     HostCommand.DELETE_POD)
                 .value(pod.substring(0, slash))
                 .value(pod.substring(slash + 1)));
@@ -267,7 +266,8 @@ public final class FindingUsers {
     }
     Contributor first = contributors.getFirst();
     if ("etcd".equals(first.process())) {
-      return Step.of("The load comes from " + first.name() + ", so reduce its clients' requests.");
+      return Step.of(
+          "The load comes from " + first.name(Step::name) + ", so reduce its clients' requests.");
     }
     String text =
         switch (first.use()) {
@@ -276,7 +276,7 @@ public final class FindingUsers {
           case DISK_WRITES, DISK_READS, IMAGE_PULL, CONTAINER_REMOVAL ->
               "On %s, reduce the disk I/O of %s, or give etcd its own disk.";
         };
-    return Step.of(text.formatted(member, first.name()));
+    return Step.of(text.formatted(member, first.name(Step::name)));
   }
 
   /**

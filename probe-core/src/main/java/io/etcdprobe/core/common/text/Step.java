@@ -5,6 +5,7 @@ import io.etcdprobe.core.common.json.Keyed;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +61,19 @@ public record Step(
 
   private static final Pattern WORD = Pattern.compile("'([^']*)'|;|[^ ;]+");
 
+  /** Matches the phrases that stand in place of a name, such as "the other members". */
+  private static final Pattern PLACES =
+      Pattern.compile(
+          "(an?|another|each|that|the|this) (other |etcd |control-plane |member's"
+              + " )?(members?|node|machine|leader|peer)");
+
+  /** Matches one name, or a list such as "m1, m2 and m3". */
+  private static final Pattern NAMES =
+      Pattern.compile(
+          "NAME(?:(?:, | and )NAME){0,15}".replace("NAME", "[\\p{L}\\d_.:/@%+=\\[\\]-]{1,253}"));
+
   public Step {
+    node = node == null ? null : name(node);
     command = List.copyOf(command);
   }
 
@@ -130,9 +143,16 @@ public record Step(
     return of(text).as(Action.RENEW_CERTIFICATES).on(node);
   }
 
-  /** Returns a member's name for use in a step, unless it could read as an instruction. */
-  public static String name(String member) {
-    return member.matches("[\\w.:\\[\\]-]{1,253}") ? member : "that member";
+  /**
+   * Returns an untrusted name, or a list of names, for use in a step's text. It is cut off where it
+   * stops looking like one, so that it cannot add an instruction of its own.
+   */
+  public static String name(String untrusted) {
+    Matcher names = NAMES.matcher(untrusted);
+    if (untrusted.isEmpty() || PLACES.matcher(untrusted).matches() || names.matches()) {
+      return untrusted;
+    }
+    return (names.lookingAt() ? names.group() : "") + "...";
   }
 
   /** Returns the steps of both lists, in order. */

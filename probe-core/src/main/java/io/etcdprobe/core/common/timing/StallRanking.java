@@ -1,6 +1,7 @@
 package io.etcdprobe.core.common.timing;
 
 import io.etcdprobe.core.common.latency.ValueText;
+import io.etcdprobe.core.common.text.Step;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -42,7 +43,7 @@ public record StallRanking(Map<String, Long> stallNanos, long heartbeatNanos) {
         candidates.stream()
             .filter(each -> !best.contains(each))
             .map(name)
-            .map(each -> each + " stalled for " + ValueText.nanos(stall(each)))
+            .map(each -> Step.name(each) + " stalled for " + ValueText.nanos(stall(each)))
             .collect(Collectors.joining(" and "));
     return worse.isEmpty() ? "" : worse + " in the last day";
   }

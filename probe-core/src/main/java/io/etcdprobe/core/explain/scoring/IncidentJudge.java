@@ -67,6 +67,7 @@ public final class IncidentJudge {
 
   private final ElectionTiming timing;
   private final boolean excerpt;
+  private final boolean causes;
 
   /**
    * Creates an instance that finds the incidents of one cluster.
@@ -74,8 +75,10 @@ public final class IncidentJudge {
    * @param timing the cluster's heartbeat interval and election timeout
    * @param excerpt whether the input is only a few log lines about a problem. If so, mild symptoms
    *     also count
+   * @param causes whether to look for causes, which never decide whether there is an incident
    */
-  public IncidentJudge(ElectionTiming timing, boolean excerpt) {
+  public IncidentJudge(ElectionTiming timing, boolean excerpt, boolean causes) {
+    this.causes = causes;
     this.timing = timing;
     this.excerpt = excerpt;
   }
@@ -478,7 +481,7 @@ public final class IncidentJudge {
     if (elections == 0 && evidence.leaderReplaced()) {
       elections = 1;
     }
-    List<Candidate> suspects = new CauseScorer(evidence).suspects();
+    List<Candidate> suspects = causes ? new CauseScorer(evidence).suspects() : List.of();
     List<Event> shown = mostRelevant(course);
     return new Incident(
         span,
@@ -499,7 +502,7 @@ public final class IncidentJudge {
    * restore the cluster.
    */
   private static List<Suspect> downFirst(List<Suspect> suspects, @Nullable LeaderOutage outage) {
-    if (outage == null || !outage.quorumLost()) {
+    if (outage == null || !outage.quorumLost() || suspects.isEmpty()) {
       return suspects;
     }
     List<Suspect> down =

@@ -88,12 +88,12 @@ record Delays(Facts facts) {
         });
   }
 
-  /** Skips the requests up to the first success, which include the time to connect. */
+  /** Skips the requests sent before the first success, which include the time to connect. */
   private Stream<? extends ReadResult<?>> late(
       MemberWindow member, List<? extends ReadResult<?>> results) {
+    ReadResult<?> first = results.stream().filter(ReadResult::ok).findFirst().orElse(null);
     return results.stream()
-        .dropWhile(each -> !each.ok())
-        .skip(1)
+        .filter(each -> first != null && each.startNanos() - first.endNanos() >= 0)
         .filter(each -> each.nanos() >= member.distanceNanos() + limitNanos(member));
   }
 

@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -72,6 +73,7 @@ public final class Probation {
   private @Nullable Long explainedAt;
 
   private @Nullable Long firstAt;
+  private long ledAt;
 
   /**
    * Adds an episode from before the watch. Add them oldest first.
@@ -82,10 +84,14 @@ public final class Probation {
     add(id, new Delay(fromNanos, toNanos, text));
   }
 
-  /** Returns the time since the cluster was first seen with a leader. */
+  /** Returns for how long the cluster has been seen with a leader, without a long gap. */
   Duration watched(ClusterWindow cluster) {
-    if (firstAt == null && cluster.leader().isPresent()) {
-      firstAt = cluster.nowNanos();
+    if (cluster.nowNanos() - ledAt > Thresholds.WINDOW_NANOS) {
+      firstAt = null;
+    }
+    if (cluster.leader().isPresent()) {
+      ledAt = cluster.nowNanos();
+      firstAt = Objects.requireNonNullElse(firstAt, ledAt);
     }
     return Duration.ofNanos(firstAt == null ? 0 : cluster.nowNanos() - firstAt);
   }

@@ -1,6 +1,5 @@
 package io.etcdprobe.core.watch.sidecar;
 
-import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.UnwatchedMember;
 import io.etcdprobe.core.finding.WatchReport;
@@ -16,14 +15,12 @@ import java.util.stream.Stream;
  */
 public record SidecarVerdict(String member, WatchReport watch) {
 
-  /**
-   * Builds each finding's steps from its cause, because whoever runs the sidecar wrote the report.
-   */
+  /** Builds each finding's steps from its cause, because the report is not trusted for steps. */
   public SidecarVerdict {
     watch =
         watch.withFindings(
             watch.findings().stream()
-                .map(each -> each.withAdvice(each.cause().advice(Step.name(each.member()))))
+                .map(each -> each.withAdvice(each.cause().advice(each.member())))
                 .toList());
   }
 

@@ -18,8 +18,10 @@ import org.jspecify.annotations.Nullable;
  * @param space the sizes, or null if they are unknown
  * @param alarm whether NOSPACE is raised
  * @param growing whether the database is forecast to reach its quota
+ * @param largestQuotaBytes the largest quota of any member, which no step may lower; 0 if unknown
  */
-public record SpaceAdvice(@Nullable DatabaseSpace space, boolean alarm, boolean growing) {
+public record SpaceAdvice(
+    @Nullable DatabaseSpace space, boolean alarm, boolean growing, long largestQuotaBytes) {
 
   /** A remedy is enough if it leaves this share of the quota, which is well below the warning. */
   private static final double ENOUGH = Thresholds.QUOTA_RATIO - 0.1;
@@ -40,7 +42,8 @@ public record SpaceAdvice(@Nullable DatabaseSpace space, boolean alarm, boolean 
     return new SpaceAdvice(
         DatabaseSpace.of(evidence),
         Measure.NOSPACE_ALARMS.of(evidence) > 0,
-        Measure.GROWTH_BYTES_PER_SECOND.of(evidence) > 0);
+        Measure.GROWTH_BYTES_PER_SECOND.of(evidence) > 0,
+        (long) Measure.LARGEST_QUOTA_BYTES.of(evidence));
   }
 
   /** Returns whether there is a reason to make room. */
@@ -193,14 +196,16 @@ public record SpaceAdvice(@Nullable DatabaseSpace space, boolean alarm, boolean 
 
   private Step raiseQuota(String opening) {
     long quota = space == null ? 0 : quota(space);
-    if (quota >= MAX_QUOTA) {
+    long wanted =
+        space == null || quota == 0 ? MAX_QUOTA : 2 * quota * Math.max(1, space.bytes() / quota);
+    long raised = Math.max(largestQuotaBytes, Math.min(wanted, MAX_QUOTA));
+    if (raised <= quota) {
       return Step.of("etcd recommends no larger quota, so move data to another cluster.");
     }
     return Step.changeFlags(
         opening + " the quota" + Step.IN_TURN,
         Step.EACH_MEMBER,
-        List.of(
-            "--quota-backend-bytes=" + (quota == 0 ? MAX_QUOTA : Math.min(2 * quota, MAX_QUOTA))));
+        List.of("--quota-backend-bytes=" + raised));
   }
 
   private String andDisarm() {

@@ -110,7 +110,7 @@ final class Story {
 
   /** Returns the incidents, given these events of API servers and controllers. */
   List<Incident> judged(List<Event> controlPlane) {
-    return new IncidentJudge(ElectionTiming.DEFAULT, false)
+    return new IncidentJudge(ElectionTiming.DEFAULT, false, true)
         .judge(eventStore, witnesses, List.of(), controlPlane);
   }
 

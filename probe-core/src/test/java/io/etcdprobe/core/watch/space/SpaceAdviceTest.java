@@ -17,7 +17,7 @@ class SpaceAdviceTest {
   }
 
   private static SpaceAdvice alarm(long file, long inUse) {
-    return new SpaceAdvice(space(file, inUse), true, false);
+    return new SpaceAdvice(space(file, inUse), true, false, 0);
   }
 
   private static StoredData stored(@Nullable String kubernetes, long live, StoredGroup... groups) {
@@ -42,6 +42,18 @@ class SpaceAdviceTest {
     assertThat(text(alarm(100, 65).steps(stored(null, 60))))
         .contains("etcd-probe defrag]")
         .doesNotContain("--compact");
+  }
+
+  @Test
+  void advisesNoQuotaBelowTheDataOrBelowThatOfAnotherMember() {
+    assertThat(alarm(270, 260).stepsWithoutAccess().getLast().command())
+        .containsExactly("--quota-backend-bytes=" + 400 * MB);
+    assertThat(
+            new SpaceAdvice(space(100, 99), true, false, 900 * MB)
+                .stepsWithoutAccess()
+                .getLast()
+                .command())
+        .containsExactly("--quota-backend-bytes=" + 900 * MB);
   }
 
   @Test
@@ -99,7 +111,7 @@ class SpaceAdviceTest {
 
   @Test
   void stopsTheWriterOfAFloodFirst() {
-    SpaceAdvice flood = new SpaceAdvice(space(20, 20), false, true);
+    SpaceAdvice flood = new SpaceAdvice(space(20, 20), false, true, 0);
 
     assertThat(text(flood.steps(stored(null, 19))))
         .startsWith("Find the client that writes")

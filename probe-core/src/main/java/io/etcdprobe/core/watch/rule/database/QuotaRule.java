@@ -75,11 +75,18 @@ public final class QuotaRule implements Rule {
     ClusterWindow cluster = facts.window();
     List<Suspicion> suspicions = new ArrayList<>();
     List<Space> spaces = new ArrayList<>();
+    double largest =
+        cluster.members().stream()
+            .flatMap(member -> Stream.ofNullable(Lookback.last(member.metrics())))
+            .mapToDouble(MetricsReading::quotaBytes)
+            .filter(Double::isFinite)
+            .max()
+            .orElse(0);
     for (MemberWindow member : cluster.members()) {
       MetricsReading metrics = Lookback.fresh(member.metrics(), cluster.nowNanos());
       StatusReading status = metrics == null ? recentStatus(member, cluster) : null;
       if (metrics != null) {
-        Space space = Space.of(metrics);
+        Space space = Space.of(metrics, largest);
         spaces.add(space);
         space(
             member,
@@ -87,8 +94,8 @@ public final class QuotaRule implements Rule {
             QuotaForecast.of(member.sizes(), space.quota()).orElse(null),
             suspicions);
       } else if (status != null) {
-        spaces.add(Space.of(status));
-        space(member, Space.of(status), null, suspicions);
+        spaces.add(Space.of(status, largest));
+        space(member, spaces.getLast(), null, suspicions);
       }
     }
     // NOSPACE returns as long as any member is full, whichever member raised it.
@@ -116,6 +123,7 @@ public final class QuotaRule implements Rule {
       double size,
       double inUse,
       double quota,
+      double largestQuota,
       String sizeSource,
       String inUseSource,
       String quotaSource) {
@@ -126,6 +134,9 @@ public final class QuotaRule implements Rule {
       all.add(new Evidence(Measure.DB_BYTES, size, sizeSource));
       all.add(new Evidence(Measure.DB_IN_USE_BYTES, inUse, inUseSource));
       all.add(new Evidence(Measure.QUOTA_BYTES, quota, quotaSource));
+      if (largestQuota > quota) {
+        all.add(new Evidence(Measure.LARGEST_QUOTA_BYTES, largestQuota, EtcdMetric.QUOTA));
+      }
       if (growth != null) {
         all.add(
             new Evidence(Measure.GROWTH_BYTES_PER_SECOND, growth.bytesPerSecond(), inUseSource));
@@ -133,11 +144,12 @@ public final class QuotaRule implements Rule {
       return all;
     }
 
-    static Space of(MetricsReading metrics) {
+    static Space of(MetricsReading metrics, double largestQuota) {
       return new Space(
           metrics.value(EtcdMetric.DB_SIZE),
           metrics.value(EtcdMetric.DB_IN_USE),
           metrics.quotaBytes(),
+          largestQuota,
           EtcdMetric.DB_SIZE,
           EtcdMetric.DB_IN_USE,
           EtcdMetric.QUOTA);
@@ -147,13 +159,14 @@ public final class QuotaRule implements Rule {
      * Returns the sizes from a status response. Since etcd 3.6, that response also includes the
      * quota.
      */
-    static Space of(StatusReading status) {
+    static Space of(StatusReading status, double largestQuota) {
       Long quota = status.quotaBytes();
       String source = "Maintenance.Status";
       return new Space(
           status.dbBytes(),
           status.dbInUseBytes() > 0 ? status.dbInUseBytes() : Double.NaN,
           quota == null ? Double.POSITIVE_INFINITY : quota,
+          largestQuota,
           source,
           source,
           source);
@@ -303,7 +316,7 @@ public final class QuotaRule implements Rule {
     return cluster.members().stream()
         .filter(member -> member.id().equals(alarm.memberId()))
         .flatMap(member -> Stream.ofNullable(Lookback.fresh(member.metrics(), cluster.nowNanos())))
-        .map(Space::of)
+        .map(page -> Space.of(page, 0))
         .filter(space -> Double.isFinite(space.size() + space.quota()))
         .findFirst()
         .map(space ->
