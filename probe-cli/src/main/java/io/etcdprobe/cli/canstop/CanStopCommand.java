@@ -145,8 +145,7 @@ public final class CanStopCommand extends ProbeCommand {
       defaultValue = "35s",
       description = {
         "watch for this long before a yes (default: 35s)",
-        "A shorter time misses a member that pauses every 30s. If a sidecar answers, the time that"
-            + " the sidecar has watched counts."
+        "A shorter time misses a member that pauses every 30s."
       })
   private Duration duration;
 

@@ -168,7 +168,6 @@ public interface Reports {
     private final AccessOptions access;
     private final Supplier<List<Finding>> others;
     private String member = "";
-    private boolean answered;
 
     /**
      * Provides the reports of the sidecar at the given address.
@@ -184,8 +183,7 @@ public interface Reports {
 
     @Override
     public WatchReport next() throws UsageException, ProbeException, InterruptedException {
-      SidecarVerdict latest = ask(answered ? RETRIES : 0);
-      answered = true;
+      SidecarVerdict latest = ask(RETRIES);
       member = latest.member();
       return latest
           .watch()

@@ -119,9 +119,11 @@ public final class StopGate {
 
   private Duration watched() {
     ClusterAvailability cluster = report.availability();
+    // A sidecar polls the other members too rarely to see a brief lag, unless it is being asked.
+    Duration asked = Duration.between(Objects.requireNonNull(first), report.time());
     return cluster == null || cluster.watched() == null
-        ? Duration.between(Objects.requireNonNull(first), report.time())
-        : cluster.watched();
+        ? asked
+        : Collections.min(List.of(asked, cluster.watched()));
   }
 
   /** Returns whether the stop makes writes depend on fewer voters than they do now. */

@@ -79,6 +79,10 @@ public final class ScriptedMember implements PollingOnlySource {
   public volatile int metricsReads;
 
   volatile int writes;
+
+  /** The latency of a write, or 0 for that of other responses. */
+  volatile long writeNanos;
+
   volatile boolean forbidsWrites;
 
   /** The number of committed entries that are waiting for the member's disk. */
@@ -366,6 +370,9 @@ public final class ScriptedMember implements PollingOnlySource {
   @Override
   public ReadResult<Long> emptyWrite(String key) {
     writes++;
+    if (writeNanos > 0) {
+      return answered(revision, writeNanos);
+    }
     if (forbidsWrites) {
       return answered(1L).failed(new ReadError(ReadError.Kind.FORBIDDEN, "permission denied"));
     }

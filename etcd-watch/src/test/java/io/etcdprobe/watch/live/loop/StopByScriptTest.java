@@ -99,6 +99,17 @@ class StopByScriptTest {
   }
 
   @Test
+  void doesNotLetTheMemberToStopHideSlowWritesThroughTheOthers() {
+    seconds(15);
+    pause("2");
+    members.values().forEach(each -> each.writeNanos = 8 * SECOND / 10);
+    seconds(2);
+    members.values().forEach(each -> each.writeNanos = 0);
+    assertThat(seconds(40)).doesNotContain(StopVerdict.YES);
+    assertThat(seconds(30)).endsWith(StopVerdict.YES);
+  }
+
+  @Test
   void countsAnEpisodeFromBeforeTheWatch() {
     seconds(15);
 

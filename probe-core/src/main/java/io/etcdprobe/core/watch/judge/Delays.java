@@ -48,11 +48,9 @@ record Delays(Facts facts) {
     return Stream.of(fsyncs(member), pauses, requests).flatMap(each -> each);
   }
 
-  /** Returns the slow test requests, which may have waited for any member. */
-  Stream<Delay> ofCluster() {
-    return facts.window().members().stream()
-        .flatMap(this::slow)
-        .map(each -> Delay.of(each, "a test request took"));
+  /** Returns the slow test requests through a member, which may have waited for any member. */
+  Stream<Delay> through(MemberWindow member) {
+    return slow(member).map(each -> Delay.of(each, "a test request took"));
   }
 
   /** Returns whether a delay of the probe itself may just have hidden that of a member. */

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -66,11 +67,11 @@ public final class Probation {
 
   private final Map<String, Series> byId = new HashMap<>();
 
-  /** The slow requests that no member's delay or absence explains. */
-  private @Nullable Series unexplained;
+  /** The slow requests through each member that neither its own delay nor the leader's explains. */
+  private final Map<String, Series> unexplained = new TreeMap<>();
 
-  /** When a member was last known to be delayed or missing. */
-  private @Nullable Long explainedAt;
+  /** When the requests through each member last had a known reason to be slow. */
+  private final Map<String, Long> explainedAt = new HashMap<>();
 
   private @Nullable Long firstAt;
   private long ledAt;
@@ -125,7 +126,10 @@ public final class Probation {
                   : known);
     }
     for (Delay delay : seen) {
-      explain(delay.toNanos());
+      explain(id, delay.toNanos());
+      if (member != null && mayHaveLed(member, delay, facts.window())) {
+        explainAll(facts.window(), delay.toNanos());
+      }
       boolean starting = start != null && delay.toNanos() - start < Thresholds.FRESH_NANOS;
       if (!starting
           && (member == null || !defragmented(delay, facts.of(member).defragmentations()))) {
@@ -147,12 +151,22 @@ public final class Probation {
                 && (each.underWay() || each.toNanos() - delay.fromNanos() >= 0));
   }
 
-  private void explain(long nanos) {
-    explainedAt = explainedAt == null || nanos - explainedAt > 0 ? nanos : explainedAt;
-    if (unexplained != null
-        && Math.abs(unexplained.latest.toNanos() - nanos) <= Thresholds.FRESH_NANOS) {
-      unexplained = null;
-    }
+  private static boolean mayHaveLed(MemberWindow member, Delay delay, ClusterWindow cluster) {
+    return cluster.leads(member)
+        || cluster.leaderChangesNanos().stream()
+            .anyMatch(change -> Math.abs(change - delay.toNanos()) <= Thresholds.FRESH_NANOS);
+  }
+
+  private void explainAll(ClusterWindow cluster, long nanos) {
+    cluster.members().forEach(member -> explain(member.id(), nanos));
+  }
+
+  private void explain(String id, long nanos) {
+    explainedAt.merge(id, nanos, (known, next) -> next - known > 0 ? next : known);
+    unexplained.computeIfPresent(
+        id,
+        (_, known) ->
+            Math.abs(known.latest.toNanos() - nanos) <= Thresholds.FRESH_NANOS ? null : known);
   }
 
   /**
@@ -164,18 +178,23 @@ public final class Probation {
   @Nullable String doubt(Facts facts, boolean leaderSlow) {
     long now = facts.window().nowNanos();
     if (leaderSlow || facts.window().leader().isEmpty()) {
-      explain(now);
+      explainAll(facts.window(), now);
     }
     Delays delays = new Delays(facts);
-    for (Delay delay : delays.ofCluster().toList()) {
-      if (explainedAt == null || delay.fromNanos() - explainedAt > Thresholds.FRESH_NANOS) {
-        Series next = new Series(delay, 0, null);
-        unexplained = unexplained == null ? next : unexplained.and(next);
-      }
+    for (MemberWindow member : facts.window().members()) {
+      Long explained = explainedAt.get(member.id());
+      delays
+          .through(member)
+          .filter(
+              delay -> explained == null || delay.fromNanos() - explained > Thresholds.FRESH_NANOS)
+          .forEach(
+              delay -> unexplained.merge(member.id(), new Series(delay, 0, null), Series::and));
     }
-    if (unexplained != null && unexplained.lasts(now)) {
-      return "%s for an unknown reason, so the cluster must stay healthy for %s"
-          .formatted(unexplained.latest.text(), unexplained.quiet());
+    for (Series series : unexplained.values()) {
+      if (series.lasts(now)) {
+        return "%s for an unknown reason, so the cluster must stay healthy for %s"
+            .formatted(series.latest.text(), series.quiet());
+      }
     }
     return delays.hidden()
         ? "etcd-probe is short of CPU, so it could miss a member's pauses"
