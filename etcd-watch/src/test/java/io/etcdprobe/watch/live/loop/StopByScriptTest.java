@@ -110,6 +110,18 @@ class StopByScriptTest {
   }
 
   @Test
+  void doesNotExcuseSlowWritesWithALeaderThatSteppedDown() {
+    seconds(15);
+    members.values().forEach(each -> each.writeNanos = 8 * SECOND / 10);
+    members.values().forEach(each -> each.leader = "");
+    seconds(2);
+    members.values().forEach(each -> each.writeNanos = 0);
+    members.values().forEach(each -> each.leader = "1");
+    assertThat(seconds(40)).doesNotContain(StopVerdict.YES);
+    assertThat(seconds(30)).endsWith(StopVerdict.YES);
+  }
+
+  @Test
   void countsAnEpisodeFromBeforeTheWatch() {
     seconds(15);
 

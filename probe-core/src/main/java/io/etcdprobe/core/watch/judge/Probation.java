@@ -177,7 +177,11 @@ public final class Probation {
    */
   @Nullable String doubt(Facts facts, boolean leaderSlow) {
     long now = facts.window().nowNanos();
-    if (leaderSlow || facts.window().leader().isEmpty()) {
+    // A leader that steps down while all members run may have a bad link, so that explains nothing.
+    boolean missing =
+        facts.window().members().stream()
+            .anyMatch(each -> each.raft().isEmpty() || !each.raft().getLast().ok());
+    if (leaderSlow || (missing && facts.window().leader().isEmpty())) {
       explainAll(facts.window(), now);
     }
     Delays delays = new Delays(facts);
