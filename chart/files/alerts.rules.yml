@@ -13,7 +13,7 @@ groups:
       - record: instance:etcd_probe_finding_severity:acute
         expr: |-
           max by (job, namespace, cluster, instance, member, cause) (
-            etcd_probe_finding_severity{cause!~"certificate-expiry|clock|disk-full|not-compacted|not-durable|quota|settings-differ"} == 2
+            etcd_probe_finding_severity{cause!~"certificate-expiry|clock|disk-full|file-system|not-compacted|not-durable|quota|settings-differ"} == 2
             or etcd_probe_finding_severity == 3
             or 1 + (
               etcd_probe_finding_severity{cause="disk-slow"} == 1
@@ -76,7 +76,7 @@ groups:
         expr: |-
           label_replace(
             max by (job, namespace, cluster, member, cause) (
-              max_over_time(etcd_probe_finding_severity{cause=~"certificate-expiry|clock|disk-full|not-compacted|not-durable|quota|settings-differ"}[2m]) >= 2
+              max_over_time(etcd_probe_finding_severity{cause=~"certificate-expiry|clock|disk-full|file-system|not-compacted|not-durable|quota|settings-differ"}[2m]) >= 2
             )
             unless on (job, namespace, cluster, cause) (
               member_cause:etcd_probe_problem:active{kind="critical"}

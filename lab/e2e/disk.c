@@ -7,6 +7,10 @@
  * SETTINGS_FILE holds two integers that may change at any time: the throughput in MB/s (0 for unlimited), and the extra
  * latency of each flush in milliseconds. The disk serves one request at a time. A write waits only when the cache is
  * full, and a flush waits until the cache is empty.
+ *
+ * Up to six more integers may follow, where 0 means none: the mean microseconds per write (each takes half to one and a
+ * half times that), a cap in writes per second, a cap in kB/s, burst credits in writes, and a stall of so many
+ * milliseconds every so many seconds.
  */
 #define FUSE_USE_VERSION 34
 #include <err.h>
@@ -22,7 +26,10 @@
 
 static int backing, settings;
 static unsigned megabytes_per_second, flush_millis;
+static unsigned write_micros, capped_writes, capped_kilobytes, credits, stall_millis, stall_period;
 static double cached_bytes;
+/* The seconds of work that the caps have yet to allow, and the seconds since the last stall. */
+static double debt, since_stall;
 
 /* Removes from the cache what the disk has stored since the previous call. */
 static void drain(void) {
@@ -32,8 +39,12 @@ static void drain(void) {
   double elapsed = (now.tv_sec - previous.tv_sec) + (now.tv_nsec - previous.tv_nsec) / 1e9;
   previous = now;
 
-  char text[32] = "";
-  if (pread(settings, text, sizeof text - 1, 0) > 0) sscanf(text, "%u %u", &megabytes_per_second, &flush_millis);
+  char text[96] = "";
+  if (pread(settings, text, sizeof text - 1, 0) > 0)
+    sscanf(text, "%u %u %u %u %u %u %u %u", &megabytes_per_second, &flush_millis, &write_micros, &capped_writes,
+           &capped_kilobytes, &credits, &stall_millis, &stall_period);
+  debt = debt > elapsed ? debt - elapsed : 0;
+  since_stall = stall_period ? since_stall + elapsed : 0;
   cached_bytes -= elapsed * megabytes_per_second * 1e6;
   if (cached_bytes < 0 || megabytes_per_second == 0) cached_bytes = 0;
 }
@@ -43,6 +54,19 @@ static void wait_until_cache_holds(double bytes) {
   /* Bytes divided by MB/s are microseconds. */
   if (cached_bytes > bytes) usleep((cached_bytes - bytes) / megabytes_per_second);
   drain();
+}
+
+static void delay_write(size_t size) {
+  if (capped_writes) debt += 1.0 / capped_writes;
+  if (capped_kilobytes) debt += size / 1e3 / capped_kilobytes;
+  double allowance = 0.1 + (capped_writes ? (double)credits / capped_writes : 0);
+  double micros = write_micros * (0.5 + drand48());
+  if (debt > allowance) micros += (debt - allowance) * 1e6;
+  if (since_stall > stall_period) {
+    since_stall = 0;
+    micros += stall_millis * 1e3;
+  }
+  if (micros > 0) usleep(micros);
 }
 
 static void on_getattr(fuse_req_t request, fuse_ino_t inode, struct fuse_file_info *file) {
@@ -66,6 +90,7 @@ static void on_write(
     fuse_req_t request, fuse_ino_t inode, const char *data, size_t size, off_t offset, struct fuse_file_info *file) {
   wait_until_cache_holds(CACHE_BYTES - size);
   cached_bytes += size;
+  delay_write(size);
   ssize_t written = pwrite(backing, data, size, offset);
   if (written >= 0) fuse_reply_write(request, written);
   else fuse_reply_err(request, errno);

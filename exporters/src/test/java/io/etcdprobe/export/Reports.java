@@ -231,7 +231,7 @@ public final class Reports {
             .with("sizeBytes", 2300)
             .with("plannedNanos", 60_000 * MILLI)
             .with("measuredNanos", measured)
-            .with("warmupNanos", 2000 * MILLI)
+            .with("warmupNanos", 1000 * MILLI)
             .with(
                 "counts",
                 new WorkloadFacts.WriteCounts(fsync.count(), fsync.count(), 3, 21_000_000))

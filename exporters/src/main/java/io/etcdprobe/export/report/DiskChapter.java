@@ -131,7 +131,13 @@ public record DiskChapter(DiskReport report) implements Chapter {
    */
   private static Reason.@Nullable Decision measured(Reason reason) {
     Reason.Decision decision = reason.decision();
-    return decision == null || decision.samples() == 0 ? null : decision;
+    boolean p99 =
+        reason.bound() == Bound.WAL_FSYNC_P99 || reason.bound() == Bound.BACKEND_COMMIT_P99;
+    return decision == null
+            || decision.samples() == 0
+            || (p99 && !LatencyProfile.supports(decision.samples(), 0.99))
+        ? null
+        : decision;
   }
 
   /** Returns the display name of a limit, as used in charts and tables. */
@@ -199,7 +205,7 @@ public record DiskChapter(DiskReport report) implements Chapter {
   public List<PhaseRow> phases() {
     return Stream.of(Phase.values())
         .map(phase -> new PhaseRow(phase, report.latency(phase)))
-        .filter(row -> !row.profile().isEmpty())
+        .filter(row -> !row.profile().isEmpty() && row.phase() != Phase.SEGMENT_CUT)
         .toList();
   }
 

@@ -62,11 +62,6 @@ final class PercentilePicture {
     return samples <= 3 ? 0 : Math.log10(samples / 3.0);
   }
 
-  /** Returns whether there are enough samples to estimate the given quantile. */
-  static boolean canEstimate(long samples, double quantile) {
-    return samples * (1 - quantile) >= 3 - 1e-6;
-  }
-
   /**
    * Converts a number of nines to a percentile. For example, 3 nines are {@code 99.9%}, and 3.6
    * nines are {@code 99.97%}. Rounds down, because there are too few samples to estimate a higher
@@ -100,7 +95,7 @@ final class PercentilePicture {
     for (double nanos : scale.decades()) {
       plot.text("tick", new Spot(0, scale.y(nanos) - 3), Anchor.START, LatencyText.of(nanos));
     }
-    if (decision != null) {
+    if (decision != null && profile.supports(0.99)) {
       interval(plot, decision, scale, x(P99, last));
     }
     return plot;
@@ -177,7 +172,7 @@ final class PercentilePicture {
   private static String described(LatencyProfile profile, @Nullable Decision decision) {
     return "Half took at most "
         + LatencyText.of(profile.quantileNanos(0.5))
-        + (decision == null
+        + (decision == null || !profile.supports(0.99)
             ? ""
             : ", 99% at most "
                 + LatencyText.of(decision.measured())

@@ -13,7 +13,7 @@ public record PhaseRow(Phase phase, LatencyProfile profile) {
 
   /** Formats a quantile, or returns a dash if there are too few samples to estimate it. */
   public String quantile(double quantile) {
-    return PercentilePicture.canEstimate(profile.count(), quantile)
+    return profile.supports(quantile)
         ? LatencyText.of(profile.quantileNanos(quantile))
         : Formats.UNKNOWN;
   }

@@ -50,6 +50,8 @@ class CauseEverywhereTest {
           // A scenario for this cause would need etcd's --unsafe-no-fsync flag. Nobody has written
           // that scenario yet.
           Cause.NOT_DURABLE,
+          // This is a mount option, not a fault that comes and goes. LocalMemberTest covers it.
+          Cause.FILE_SYSTEM,
           // A scenario for this cause would need a database of over 200 MB in which half of the
           // space is free. Nobody has written that scenario yet.
           Cause.FRAGMENTATION,

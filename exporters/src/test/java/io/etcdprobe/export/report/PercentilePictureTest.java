@@ -2,6 +2,7 @@ package io.etcdprobe.export.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.common.latency.LatencyProfile;
 import io.etcdprobe.export.Reports;
 import io.etcdprobe.export.html.Plot;
 import io.etcdprobe.export.html.Plot.Polyline;
@@ -20,7 +21,7 @@ class PercentilePictureTest {
   @ParameterizedTest
   @CsvSource({"299, 0.99, false", "300, 0.99, true", "2999, 0.999, false", "3000, 0.999, true"})
   void estimatesPercentileOnlyWithEnoughSamples(long samples, double quantile, boolean expected) {
-    assertThat(PercentilePicture.canEstimate(samples, quantile)).isEqualTo(expected);
+    assertThat(LatencyProfile.supports(samples, quantile)).isEqualTo(expected);
   }
 
   @Test

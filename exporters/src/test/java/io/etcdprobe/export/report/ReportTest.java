@@ -107,7 +107,7 @@ class ReportTest {
       value = {
         "warmup_ns|10004000000|--duration=60s --full --warmup=10s /var",
         "warmup_ns|251300000|--duration=60s --full --warmup=250ms /var",
-        "warmup_ns|2003000000|--duration=60s --full /var",
+        "warmup_ns|1003000000|--duration=60s --full /var",
         "warmup_ns|0|--duration=60s --full --warmup=0s /var",
         "decided|true|--duration=60s /var",
         "interrupted|true|--duration=60s /var",

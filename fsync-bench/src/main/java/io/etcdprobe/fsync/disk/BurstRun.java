@@ -1,5 +1,6 @@
 package io.etcdprobe.fsync.disk;
 
+import io.etcdprobe.core.common.latency.LatencyProfile;
 import io.etcdprobe.core.disk.Burst;
 import io.etcdprobe.core.disk.DiskObserver;
 import io.etcdprobe.core.disk.DiskProgress;
@@ -127,7 +128,9 @@ final class BurstRun {
    * whether the rate meets its limits. In that case, returns the rate at that moment.
    */
   @Nullable SequentialIops rate() {
-    return decided != null ? decided : nanos == 0 ? null : writes.rate(nanos);
+    SequentialIops rate = decided != null ? decided : nanos == 0 ? null : writes.rate(nanos);
+    recorders.walFsync.takeInterval();
+    return rate == null ? null : rate.with(LatencyProfile.of(recorders.walFsync.total(), 0));
   }
 
   /**

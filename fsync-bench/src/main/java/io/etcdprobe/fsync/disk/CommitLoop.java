@@ -80,32 +80,20 @@ final class CommitLoop implements AutoCloseable {
     }
   }
 
-  /**
-   * Commits immediately and returns the latency in nanoseconds. One other thread may call this
-   * method while the loop's own thread is running.
-   *
-   * @param proposals the number of proposals in the commit, 1 or more
-   */
-  long commitNow(long proposals) throws PosixException {
-    underWaySince = System.nanoTime();
+  private long commit(long proposals) throws PosixException {
+    long start = System.nanoTime();
+    underWaySince = start;
     try {
-      return commit(proposals);
+      backend.commit(proposals);
+      return System.nanoTime() - start;
     } finally {
       underWaySince = MeasuredLoop.IDLE;
     }
   }
 
-  private long commit(long proposals) throws PosixException {
-    synchronized (backend) {
-      long start = System.nanoTime();
-      backend.commit(proposals);
-      return System.nanoTime() - start;
-    }
-  }
-
   /**
-   * Returns the nanoTime at which the running {@link #commitNow} call started, or {@link
-   * MeasuredLoop#IDLE} if no such call is running.
+   * Returns the nanoTime at which the running commit started, or {@link MeasuredLoop#IDLE} if none
+   * is running.
    */
   long underWaySince() {
     return underWaySince;
@@ -132,7 +120,7 @@ final class CommitLoop implements AutoCloseable {
     stopped = true;
     LockSupport.unpark(thread);
     try {
-      if (thread.join(java.time.Duration.ofSeconds(5)) && underWaySince == MeasuredLoop.IDLE) {
+      if (thread.join(java.time.Duration.ofSeconds(5))) {
         backend.close();
       }
     } catch (InterruptedException interrupted) {

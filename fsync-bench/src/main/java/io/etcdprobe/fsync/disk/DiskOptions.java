@@ -25,6 +25,8 @@ import java.time.Duration;
  * @param members the number of voting members in the cluster
  * @param bounds the thresholds for the verdict
  * @param burst whether a fixed-rate run ends with a short test that writes as fast as possible
+ * @param saved whether the result is for others to read. The run then measures every number, even
+ *     if the verdict is certain sooner
  */
 public record DiskOptions(
     Path directory,
@@ -39,7 +41,17 @@ public record DiskOptions(
     ElectionTiming timing,
     int members,
     DiskBounds bounds,
-    boolean burst) {
+    boolean burst,
+    boolean saved) {
+
+  /** The default limit for the measurement, which only a disk close to a limit needs. */
+  public static final Duration DURATION = Duration.ofSeconds(100);
+
+  /** The default limit for the measurement of a disk that can no longer pass. */
+  public static final Duration ENOUGH = Duration.ofSeconds(50);
+
+  /** The default warm-up. */
+  public static final Duration WARM_UP = Duration.ofSeconds(1);
 
   /**
    * The default maximum request size of etcd, 1.5 MiB (embed/config.go, DefaultMaxRequestBytes).
@@ -75,6 +87,30 @@ public record DiskOptions(
         timing,
         3,
         DiskBounds.defaults(timing),
+        false,
+        false);
+  }
+
+  /**
+   * Returns the options of the default test, which ends when its verdict is certain.
+   *
+   * @param longest the limit for the measurement
+   */
+  public static DiskOptions usual(Path directory, Duration longest, ElectionTiming timing) {
+    return new DiskOptions(
+        directory,
+        WritePattern.ETCD,
+        DEFAULT_RATE,
+        DEFAULT_SIZE,
+        longest.toNanos(),
+        Math.min(longest.toNanos(), ENOUGH.toNanos()),
+        0,
+        WARM_UP.toNanos(),
+        false,
+        timing,
+        3,
+        DiskBounds.defaults(timing),
+        true,
         false);
   }
 
@@ -96,6 +132,7 @@ public record DiskOptions(
         timing,
         members,
         bounds,
-        burst);
+        burst,
+        saved);
   }
 }

@@ -1,5 +1,6 @@
 package io.etcdprobe.fsync.disk;
 
+import io.etcdprobe.core.disk.Bottleneck;
 import io.etcdprobe.core.disk.DiskBounds;
 import io.etcdprobe.core.disk.DiskObserver;
 import io.etcdprobe.core.disk.DiskReport;
@@ -252,9 +253,37 @@ public final class DiskRun implements AutoCloseable {
         removeFiles();
         report.add(shortage);
       }
-      return WaitJudge.explain(
-          report(running, ended, workload, report, atEnd), waits.samples(), running.startNanos());
+      DiskReport judged =
+          WaitJudge.explain(
+              report(running, ended, workload, report, atEnd),
+              waits.samples(),
+              running.startNanos());
+      return Bottleneck.isInQuestion(judged) && !running.abandoned()
+          ? withBottleneck(judged, ended != null && !ended.abandoned())
+          : judged;
     }
+  }
+
+  private DiskReport withBottleneck(DiskReport report, boolean afterBurst)
+      throws InterruptedException, ProbeException {
+    TargetFacts.BlockDevice device = target.device();
+    Bottleneck found = null;
+    if (afterBurst && !stopped && device != null && options.pattern() == WritePattern.ETCD) {
+      BottleneckRun run = new BottleneckRun(workspace.root(), device.name(), () -> stopped);
+      try {
+        found = new GuardedCall<>(run::run).await(grace.multipliedBy(2), () -> stopped, grace);
+      } catch (ExecutionException failed) {
+        // The verdict does not depend on these writes.
+        if (!(failed.getCause() instanceof PosixException)) {
+          throw defect(failed.getCause());
+        }
+      }
+    }
+    Bottleneck flushes = Bottleneck.ofFlushes(report);
+    if (flushes != null && (found == null || found.kind() == Bottleneck.Kind.LATENCY)) {
+      found = flushes;
+    }
+    return found == null ? report : report.with(found);
   }
 
   private @Nullable Volume volume() {
@@ -268,8 +297,8 @@ public final class DiskRun implements AutoCloseable {
   /**
    * Measures the durable writes per second with a short burst of back-to-back writes.
    *
-   * <p>Skips the burst and returns null if the options disable it or if the rate was already
-   * measured. Also skips it if the verdict can no longer change.
+   * <p>Skips the burst and returns null if the options disable it, or if the verdict can no longer
+   * change and the result is not saved.
    */
   private @Nullable BurstRun burst(MeasuredRun ended, DurableWriter writer, DiskObserver observer)
       throws InterruptedException {
@@ -278,8 +307,7 @@ public final class DiskRun implements AutoCloseable {
         || ended.abandoned()
         || ended.failure() != null
         || ended.defect() != null
-        || ended.rate() != null
-        || ended.check.fails()) {
+        || (ended.check.fails() && !options.saved())) {
       return null;
     }
     BurstRun running = new BurstRun(options, writer, grace, observer);

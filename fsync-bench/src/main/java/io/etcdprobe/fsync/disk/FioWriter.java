@@ -20,6 +20,8 @@ final class FioWriter implements DurableWriter {
   /** The file size, from the fio command's {@code --size=22m}. */
   static final long FILE_BYTES = 22L << 20;
 
+  static final String NAME = "0.dat";
+
   private final Arena memory = Arena.ofShared();
   private final PosixFile file;
   private final Payload payload;
@@ -31,7 +33,7 @@ final class FioWriter implements DurableWriter {
     this.size = size;
     this.payload = new Payload(memory, size, random);
     this.block = memory.allocate(size, 4096);
-    this.file = directory.create("0.dat", Set.of(OpenFlag.READ_WRITE));
+    this.file = directory.create(NAME, Set.of(OpenFlag.READ_WRITE));
     Preallocation.extend(file, FILE_BYTES);
     file.dropCache(FILE_BYTES);
   }

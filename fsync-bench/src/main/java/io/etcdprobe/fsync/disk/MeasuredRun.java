@@ -41,7 +41,6 @@ final class MeasuredRun {
   private final PhaseRecorders warmup = new PhaseRecorders();
   private final IntervalReporter intervals;
   private final MeasuredLoop warmupLoop;
-  private final EarlyBurstRun earlyBurst;
   final MeasuredLoop loop;
   private final @Nullable WriteCounter writes;
   final VerdictCheck check;
@@ -92,7 +91,6 @@ final class MeasuredRun {
             new StallLog(heartbeat),
             check.warmup,
             null);
-    this.earlyBurst = new EarlyBurstRun(options, workload);
     this.loop =
         new MeasuredLoop(workload.writer(), rate, size, slowest, stalls, check.measured, writes);
     this.commits =
@@ -130,13 +128,15 @@ final class MeasuredRun {
       if (deadline == Long.MIN_VALUE && endExpected(began, now)) {
         deadline = now + grace.toNanos();
       } else if (deadline != Long.MIN_VALUE && deadline - now < 0) {
-        long since = underWaySince();
-        abandon(now, since, since == committingSince() ? Phase.BACKEND_COMMIT : Phase.WAL_FSYNC);
+        abandon(now, underWaySince(), Phase.WAL_FSYNC);
         break;
       }
     }
     if (commits != null) {
       commits.close();
+      if (!abandoned && commits.underWaySince() != MeasuredLoop.IDLE) {
+        abandon(System.nanoTime(), commits.underWaySince(), Phase.BACKEND_COMMIT);
+      }
     }
     intervals.take(recorders, start, startNanos, measuredNanos);
   }
@@ -146,24 +146,13 @@ final class MeasuredRun {
       return;
     }
     if (measuring) {
-      if (check.endsMeasuredTime(System.nanoTime() - startNanos, warmupNanos, earlyBurst.rate())) {
+      if (check.endsMeasuredTime(System.nanoTime() - startNanos, warmupNanos)) {
         halt();
       }
-    } else if (warmupNanos > 0) {
-      earlyBurst.endIfDecided();
-    } else if (endsWarmup(System.nanoTime() - began)) {
+    } else if (warmupNanos == 0 && check.endsWarmup(System.nanoTime() - began)) {
       warmupLoop.stop();
       wake();
     }
-  }
-
-  /**
-   * Returns whether the warm-up can end early. It can if the disk is clearly too slow, or if the
-   * disk seems to be very fast.
-   */
-  private boolean endsWarmup(long nanos) {
-    warmup.walFsync.takeInterval();
-    return earlyBurst.endsWarmup(warmup.walFsync.total(), nanos) || check.endsWarmup(nanos);
   }
 
   private boolean endExpected(long began, long now) {
@@ -203,9 +192,6 @@ final class MeasuredRun {
     try {
       warmupNanos =
           options.warmupNanos() == 0 ? 0 : runner.run(warmupLoop, warmup, options.warmupNanos(), 0);
-      if (commits != null && earlyBurst.run(commits)) {
-        check.measured.allowFewCommits(earlyBurst.burst());
-      }
       // The recorders' arrays are still in the young generation. The first garbage collection
       // copies them all and takes as long as a slow fdatasync, so run it before the measurement.
       System.gc();
@@ -240,8 +226,6 @@ final class MeasuredRun {
       Histogram interval = intervals.take(recorders, start, startNanos, elapsed);
       LatencyRecorder fsync = recorders.walFsync;
       intervals.report(Part.MEASURED, elapsed, options.durationNanos(), loop, interval, fsync);
-    } else if (warmupNanos > 0) {
-      earlyBurst.report(intervals);
     } else {
       LatencyRecorder fsync = warmup.walFsync;
       Histogram interval = fsync.takeInterval();
@@ -259,7 +243,6 @@ final class MeasuredRun {
   private void halt() {
     halted = true;
     warmupLoop.stop();
-    earlyBurst.stop();
     loop.stop();
     wake();
   }
@@ -279,11 +262,10 @@ final class MeasuredRun {
 
   /**
    * Returns how many durable writes per second the disk completes back to back. Returns null if the
-   * disk hung. Also returns null for a rate-limited run if no {@link EarlyBurst} measured this
-   * value.
+   * disk hung. Also returns null for a rate-limited run.
    */
   @Nullable SequentialIops rate() {
-    return abandoned ? null : writes == null ? earlyBurst.rate() : writes.rate(measuredNanos);
+    return abandoned || writes == null ? null : writes.rate(measuredNanos);
   }
 
   /**
@@ -303,18 +285,7 @@ final class MeasuredRun {
    * if none is in progress.
    */
   long underWaySince() {
-    return measuring
-        ? loop.underWaySince()
-        : Math.max(
-            committingSince(), Math.max(warmupLoop.underWaySince(), earlyBurst.underWaySince()));
-  }
-
-  /**
-   * Returns the nanoTime at which the current commit of the {@link EarlyBurst} started, or {@link
-   * MeasuredLoop#IDLE} if no such commit is in progress.
-   */
-  private long committingSince() {
-    return commits == null ? MeasuredLoop.IDLE : commits.underWaySince();
+    return measuring ? loop.underWaySince() : warmupLoop.underWaySince();
   }
 
   /** Returns the disk or file system error, or null if there was none. */

@@ -108,6 +108,13 @@ final class ReportBuilder {
     addMeasuredWarnings(workload, fsync);
     addCpuWarning(ended.runner.runDelayNanos(), profiles);
     addUnseenWriters();
+    if (writes != null && writes.faster() != null) {
+      warnings.add(
+          new TargetWarning(
+              TargetWarning.CREDITS,
+              "the rate dropped as if burst credits ran out, and others may outlast this test",
+              false));
+    }
     List<Stall> stalls = stalls();
     DiskEvidence evidence =
         new DiskEvidence(
@@ -121,20 +128,21 @@ final class ReportBuilder {
             ended.measuredNanos(),
             warnings.stream().filter(TargetWarning::judged).map(TargetWarning::text).toList(),
             failure == null ? null : DiskFault.result(failure),
-            ended.check.certain() ? ended.check.measured.certain() : Map.of(),
+            ended.check.statuses(),
             Map.of(
                 Bound.WAL_FSYNC_P99,
                 throttled,
                 Bound.BACKEND_COMMIT_P99,
                 throttled,
                 Bound.SEQUENTIAL_IOPS,
-                throttledWhileWriting()));
+                Math.max(throttled, noise.throttledRatio())));
     Verdict verdict =
         DiskJudge.judge(evidence, options.bounds(), options.timing(), options.members());
     return new DiskReport(
         Tool.version(toolVersion),
         ended.start(),
         verdict,
+        null,
         null,
         DiskJudge.forecast(evidence, options.timing(), options.members()),
         target,
@@ -146,17 +154,6 @@ final class ReportBuilder {
         ended.stalls.count(),
         writes,
         ended.timeline());
-  }
-
-  /**
-   * Returns the fraction of time that a CPU limit paused etcd-probe during the back-to-back writes.
-   * These writes may run before the measurement. The result can therefore differ from {@link
-   * #throttled}, which covers only the measurement.
-   */
-  private double throttledWhileWriting() {
-    return options.ratePerSecond() > 0 && ended.rate() != null
-        ? noise.throttledRatioBefore()
-        : Math.max(throttled, noise.throttledRatio());
   }
 
   private void addMeasuredWarnings(Workload workload, LatencyProfile fsync) {

@@ -2,12 +2,13 @@ package io.etcdprobe.fsync.disk;
 
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stall.StallOrigin;
+import io.etcdprobe.core.disk.Bound;
 import io.etcdprobe.core.disk.EarlyEnd;
-import io.etcdprobe.core.disk.SequentialIops;
 import io.etcdprobe.core.disk.WriteCounter;
 import io.etcdprobe.core.disk.forecast.StallHistory.Spell;
 import io.etcdprobe.fsync.host.noise.NoiseMonitor;
 import java.time.Duration;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Decides whether the rest of a measurement can still change its verdict. */
@@ -74,18 +75,21 @@ final class VerdictCheck {
    *
    * @param nanos the length of the measurement so far
    * @param warmupNanos the length of the warm-up
-   * @param burst the result of the earlier test that writes as fast as possible. It is null if that
-   *     result is not known yet
    */
-  boolean endsMeasuredTime(long nanos, long warmupNanos, @Nullable SequentialIops burst) {
+  boolean endsMeasuredTime(long nanos, long warmupNanos) {
     if (options.full()) {
       return false;
     }
+    failedInWarmup |= warmup.fails();
     long stall = longestStallNanos();
     certain =
         measured.canStop(
             stall, nanos, failedInWarmup ? Math.min(warmupNanos, SHORTEST_WARMUP.toNanos()) : 0);
-    return certain || (nanos >= options.enoughNanos() && !measured.mayPass(stall, burst));
+    if (options.saved() && !measured.hasPercentiles()) {
+      certain = false;
+      return false;
+    }
+    return certain || (nanos >= options.enoughNanos() && !measured.mayPass(stall));
   }
 
   /**
@@ -101,6 +105,14 @@ final class VerdictCheck {
         .mapToLong(Spell::nanos)
         .max()
         .orElse(0);
+  }
+
+  /** Returns the statuses that the verdict takes over, whatever the last samples were. */
+  Map<Bound, Status> statuses() {
+    Map<Bound, Status> all = measured.certain();
+    all.entrySet()
+        .removeIf(each -> !certain && !each.equals(Map.entry(Bound.BACKEND_COMMIT_P99, Status.OK)));
+    return all;
   }
 
   /** Returns whether the run ended early because the verdict was certain. */

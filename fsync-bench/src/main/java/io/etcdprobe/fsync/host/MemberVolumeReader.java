@@ -1,5 +1,6 @@
 package io.etcdprobe.fsync.host;
 
+import io.etcdprobe.core.disk.TargetWarning;
 import io.etcdprobe.core.watch.sidecar.HostReading;
 import io.etcdprobe.core.watch.sidecar.MemberVolumes;
 import io.etcdprobe.core.watch.sidecar.MemberVolumes.Storage;
@@ -26,11 +27,17 @@ public final class MemberVolumeReader {
   private static final Path PROC = Path.of("/proc");
   private static final Path SYS = Path.of("/sys");
 
+  /** Mount options are read again after this many readings. */
+  private static final int INSPECT_EVERY = 60;
+
   private final Directories directories;
   private final @Nullable Path probed;
 
   /** Maps the device number of a file system to the name of its block device. */
   private final Map<String, Optional<String>> devices = new HashMap<>();
+
+  private final Map<String, List<TargetWarning>> warnings = new HashMap<>();
+  private long readings;
 
   /**
    * Creates a reader for a member's directories.
@@ -51,10 +58,23 @@ public final class MemberVolumeReader {
     String data = number(directories.data());
     String wal = number(directories.wal());
     String probe = probed == null ? "" : number(probed);
+    if (readings++ % INSPECT_EVERY == 0) {
+      warnings.clear();
+    }
     devices.keySet().retainAll(List.of(data, wal));
     return new MemberVolumes(
         storage(directories.data(), data, probe),
         wal.equals(data) ? null : storage(directories.wal(), wal, probe));
+  }
+
+  private List<TargetWarning> warnings(Path directory, String number, Volume volume)
+      throws IOException {
+    List<TargetWarning> known = warnings.get(number);
+    if (known == null) {
+      known = new TargetInspector(PROC, SYS).warnings(directory, volume);
+      warnings.put(number, known);
+    }
+    return known;
   }
 
   private static String number(Path directory) throws IOException {
@@ -74,7 +94,7 @@ public final class MemberVolumeReader {
             directories.membersMounts()
                 ? volume.readOnly()
                 : probed != null && number.equals(probe) && Volume.of(probed).readOnly(),
-            List.of()),
+            warnings(directory, number, volume)),
         devices
             .computeIfAbsent(number, absent -> device(directory, number))
             .map(name -> HostTotals.device(SYS, name))

@@ -194,7 +194,8 @@ class DiskRunIT {
               TIMING,
               3,
               DiskBounds.defaults(TIMING),
-              true);
+              true,
+              false);
       try (DiskRun run = DiskRun.open(hours, "test")) {
         List<Path> left = new ArrayList<>();
         Path others = volume.path().resolve("others");
@@ -254,7 +255,8 @@ class DiskRunIT {
               TIMING,
               3,
               DiskBounds.defaults(TIMING),
-              true);
+              true,
+              false);
       Reason writes =
           measure(paced).verdict().reasons().stream()
               .filter(reason -> reason.bound() == Bound.SEQUENTIAL_IOPS)
@@ -282,7 +284,8 @@ class DiskRunIT {
             TIMING,
             3,
             DiskBounds.defaults(TIMING),
-            true);
+            true,
+            false);
 
     assertThat(measure(large).workload().counts().proposals()).isEqualTo(22);
   }
@@ -315,7 +318,8 @@ class DiskRunIT {
             TIMING,
             3,
             DiskBounds.defaults(TIMING),
-            true);
+            true,
+            false);
 
     assertThatThrownBy(() -> DiskRun.open(missing, "test"))
         .isInstanceOf(ProbeException.class)
@@ -374,6 +378,7 @@ class DiskRunIT {
         TIMING,
         3,
         DiskBounds.defaults(TIMING),
-        true);
+        true,
+        false);
   }
 }

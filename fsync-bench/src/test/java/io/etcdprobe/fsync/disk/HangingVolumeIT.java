@@ -91,7 +91,8 @@ class HangingVolumeIT {
         TIMING,
         3,
         DiskBounds.defaults(TIMING),
-        true);
+        true,
+        false);
   }
 
   /** Returns an observer that freezes the volume after the first second. */

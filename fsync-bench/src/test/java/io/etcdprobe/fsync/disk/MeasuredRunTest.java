@@ -21,7 +21,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
-import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -51,11 +50,12 @@ class MeasuredRunTest {
         ElectionTiming.DEFAULT,
         3,
         DiskBounds.defaults(ElectionTiming.DEFAULT),
-        true);
+        true,
+        false);
   }
 
   @Test
-  void writesAtFullSpeedAfterWarmupThenLeavesRoomFor3sOfWritesInWalSegment() throws Exception {
+  void warmsUpAndThenLeavesRoomFor3sOfWritesInWalSegment() throws Exception {
     DiskOptions options = options(SIZE, SECOND * 21 / 10);
     try (NoiseMonitor noise = NoiseMonitor.startWithoutDevice()) {
       MeasuredRun measurement =
@@ -66,7 +66,6 @@ class MeasuredRunTest {
       running.join();
 
       assertThat(measurement.warmupNanos()).isGreaterThanOrEqualTo(options.warmupNanos());
-      assertThat(disk.appendsBefore).as("writes during the burst").isGreaterThan(10_000);
       assertThat(disk.endsSegmentAfter)
           .as("bytes written in three seconds")
           .isEqualTo(3 * 150 * (SIZE + Workload.FRAME_BYTES));
@@ -74,9 +73,9 @@ class MeasuredRunTest {
   }
 
   @Test
-  void reportsCriticalWhenDatabaseCommitHangsDuringFullSpeedWrites() throws Exception {
-    disk.hangsAt = 200;
-    DiskOptions options = options(SIZE, 2 * SECOND);
+  void reportsCriticalWhenDatabaseCommitHangs() throws Exception {
+    disk.hangsAt = 2;
+    DiskOptions options = options(SIZE, 0);
     try (NoiseMonitor noise = NoiseMonitor.startWithoutDevice()) {
       MeasuredRun measurement =
           new MeasuredRun(options, workload, Duration.ofSeconds(1), noise, DiskObserver.NONE);
@@ -98,21 +97,6 @@ class MeasuredRunTest {
     }
   }
 
-  /**
-   * After the warm-up, a run can make a thousand database commits as fast as possible. With large
-   * proposals, these commits would need more disk space than allowed.
-   */
-  @Test
-  void skipsFullSpeedCommitTestAfterWarmupWhenProposalsAreLarge() {
-    Histogram fast = new Histogram(3);
-    fast.recordValueWithCount(1_000, 100);
-
-    assertThat(new EarlyBurstRun(options(16_000, SECOND), workload).endsWarmup(fast, SECOND))
-        .isTrue();
-    assertThat(new EarlyBurstRun(options(16_001, SECOND), workload).endsWarmup(fast, SECOND))
-        .isFalse();
-  }
-
   private static Thread start(MeasuredRun measurement) {
     return Thread.ofPlatform()
         .start(() -> {
@@ -129,16 +113,12 @@ class MeasuredRunTest {
     private final CountDownLatch released = new CountDownLatch(1);
     private int hangsAt = -1;
     private int commits;
-    private int appends;
-    private volatile int appendsBefore;
     private volatile long endsSegmentAfter;
     private volatile boolean hangs;
     private volatile boolean closed;
 
     @Override
-    public void append() {
-      appends++;
-    }
+    public void append() {}
 
     @Override
     public void write() {}
@@ -148,7 +128,6 @@ class MeasuredRunTest {
 
     @Override
     public void endSegmentAfter(long bytes) {
-      appendsBefore = appends;
       endsSegmentAfter = bytes;
     }
 

@@ -94,6 +94,7 @@ class SpaceCheckTest {
         TIMING,
         3,
         DiskBounds.defaults(TIMING),
-        true);
+        true,
+        false);
   }
 }

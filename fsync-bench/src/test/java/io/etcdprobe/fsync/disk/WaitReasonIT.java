@@ -89,6 +89,7 @@ class WaitReasonIT {
         TIMING,
         3,
         DiskBounds.defaults(TIMING),
+        false,
         false);
   }
 }

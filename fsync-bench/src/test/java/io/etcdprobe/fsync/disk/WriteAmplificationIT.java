@@ -53,7 +53,8 @@ class WriteAmplificationIT {
             timing,
             3,
             DiskBounds.defaults(timing),
-            true);
+            true,
+            false);
     try (DiskRun run = DiskRun.open(options, "test")) {
       return run.measure(DiskObserver.NONE);
     }

@@ -23,7 +23,9 @@ import io.etcdprobe.core.watch.history.RecordedFinding;
 import io.etcdprobe.core.watch.history.RecordedIncident;
 import io.etcdprobe.core.watch.sidecar.HostReading;
 import io.etcdprobe.export.text.FindingImpactText;
+import io.etcdprobe.export.text.Style;
 import io.etcdprobe.export.text.disk.DiskAdvice;
+import io.etcdprobe.export.text.disk.LiveProgress;
 import io.etcdprobe.export.text.watch.HistoryText;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.fsync.disk.DiskOptions;
@@ -31,6 +33,7 @@ import io.etcdprobe.fsync.disk.DiskRun;
 import io.etcdprobe.fsync.host.HostStateReader;
 import io.etcdprobe.fsync.host.facts.TargetInspector;
 import io.etcdprobe.fsync.posix.Posix;
+import io.etcdprobe.fsync.posix.Terminal;
 import io.etcdprobe.watch.discovery.LocalEtcd;
 import io.etcdprobe.watch.trace.Input;
 import io.etcdprobe.watch.trace.Inputs;
@@ -45,9 +48,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks a machine on which no etcd runs. */
 final class MachineCheck {
-
-  private static final Duration DURATION = Duration.ofSeconds(5);
-  private static final Duration WARM_UP = Duration.ofMillis(300);
+  private static final int PROGRESS_COLUMNS = 72;
 
   /** A volume with less free space is full. A failed write often leaves a few blocks. */
   private static final long FULL_BYTES = 1 << 20;
@@ -72,10 +73,10 @@ final class MachineCheck {
   }
 
   /**
-   * Runs a short disk test in the directory that etcd would use for its data. Also reads the state
-   * of the CPU and the clock.
+   * Runs the disk test in the directory that etcd would use for its data. Also reads the state of
+   * the CPU and the clock.
    *
-   * @param duration the length of the disk test, or null for the default
+   * @param duration the limit for the disk test, or null for the default
    * @throws ProbeException if the directory cannot be measured
    */
   CheckReport run(@Nullable Duration duration, ElectionTiming timing) throws ProbeException {
@@ -86,25 +87,26 @@ final class MachineCheck {
             DISK,
             () ->
                 measure(
-                    DiskOptions.paced(
+                    DiskOptions.usual(
                         directory.path(),
-                        duration == null ? DURATION : duration,
-                        WARM_UP,
+                        duration == null ? DiskOptions.DURATION : duration,
                         timing)));
     String subject =
         "No etcd found, so this machine was checked as a future member. " + directory.reason();
     return new MachineChecklist(disk, inputs.readOrNull(SYNCHRONIZED, Posix::clockSynchronized))
         .report(
-            subject,
-            new MachineChecklist.Advice(DiskAdvice.impact(disk), DiskAdvice.next(disk)),
-            "sudo etcd-probe disk");
+            subject, new MachineChecklist.Advice(DiskAdvice.impact(disk), DiskAdvice.next(disk)));
   }
 
   private DiskReport measure(DiskOptions options) throws ProbeException {
     try (DiskRun run = DiskRun.open(options, Version.number())) {
       StopSignals.handle(run::stop, run::removeFiles);
       run.notices().forEach(notice -> environment.err().println("etcd-probe: " + notice));
-      DiskReport report = run.measure(DiskObserver.NONE);
+      DiskReport report;
+      try (LiveProgress progress =
+          new LiveProgress(environment.err(), new Style(false, false, PROGRESS_COLUMNS))) {
+        report = run.measure(Terminal.STDERR.interactive() ? progress : DiskObserver.NONE);
+      }
       String left = run.removeFiles();
       if (left != null) {
         environment.err().println("etcd-probe: " + left);

@@ -58,6 +58,11 @@ public final class ResultOutput<R extends Record> implements AutoCloseable {
     command.addOption(option);
   }
 
+  /** Returns whether the user asked for a file. */
+  public boolean isGiven() {
+    return option.getValue() != null;
+  }
+
   private String extensions() {
     return type.equals(DocumentType.CHECK) ? ".html, .json or .tar.gz" : ".html or .json";
   }

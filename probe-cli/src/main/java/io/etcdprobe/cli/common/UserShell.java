@@ -30,7 +30,9 @@ final class UserShell {
     return new Shell(
         user,
         program -> has(program, variables),
-        launcher == null || has(Shell.PROGRAM, variables) ? Shell.PROGRAM : launcher.toString(),
+        launcher == null || has(Shell.PROGRAM, variables)
+            ? Shell.PROGRAM
+            : variables.getOrDefault("ETCD_PROBE_COMMAND", launcher.toString()),
         runbook != null && Files.exists(runbook) ? runbook.toString() : Shell.RUNBOOK,
         List.of(),
         Map.of());

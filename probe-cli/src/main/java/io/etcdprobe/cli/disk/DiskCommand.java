@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
     name = "disk",
     description = {
       "Test whether a disk is fast enough for etcd.",
-      "Writes as etcd does for up to 2 minutes, then removes its files."
+      "Writes as etcd does for about 15s (at most 2m), then removes its files."
     },
     footer = {
       "A LIMIT is WARNING or WARNING,CRITICAL, for example 10ms,50ms. In sizes, k, m and g are"
@@ -58,18 +58,6 @@ import picocli.CommandLine.Parameters;
 public final class DiskCommand extends ProbeCommand {
 
   private static final int MEMBERS = 3;
-
-  /**
-   * The default maximum duration of a run. It is long enough to reach a verdict even if one or two
-   * bbolt commits were slow.
-   */
-  private static final Duration DURATION = Duration.ofSeconds(100);
-
-  /**
-   * The usual measurement time of a run without {@code --duration}. The run also has a warm-up, and
-   * a final phase that writes at full speed. In total, it takes about one minute.
-   */
-  private static final Duration ENOUGH = Duration.ofSeconds(50);
 
   @Parameters(
       paramLabel = "DIR",
@@ -119,15 +107,14 @@ public final class DiskCommand extends ProbeCommand {
   @Option(names = "--count", paramLabel = "N", description = "measure exactly this many writes")
   private @Nullable Long count;
 
-  @Option(names = "--full", description = "do not stop early when the result is certain")
+  @Option(names = "--full", description = "do not stop early, and prove the commit p99 too")
   private boolean full;
 
   @Option(
       names = "--no-burst",
       description = {
         "skip the full-speed phase, which disturbs etcd",
-        "That phase takes up to 10s. Without it, an IOPS limit is not detected, and a good disk"
-            + " takes longer to pass."
+        "That phase takes up to 10s. Without it, an IOPS limit is not detected."
       })
   private boolean noBurst;
 
@@ -135,7 +122,7 @@ public final class DiskCommand extends ProbeCommand {
       names = "--warmup",
       paramLabel = "TIME",
       converter = DurationText.class,
-      description = "time to write before measuring (default: 2s, or 0s for the fio pattern)")
+      description = "time to write before measuring (default: 1s, or 0s for the fio pattern)")
   private @Nullable Duration warmup;
 
   @Mixin private final TimingOptions timing = new TimingOptions();
@@ -260,7 +247,8 @@ public final class DiskCommand extends ProbeCommand {
         used,
         voters,
         limits.bounds(used),
-        !noBurst && !live && ratePerSecond() != RateText.MAX);
+        !noBurst && !live && ratePerSecond() != RateText.MAX,
+        files.savesResult());
   }
 
   private static boolean deniesWrites(Path directory) throws IOException {
@@ -274,7 +262,7 @@ public final class DiskCommand extends ProbeCommand {
   private Duration warmup() {
     return warmup != null
         ? warmup
-        : pattern == WritePattern.FIO ? Duration.ZERO : Duration.ofSeconds(2);
+        : pattern == WritePattern.FIO ? Duration.ZERO : DiskOptions.WARM_UP;
   }
 
   private double ratePerSecond() {
@@ -306,12 +294,14 @@ public final class DiskCommand extends ProbeCommand {
    * only if the verdict is certain.
    */
   private long enoughNanos(long durationNanos) {
-    return duration == null ? Math.min(durationNanos, ENOUGH.toNanos()) : durationNanos;
+    return duration == null ? Math.min(durationNanos, DiskOptions.ENOUGH.toNanos()) : durationNanos;
   }
 
   private long checkedDuration() throws UsageException {
     if (duration == null) {
-      return count != null ? 0 : full ? ENOUGH.toNanos() : DURATION.toNanos();
+      return count != null
+          ? 0
+          : full ? DiskOptions.ENOUGH.toNanos() : DiskOptions.DURATION.toNanos();
     }
     if (duration.isZero()) {
       throw new UsageException("--duration must be more than 0, for example 60s.");

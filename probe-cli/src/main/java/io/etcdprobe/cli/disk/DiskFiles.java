@@ -93,6 +93,10 @@ final class DiskFiles implements AutoCloseable {
     return lost;
   }
 
+  boolean savesResult() {
+    return output.isGiven();
+  }
+
   /** Returns the error for a report that could not be printed. */
   ProbeException notPrinted() {
     return output.notPrinted();

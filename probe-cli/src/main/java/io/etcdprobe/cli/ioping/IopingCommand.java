@@ -6,7 +6,9 @@ import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.ioping.IopingArguments.Flag;
 import io.etcdprobe.core.disk.ioping.RequestReport;
 import io.etcdprobe.fsync.ioping.IopingException;
+import io.etcdprobe.fsync.ioping.IopingOptions;
 import io.etcdprobe.fsync.ioping.IopingRun;
+import io.etcdprobe.fsync.posix.Terminal;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -82,6 +84,10 @@ public final class IopingCommand {
         IopingRun run =
             IopingRun.open(arguments.options(), this::printError, output.jitWarmup(nowhere))) {
       interrupts.run = run;
+      IopingOptions.WriteMode write = arguments.options().write();
+      if (write.writes() == 0 && Terminal.STDERR.interactive()) {
+        printError("these reads do not predict etcd's writes. Use etcd-probe disk for that.");
+      }
       RequestReport report;
       try {
         report = run.make(output);

@@ -48,6 +48,7 @@ public record Settings(
   private static final Set<String> OTHERS =
       Set.of(
           FILE_VARIABLE,
+          "ETCD_PROBE_COMMAND",
           "ETCD_PROBE_DEBUG",
           "ETCD_PROBE_ETCD_DIRS",
           "ETCD_PROBE_KUBERNETES_DIR",

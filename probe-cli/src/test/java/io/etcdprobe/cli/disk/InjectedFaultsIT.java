@@ -125,7 +125,7 @@ class InjectedFaultsIT {
 
     assertThat(result.text())
         .containsSubsequence(
-            "long enough to trigger an election", "Replace this disk", "--heartbeat-interval=")
+            "long enough to trigger an election", "another disk", "--heartbeat-interval=")
         .doesNotContain("per day");
     assertThat(result.status()).isEqualTo(2);
   }

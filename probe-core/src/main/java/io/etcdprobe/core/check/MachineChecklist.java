@@ -18,17 +18,15 @@ import io.etcdprobe.core.disk.Reason;
 import io.etcdprobe.core.disk.TargetFacts;
 import io.etcdprobe.core.disk.TargetWarning;
 import io.etcdprobe.core.disk.WaitJudge;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks whether a machine is suitable for etcd, based on a disk test of a few seconds.
- *
- * <p>The test is long enough to judge the p99 of the WAL fdatasync. It is too short to judge
- * database commits, and it does not measure the maximum write rate. So the commit latency and the
- * write rate affect the result only if they already fail.
+ * Checks whether a machine is suitable for etcd, based on a disk test.
  *
  * @param disk the result of the disk test
  * @param clockSynchronized whether a time service sets the clock; null if unknown
@@ -37,6 +35,9 @@ public record MachineChecklist(DiskReport disk, @Nullable Boolean clockSynchroni
 
   /** The free space that etcd needs: its default quota of 2 GiB plus six WAL segments of 64 MB. */
   private static final long NEEDED_BYTES = (2L << 30) + 6 * 64_000_000L;
+
+  /** The release of Java 25, before which this program cannot have run. */
+  private static final Instant EARLIEST = Instant.parse("2025-09-16T00:00:00Z");
 
   /**
    * The impact of a result and the recommended action.
@@ -53,18 +54,9 @@ public record MachineChecklist(DiskReport disk, @Nullable Boolean clockSynchroni
    *
    * @param subject a description of what was checked
    * @param ofDisk the advice that belongs to the verdict of the disk test
-   * @param fullTest the command that runs the full disk test
    */
-  public CheckReport report(String subject, Advice ofDisk, String fullTest) {
-    Advice qualify =
-        new Advice(
-            "",
-            List.of(
-                Step.run(
-                    "A short test misses rare stalls and IOPS limits. Before you install etcd, run"
-                        + " the full test",
-                    fullTest)));
-    Row speed = speed(ofDisk, qualify);
+  public CheckReport report(String subject, Advice ofDisk) {
+    Row speed = speed(ofDisk);
     List<Row> rows = List.of(speed, fileSystem(), cpu(), clock());
     Row lead = first(rows, CRITICAL).or(() -> first(rows, WARNING)).orElse(speed);
     return new CheckReport(
@@ -79,7 +71,9 @@ public record MachineChecklist(DiskReport disk, @Nullable Boolean clockSynchroni
         lead.advice().impact(),
         Step.concat(
             lead.advice().next(),
-            speed.item().status() == UNKNOWN && !lead.equals(speed) ? qualify.next() : List.of()),
+            lead.item().status() == OK && Boolean.FALSE.equals(clockSynchronized)
+                ? clock().advice().next()
+                : List.of()),
         null,
         disk);
   }
@@ -88,7 +82,7 @@ public record MachineChecklist(DiskReport disk, @Nullable Boolean clockSynchroni
     return rows.stream().filter(row -> row.item().status() == status).findFirst();
   }
 
-  private Row speed(Advice ofDisk, Advice qualify) {
+  private Row speed(Advice ofDisk) {
     List<Reason> reasons =
         disk.verdict().reasons().stream().filter(reason -> reason.bound() != Bound.TARGET).toList();
     Optional<Reason> problem =
@@ -109,20 +103,18 @@ public record MachineChecklist(DiskReport disk, @Nullable Boolean clockSynchroni
       String because = WaitJudge.because(disk);
       return new Row(
           new Item(Topic.DISK, status, problem.get().text()),
-          because.isEmpty()
-              ? headline
-              : (problem.get().bound() == Bound.STALL
-                      ? "Disk writes stall "
-                      : "Disk writes are slow ")
-                  + because,
+          disk.bottleneck() != null
+              ? "The " + disk.bottleneck().text()
+              : because.isEmpty()
+                  ? headline
+                  : (problem.get().bound() == Bound.STALL
+                          ? "Disk writes stall "
+                          : "Disk writes are slow ")
+                      + because,
           ofDisk);
     }
     Optional<Reason> undecided =
-        reasons.stream()
-            .filter(reason ->
-                reason.status() == Status.UNKNOWN
-                    && (reason.bound() == Bound.WAL_FSYNC_P99 || reason.bound() == Bound.STALL))
-            .findFirst();
+        reasons.stream().filter(reason -> reason.status() == Status.UNKNOWN).findFirst();
     Optional<Reason.Decision> p99 =
         reasons.stream()
             .filter(reason -> reason.bound() == Bound.WAL_FSYNC_P99)
@@ -132,17 +124,19 @@ public record MachineChecklist(DiskReport disk, @Nullable Boolean clockSynchroni
       return new Row(
           new Item(
               Topic.DISK, UNKNOWN, undecided.map(Reason::text).orElse("no write was measured")),
-          "A short test can't tell whether the disk is fast enough",
-          qualify);
+          "It is unclear whether the disk is fast enough for etcd",
+          ofDisk);
     }
     String text =
-        "fsync p99 %s (limit %s), slowest %s"
+        "fsync p99 %s (limit %s), slowest %s%s"
             .formatted(
                 ValueText.nanos(p99.get().measured()),
                 ValueText.nanos(p99.get().limits().soft()),
-                ValueText.nanos((double) disk.latency(Phase.WAL_FSYNC).maxNanos()));
-    return new Row(
-        new Item(Topic.DISK, OK, text), "This machine passes the quick check for etcd", qualify);
+                ValueText.nanos((double) disk.latency(Phase.WAL_FSYNC).maxNanos()),
+                disk.backToBack() == null
+                    ? ""
+                    : "; " + Math.round(disk.backToBack().perSecond()) + " writes/s");
+    return new Row(new Item(Topic.DISK, OK, text), "This machine can run etcd", ofDisk);
   }
 
   private Row fileSystem() {
@@ -192,14 +186,17 @@ public record MachineChecklist(DiskReport disk, @Nullable Boolean clockSynchroni
 
   private Row clock() {
     Item item =
-        clockSynchronized == null
-            ? new Item(Topic.CLOCK, null, "its state is not visible in this sandbox")
-            : clockSynchronized
-                ? new Item(Topic.CLOCK, OK, "synchronized")
-                : new Item(Topic.CLOCK, WARNING, "not synchronized by a time service");
+        disk.start().isBefore(EARLIEST)
+            ? new Item(
+                Topic.CLOCK, WARNING, "it shows " + disk.start().truncatedTo(ChronoUnit.SECONDS))
+            : clockSynchronized == null
+                ? new Item(Topic.CLOCK, null, "its state is not visible in this sandbox")
+                : clockSynchronized
+                    ? new Item(Topic.CLOCK, OK, "synchronized")
+                    : new Item(Topic.CLOCK, OK, "plausible. Note: no time service synchronizes it");
     return new Row(
         item,
-        "The clock is not synchronized",
+        "The clock is wrong",
         new Advice(
             "If clocks drift apart, members can reject new certificates, and their logs can't be"
                 + " compared.",

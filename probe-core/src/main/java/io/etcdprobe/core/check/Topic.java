@@ -62,7 +62,7 @@ public enum Topic implements Keyed {
           CHANGE_REFUSED,
           HIGHER_TERM ->
           QUORUM;
-      case DISK_SLOW, DISK_STALL, DISK_FULL, DISK_ERROR, SHARED_STALL -> DISK;
+      case DISK_SLOW, DISK_STALL, DISK_FULL, DISK_ERROR, SHARED_STALL, FILE_SYSTEM -> DISK;
       case CPU_STARVED, CLIENT_LOAD, OVERLOAD, OUT_OF_MEMORY -> CPU;
       case NETWORK_SLOW,
           NETWORK_LOSS,

@@ -13,11 +13,14 @@ public final class Burst {
   public static final long MAX_NANOS = 10_000_000_000L;
 
   /**
-   * The maximum number of bytes to write back to back. It is half the size of an etcd WAL segment.
-   * The preceding rate-limited run has already created WAL segments with enough room for these
-   * bytes.
+   * The maximum number of bytes to write back to back. It is three quarters of the size of an etcd
+   * WAL segment. The preceding rate-limited run has already created WAL segments with enough room
+   * for these bytes.
    */
-  public static final long MAX_BYTES = 32_000_000;
+  public static final long MAX_BYTES = 48_000_000;
+
+  /** A disk that seems to pass is written to for this long, to use up small burst credits. */
+  private static final long NANOS_TO_PASS = 9_000_000_000L;
 
   private Burst() {}
 
@@ -40,7 +43,11 @@ public final class Burst {
    * @param rate the write rate so far
    */
   public static boolean isDecided(SequentialIops rate, Limits limits) {
+    Status status = RateJudge.certain(rate, limits);
     return rate.nanos() >= EarlyEnd.MIN_NANOS_TO_PASS
-        && RateJudge.certain(rate, limits) != Status.UNKNOWN;
+        && status != Status.UNKNOWN
+        && (status != Status.OK
+           
+            || rate.nanos() >= NANOS_TO_PASS);
   }
 }

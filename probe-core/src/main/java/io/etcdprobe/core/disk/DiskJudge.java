@@ -182,7 +182,9 @@ public final class DiskJudge {
     double greatest = 0;
     for (Reason reason : reasons) {
       double sure = reason.decision() == null ? 1 : reason.decision().confidence();
-      if (reason.status() == status) {
+      // A pass does not rest on the commits.
+      if (reason.status() == status
+          && (status != Status.OK || reason.bound() != Bound.BACKEND_COMMIT_P99)) {
         least = Math.min(least, sure);
         greatest = Math.max(greatest, sure);
       }
@@ -214,7 +216,7 @@ public final class DiskJudge {
     return new Reason(
         reason.bound(),
         Status.CRITICAL,
-        QuantileJudge.text(fsync ? FSYNC : COMMIT, Status.CRITICAL, decision),
+        QuantileJudge.text(fsync ? FSYNC : COMMIT, Status.CRITICAL, decision, profile),
         new Reason.Decision(
             decision.measured(), decision.ci95(), decision.limits(), 0, decision.samples(), 0));
   }

@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  * @param verdict whether the disk is good enough for etcd
  * @param reason what the writes waited for, if they stalled or were slow; null unless the samples
  *     of etcd-probe's threads show it
+ * @param bottleneck what holds back a disk that is steadily slow; null if it is not, or if that is
+ *     unknown
  * @param forecast the expected effect of stalls over one day; null if nothing was measured
  * @param target the storage that was measured
  * @param warnings problems with the measured storage, and other notes about it
@@ -48,6 +50,7 @@ public record DiskReport(
     Instant start,
     Verdict verdict,
     @Nullable StallReason reason,
+    @Nullable Bottleneck bottleneck,
     @Nullable Forecast forecast,
     TargetFacts target,
     List<TargetWarning> warnings,
@@ -89,13 +92,19 @@ public record DiskReport(
         .toList();
   }
 
+  /** Returns a copy whose summary names the bottleneck. */
+  public DiskReport with(Bottleneck found) {
+    return explained(found.text() + ": " + verdict.reasons().getFirst().text(), reason, found);
+  }
+
   /** Returns a copy with another summary of the verdict, and with a measured reason. */
-  DiskReport explained(String summary, @Nullable StallReason found) {
+  DiskReport explained(String summary, @Nullable StallReason found, @Nullable Bottleneck limit) {
     return new DiskReport(
         tool,
         start,
         new Verdict(verdict.status(), verdict.confidence(), summary, verdict.reasons()),
         found,
+        limit,
         forecast,
         target,
         warnings,

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.disk;
 
+import io.etcdprobe.core.common.latency.LatencyProfile;
 import io.etcdprobe.core.common.latency.QuantileInterval;
 import io.etcdprobe.core.common.limit.Status;
 import java.util.EnumMap;
@@ -8,13 +9,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when a disk measurement can stop because more samples would not change the verdict. The
- * statistical tests stay valid however often {@link #canStop} is called. The overall verdict is
- * wrong in at most 5% of runs ({@link QuantileInterval#ERROR_ABOVE}, {@link
- * QuantileInterval#ERROR_BELOW}).
+ * statistical tests stay valid however often {@link #canStop} is called. Those tests are wrong in
+ * at most 5% of runs ({@link QuantileInterval#ERROR_ABOVE}, {@link QuantileInterval#ERROR_BELOW}).
  *
  * <p>Each metric has a soft limit (warning) and a hard limit (failure). The measurement stops as
  * soon as one metric is known to violate its hard limit. Otherwise, it stops when every metric is
  * known to be either within its soft limit or between the two limits.
+ *
+ * <p>Commits are the exception. They need proof to fail a disk, but not to pass it.
  *
  * <p>Observed stalls count toward the verdict, but {@link #canStop} does not wait for a stall,
  * because a one-minute run cannot predict whether a stall will occur.
@@ -28,6 +30,9 @@ public final class EarlyEnd {
    * exceeds the limit, more samples are needed.
    */
   public static final int MIN_SAMPLES = 382;
+
+  /** The fewest commits of a pass. Proving their p99 would take 40s (decision 0076). */
+  public static final int MIN_COMMITS = 40;
 
   /**
    * The minimum measurement time before a run can stop early because a metric violates its limit. A
@@ -49,9 +54,7 @@ public final class EarlyEnd {
   private final LimitTally fsync;
   private final LimitTally commit;
   private final @Nullable WriteCounter writes;
-  private final FewCommitsJudge fewCommitsJudge;
-  private volatile @Nullable EarlyBurst burst;
-  private boolean fewCommitsDecide;
+  private Status ofCommits = Status.UNKNOWN;
   private Status rate = Status.UNKNOWN;
 
   /**
@@ -76,18 +79,6 @@ public final class EarlyEnd {
     this.writes = writes;
     this.fsync = new LimitTally(bounds.walFsyncP99());
     this.commit = new LimitTally(bounds.backendCommitP99());
-    this.fewCommitsJudge = new FewCommitsJudge(bounds);
-  }
-
-  /**
-   * Lets the commit p99 pass after fewer commits than usual (see {@link FewCommitsJudge}). Call
-   * this method only for a disk that is well within its limits.
-   *
-   * @param burst the back-to-back writes that ran before the measurement. They showed that the disk
-   *     is well within its limits
-   */
-  public void allowFewCommits(EarlyBurst burst) {
-    this.burst = burst;
   }
 
   /**
@@ -107,13 +98,11 @@ public final class EarlyEnd {
   /** Records the latency of the call that made a write durable, in nanoseconds. */
   public void durable(long fsyncNanos) {
     fsync.add(fsyncNanos);
-    fewCommitsJudge.durable(fsyncNanos);
   }
 
   /** Records the latency of a bbolt commit, in nanoseconds. */
   public void commit(long nanos) {
     commit.add(nanos);
-    fewCommitsJudge.commit(nanos);
   }
 
   /**
@@ -166,11 +155,9 @@ public final class EarlyEnd {
    * samples found a clear violation of a soft limit.
    *
    * @param longestStallNanos see {@link #canStop}
-   * @param burst the measured rate of back-to-back writes, or null if there is none
    */
-  public synchronized boolean mayPass(long longestStallNanos, @Nullable SequentialIops burst) {
-    return (burst == null || RateJudge.certain(burst, bounds.sequentialIops()) == Status.OK)
-        && longestStallNanos < bounds.stall().soft()
+  public synchronized boolean mayPass(long longestStallNanos) {
+    return longestStallNanos < bounds.stall().soft()
         && !fsync.isBeyondSoft()
         && !commit.isBeyondSoft()
         && (rate == Status.OK || rate == Status.UNKNOWN);
@@ -182,6 +169,12 @@ public final class EarlyEnd {
    */
   private int bounds() {
     return 1 + (commits ? 1 : 0) + (writes == null ? 0 : 1);
+  }
+
+  /** Returns whether there are enough samples to quote each p99. */
+  public boolean hasPercentiles() {
+    return LatencyProfile.supports(fsync.samples(), 0.99)
+        && (!commits || LatencyProfile.supports(commit.samples(), 0.99));
   }
 
   /** Returns whether a latency is known to exceed its hard limit. */
@@ -197,12 +190,7 @@ public final class EarlyEnd {
   public synchronized Map<Bound, Status> certain() {
     Map<Bound, Status> certain = new EnumMap<>(Bound.class);
     certain.put(Bound.WAL_FSYNC_P99, fsync.certain());
-    if (commits) {
-      Status decided = commit.certain();
-      certain.put(
-          Bound.BACKEND_COMMIT_P99,
-          decided == Status.UNKNOWN && fewCommitsDecide ? Status.OK : decided);
-    }
+    certain.put(Bound.BACKEND_COMMIT_P99, ofCommits);
     certain.put(Bound.SEQUENTIAL_IOPS, rate);
     certain.values().removeIf(status -> status == Status.UNKNOWN);
     return certain;
@@ -210,19 +198,13 @@ public final class EarlyEnd {
 
   private void evaluate(boolean canFail, long measuredNanos) {
     fsync.look(canFail);
-    EarlyBurst shown = burst;
-    commit.look(
-        canFail,
-        shown == null
-            ? EvidenceThresholds.WITHIN_LIMIT
-            : EvidenceThresholds.WITHIN_LIMIT_WITH_FEW_COMMITS);
-    boolean few = shown != null && fewCommitsJudge.decides(shown.commits(), measuredNanos);
+    commit.look(canFail);
     Status now =
         writes == null
             ? Status.UNKNOWN
             : RateJudge.certain(writes.rate(measuredNanos), bounds.sequentialIops());
     synchronized (this) {
-      fewCommitsDecide = few;
+      ofCommits = commit.asSeen(MIN_COMMITS);
       rate = canFail || now == Status.OK ? now : Status.UNKNOWN;
     }
   }

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Other activity during the measurement: in this process, on the host and on the device. The
  * warm-up is not included. Null means that the system does not report the value.
  *
+ * @param name the host name
  * @param kernel the kernel release
  * @param cpus the number of CPUs that this process may use
  * @param hiccups how late a sleeping thread woke up. These delays show pauses that would have
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 @JsonPropertyOrder("writtenPerDurableByte")
 public record HostNoise(
+    @Nullable String name,
     String kernel,
     int cpus,
     LatencyProfile hiccups,

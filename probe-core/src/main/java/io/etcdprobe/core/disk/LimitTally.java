@@ -1,5 +1,6 @@
 package io.etcdprobe.core.disk;
 
+import io.etcdprobe.core.common.latency.QuantileInterval;
 import io.etcdprobe.core.common.limit.Limits;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stat.Autocorrelation;
@@ -12,6 +13,8 @@ import io.etcdprobe.core.common.stat.ShareEvidence;
 final class LimitTally {
 
   private static final ShareEvidence P99 = new ShareEvidence(0.01);
+  private static final double WITHIN_LIMIT = -Math.log(QuantileInterval.ERROR_ABOVE);
+  private static final double ABOVE_LIMIT = -Math.log(QuantileInterval.ERROR_BELOW);
 
   private final Limits limits;
   private final Autocorrelation soft = new Autocorrelation();
@@ -62,17 +65,6 @@ final class LimitTally {
    *     only be found to be within a limit
    */
   void look(boolean canFail) {
-    look(canFail, EvidenceThresholds.WITHIN_LIMIT);
-  }
-
-  /**
-   * Checks the samples so far, like {@link #look(boolean)}, but the caller chooses how much
-   * statistical evidence is needed.
-   *
-   * @param passThreshold the evidence needed to conclude that the p99 is within a latency limit
-   *     (see {@link EvidenceThresholds})
-   */
-  void look(boolean canFail, double passThreshold) {
     double n;
     double atSoft;
     double atHard;
@@ -82,16 +74,33 @@ final class LimitTally {
       atSoft = reachedSoft / alike;
       atHard = reachedHard / alike;
     }
-    boolean isWithinSoft = P99.below(atSoft, n) >= passThreshold;
-    boolean isWithinHard = P99.below(atHard, n) >= passThreshold;
-    boolean isBeyondSoft = canFail && P99.above(atSoft, n) >= EvidenceThresholds.ABOVE_LIMIT;
-    boolean isBeyondHard = canFail && P99.above(atHard, n) >= EvidenceThresholds.ABOVE_LIMIT;
+    boolean isWithinSoft = P99.below(atSoft, n) >= WITHIN_LIMIT;
+    boolean isWithinHard = P99.below(atHard, n) >= WITHIN_LIMIT;
+    boolean isBeyondSoft = canFail && P99.above(atSoft, n) >= ABOVE_LIMIT;
+    boolean isBeyondHard = canFail && P99.above(atHard, n) >= ABOVE_LIMIT;
     synchronized (this) {
       withinSoft = isWithinSoft;
       withinHard = isWithinHard;
       beyondSoft = isBeyondSoft;
       beyondHard = isBeyondHard;
     }
+  }
+
+  /**
+   * Returns the status if only a failure needs proof. A limit is met once there are enough samples,
+   * and at most one in 200 have reached it.
+   */
+  synchronized Status asSeen(int leastSamples) {
+    if (beyondHard
+        || samples < leastSamples
+        || 200 * (beyondSoft ? reachedHard : reachedSoft) > samples) {
+      return certain();
+    }
+    return beyondSoft ? Status.WARNING : Status.OK;
+  }
+
+  synchronized long samples() {
+    return samples;
   }
 
   /** Returns whether the last evaluation concluded that the p99 is above the soft limit. */

@@ -1,12 +1,12 @@
 package io.etcdprobe.core.disk;
 
-import io.etcdprobe.core.common.json.Interval;
 import io.etcdprobe.core.common.latency.LatencyProfile;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.latency.QuantileInterval;
 import io.etcdprobe.core.common.limit.Limits;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stat.ShareEvidence;
+import io.etcdprobe.core.common.text.Plural;
 
 /**
  * Judges a p99 by its confidence interval. The p99 counts as below a limit only if the whole
@@ -58,28 +58,17 @@ final class QuantileJudge {
     long n = profile.count();
     boolean outdated = certain == Status.OK && profile.quantileNanos(QUANTILE) >= limits.soft();
     Status status = certain == Status.UNKNOWN || outdated ? status(interval, limits) : certain;
-    boolean byFew = status == Status.OK && !(interval.highNanos() < limits.soft());
     double sure =
         switch (status) {
-          case OK, UNKNOWN ->
-              byFew
-                  ? sure(FewCommitsJudge.evidence(profile, limits.soft()))
-                  : confidenceBelow(profile, limits.soft());
+          case OK, UNKNOWN -> confidenceBelow(profile, limits.soft());
           case WARNING -> confidenceAbove(profile, limits.soft());
           case CRITICAL -> confidenceAbove(profile, limits.hard());
         };
     long longer = status == Status.UNKNOWN ? runLonger(profile, limits, measuredNanos) : 0;
     Reason.Decision decision =
         new Reason.Decision(
-            profile.quantileNanos(QUANTILE),
-            byFew
-                ? new Interval(interval.lowNanos(), FewCommitsJudge.p99Below(profile))
-                : interval.ends(),
-            limits,
-            sure,
-            n,
-            longer);
-    return new Reason(bound, status, text(what, status, decision), decision);
+            profile.quantileNanos(QUANTILE), interval.ends(), limits, sure, n, longer);
+    return new Reason(bound, status, text(what, status, decision, profile), decision);
   }
 
   static Status status(QuantileInterval interval, Limits limits) {
@@ -149,13 +138,24 @@ final class QuantileJudge {
     return Math.max(Math.abs(middle - half - BEYOND), Math.abs(middle + half - BEYOND));
   }
 
-  /** Describes a p99 and its limit. */
-  static String text(String what, Status status, Reason.Decision decision) {
+  /** Describes a p99 and its limit, or what was seen if the samples are too few for a p99. */
+  static String text(String what, Status status, Reason.Decision decision, LatencyProfile profile) {
     if (decision.samples() == 0) {
       return what + " latency was not measured";
     }
     String measured = what + " p99 is " + LatencyText.of(decision.measured());
     String limit = LatencyText.of(decision.limits().soft());
+    if (!profile.supports(QUANTILE)) {
+      return "%s median is %s in %s, slowest %s%s"
+          .formatted(
+              what,
+              LatencyText.of(profile.quantileNanos(0.5)),
+              Plural.of(profile.count(), "write"),
+              LatencyText.of(profile.maxNanos()),
+              status == Status.UNKNOWN
+                  ? ", but that is too few to be sure"
+                  : " (limit " + limit + ")");
+    }
     if (status != Status.UNKNOWN) {
       return measured + " (limit " + limit + ")";
     }

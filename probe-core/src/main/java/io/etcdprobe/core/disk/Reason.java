@@ -48,7 +48,7 @@ public record Reason(
    * The numbers behind the result for one criterion. They use the unit of the enclosing {@link
    * Reason}.
    *
-   * @param measured the measured value
+   * @param measured the measured value. With under 300 samples, a p99 is only one of the slowest
    * @param ci95 the 95% confidence interval; the upper end is null if the samples are not enough to
    *     find it
    * @param limits the limits that the value was compared with

@@ -1,6 +1,7 @@
 package io.etcdprobe.core.disk;
 
 import io.etcdprobe.core.common.json.Interval;
+import io.etcdprobe.core.common.latency.LatencyProfile;
 import io.etcdprobe.core.common.stat.SettledMean;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param longestNanos the latency of the slowest write, in nanoseconds
  * @param faster the initial period, before the rate dropped by half or more; null if the rate did
  *     not drop
+ * @param fsyncP99Nanos the p99 of fdatasync in a burst, which is comparable with that of the fio
+ *     recipe; null without a burst, or with under 300 writes
  */
 public record SequentialIops(
     double perSecond,
@@ -26,7 +29,21 @@ public record SequentialIops(
     long writes,
     long nanos,
     long longestNanos,
-    @Nullable Faster faster) {
+    @Nullable Faster faster,
+    @Nullable Long fsyncP99Nanos) {
+
+  /** Returns a copy with the p99 of the writes' fdatasync calls, if there are enough of them. */
+  public SequentialIops with(LatencyProfile fsync) {
+    return new SequentialIops(
+        perSecond,
+        ci95,
+        parts,
+        writes,
+        nanos,
+        longestNanos,
+        faster,
+        fsync.supports(0.99) ? (Long) fsync.quantileNanos(0.99) : null);
+  }
 
   /**
    * The initial period before the write rate dropped.

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.etcdprobe.core.common.text.Step;
 import java.util.List;
+import java.util.Set;
 
 /**
  * A property of a directory that makes it unsuitable for etcd, or that distorts a measurement.
@@ -35,6 +36,16 @@ public record TargetWarning(
 
   /** The warning code for a RAID array that is degraded, or that is being checked or rebuilt. */
   public static final String RAID = "raid";
+
+  /** The warning code for a volume that may have burst credits. */
+  public static final String CREDITS = "burst-credits";
+
+  /** The warning code for a device that the kernel sends no flushes. */
+  public static final String NO_FLUSHES = "no-flushes";
+
+  /** The codes of what can slow the writes down although the device is fast. */
+  static final Set<String> OUTSIDE_DEVICE =
+      Set.of(CPU_CONTENTION, CPU_LIMIT, IO_LIMIT, RAID, "unseen-writers");
 
   public TargetWarning {
     advice = List.copyOf(advice);

@@ -44,7 +44,7 @@ public final class WaitJudge {
     if (reason != null && heavyNeighbor(report).isPresent()) {
       reason = reason.withBusyDevice(false);
     }
-    return report.explained(judge.summary(main, reason), reason);
+    return report.explained(judge.summary(main, reason), reason, null);
   }
 
   /** Returns a clause such as {@code because the file system was frozen}, or an empty string. */
@@ -86,7 +86,7 @@ public final class WaitJudge {
     if (!main.slow()) {
       return null;
     }
-    // The back-to-back writes come before or after the measurement.
+    // The back-to-back writes come after the measurement.
     List<Wait> samples =
         main.bound() == Bound.SEQUENTIAL_IOPS
             ? waits

@@ -114,6 +114,7 @@ public final class WriteCounter {
         settled.from() == 0
             ? null
             : new Faster(
-                settled.before() / seconds, (skipped + (long) settled.from() * each) * blockNanos));
+                settled.before() / seconds, (skipped + (long) settled.from() * each) * blockNanos),
+        null);
   }
 }

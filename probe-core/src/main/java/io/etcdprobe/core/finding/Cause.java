@@ -205,6 +205,8 @@ public enum Cause implements Keyed {
       "writes not durable",
       Step.run("Check that % can be restarted", "sudo etcd-probe can-stop").on("%"),
       Step.changeFlags("If yes, make its writes durable", "%", List.of("--unsafe-no-fsync"))),
+  /** The member's data is on a file system that {@code disk} warns about. */
+  FILE_SYSTEM("file system not suitable", Step.check("See what is wrong with it", "%")),
   /** Much of the database file is unused space. */
   FRAGMENTATION(
       "database fragmented", Step.run("Defragment at a quiet time", "sudo etcd-probe defrag")),
@@ -470,6 +472,7 @@ public enum Cause implements Keyed {
   public boolean permanent() {
     return this == VERSION_DEFECT
         || this == NOT_COMPACTED
+        || this == FILE_SYSTEM
         || this == CERTIFICATE_EXPIRY
         || this == SETTINGS_DIFFER;
   }

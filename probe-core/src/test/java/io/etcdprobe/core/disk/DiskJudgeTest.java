@@ -153,7 +153,7 @@ class DiskJudgeTest {
     Reason reason = reason(verdict, Bound.WAL_FSYNC_P99);
 
     assertThat(verdict.status()).isEqualTo(Status.UNKNOWN);
-    assertThat(reason.text()).contains("too few samples (100)");
+    assertThat(reason.text()).contains("in 100 writes", "too few");
     assertThat(reason.decision()).isNotNull();
     assertThat(reason.decision().runLongerNanos()).isGreaterThan(60_000 * MILLI);
   }
@@ -177,7 +177,7 @@ class DiskJudgeTest {
     Reason reason = reason(judge(new Evidence().commit(histogram)), Bound.BACKEND_COMMIT_P99);
 
     assertThat(reason.status()).isEqualTo(Status.UNKNOWN);
-    assertThat(reason.text()).contains("too few samples (99)");
+    assertThat(reason.text()).contains("in 99 writes", "too few");
     assertThat(reason.decision().runLongerNanos()).isBetween(240_000 * MILLI, 300_000 * MILLI);
   }
 
@@ -267,7 +267,7 @@ class DiskJudgeTest {
   void reportsLowConfidenceWhenTheWriteRateIsRightAtItsLimit() {
     SequentialIops around =
         new SequentialIops(
-            500, new Interval(400, 600), 10, 5_000, 10_000 * MILLI, 20 * MILLI, null);
+            500, new Interval(400, 600), 10, 5_000, 10_000 * MILLI, 20 * MILLI, null, null);
     Reason.Decision open =
         reason(judge(new Evidence().rate(around)), Bound.SEQUENTIAL_IOPS).decision();
 

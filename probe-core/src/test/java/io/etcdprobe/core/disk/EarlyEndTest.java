@@ -40,12 +40,33 @@ class EarlyEndTest {
   }
 
   @Test
-  void passesADiskOnlyAfter382FastCommits() {
+  void passesADiskOnlyAfter40FastCommits() {
     durable(2_000, MILLI);
-    commits(381, 3 * MILLI);
+    commits(39, 3 * MILLI);
     assertThat(end.canStop(0, MINUTE)).isFalse();
     commits(1, 3 * MILLI);
     assertThat(end.canStop(0, MINUTE)).isTrue();
+  }
+
+  @Test
+  void goesOnAfterASlowCommitUntilItIsOnlyOneIn200() {
+    durable(2_000, MILLI);
+    commits(1, 30 * MILLI);
+    commits(198, 3 * MILLI);
+    assertThat(end.canStop(0, MINUTE)).isFalse();
+    commits(1, 3 * MILLI);
+    assertThat(end.canStop(0, MINUTE)).isTrue();
+    assertThat(end.hasPercentiles()).isFalse();
+    commits(200, 3 * MILLI);
+    assertThat(end.hasPercentiles()).isTrue();
+  }
+
+  @Test
+  void failsADiskWhoseCommitsAloneAreSlow() {
+    durable(2_000, MILLI);
+    commits(40, 30 * MILLI);
+    assertThat(end.canStop(0, MINUTE)).isTrue();
+    assertThat(end.certain()).containsEntry(Bound.BACKEND_COMMIT_P99, Status.WARNING);
   }
 
   @Test
@@ -54,7 +75,7 @@ class EarlyEndTest {
     assertThat(EarlyEnd.samplesNanos(2, true)).isEqualTo(191_000 * MILLI);
     assertThat(EarlyEnd.samplesNanos(0, false)).isZero();
     durable(2_000, MILLI);
-    commits(EarlyEnd.MIN_SAMPLES - 1, MILLI);
+    commits(EarlyEnd.MIN_COMMITS - 1, MILLI);
     assertThat(end.canStop(0, MINUTE)).isFalse();
     commits(1, MILLI);
     assertThat(end.canStop(0, MINUTE)).isTrue();
@@ -69,28 +90,28 @@ class EarlyEndTest {
     assertThat(without.canStop(0, MINUTE)).isTrue();
   }
 
-  /** With 2 slow commits out of 495, it is still unclear whether the p99 is within the limit. */
+  /** With 2 slow commits out of 150, it is still unclear whether the p99 is within the limit. */
   @Test
   void reportsThatMoreSamplesMayLetTheDiskPass() {
     durable(2_000, MILLI);
-    commits(493, 3 * MILLI);
+    commits(148, 3 * MILLI);
     commits(2, 30 * MILLI);
 
     assertThat(end.canStop(0, MINUTE)).isFalse();
-    assertThat(end.mayPass(0, null)).isTrue();
-    assertThat(end.mayPass(150 * MILLI, null)).isFalse();
+    assertThat(end.mayPass(0)).isTrue();
+    assertThat(end.mayPass(150 * MILLI)).isFalse();
   }
 
   @Test
   void reportsThatADiskWithManySlowSyncsCannotPass() {
-    commits(100, 3 * MILLI);
+    commits(30, 3 * MILLI);
     for (int i = 0; i < 200; i++) {
       durable(9, MILLI);
       durable(1, 20 * MILLI);
     }
 
     assertThat(end.canStop(0, MINUTE)).isFalse();
-    assertThat(end.mayPass(0, null)).isFalse();
+    assertThat(end.mayPass(0)).isFalse();
   }
 
   /**

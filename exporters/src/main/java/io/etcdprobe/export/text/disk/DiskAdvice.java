@@ -11,6 +11,7 @@ import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.timing.ClientDeadlines;
 import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.disk.Bottleneck;
 import io.etcdprobe.core.disk.Bound;
 import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.disk.HostNoise;
@@ -24,6 +25,7 @@ import io.etcdprobe.export.text.Quantity;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Explains the impact of a disk result on a cluster and recommends the next step. */
 public final class DiskAdvice {
@@ -66,15 +68,36 @@ public final class DiskAdvice {
               report.workload().timing(),
               forecast == null ? 3 : forecast.members());
       case WAL_FSYNC_P99 ->
-          "Every Kubernetes API write waits for fsync, and on this node 1 in 100 takes "
-              + latency
-              + " or more.";
+          "Every Kubernetes API write waits for fsync, and on this node "
+              + (report.latency(Phase.WAL_FSYNC).supports(0.99)
+                  ? "1 in 100 takes " + latency + " or more."
+                  : "one took " + latency + ".")
+              + size();
       case BACKEND_COMMIT_P99 ->
-          "etcd applies no writes during a commit, so API requests can pause for " + latency + ".";
+          "etcd applies no writes during a commit, so API requests can pause for "
+              + latency
+              + "."
+              + size();
       case SEQUENTIAL_IOPS ->
-          "API writes queue up under load, such as during a rollout or a mass restart.";
+          "API writes queue up under load, such as during a rollout or a mass restart." + size();
       case IO_ERROR, TARGET -> "";
     };
+  }
+
+  /**
+   * Says which cluster a steadily slow disk is enough for, by the examples of etcd's hardware
+   * guide.
+   */
+  private String size() {
+    Double rate = report.workload().ratePerSecond();
+    if (report.bottleneck() == null || rate == null || rate != DiskCommandText.DEFAULT_RATE) {
+      return "";
+    }
+    return main.status() == Status.CRITICAL
+        ? " It is too slow for any production cluster."
+        : main.bound() == Bound.SEQUENTIAL_IOPS
+            ? " It is enough for a small cluster of about 50 nodes."
+            : " It misses etcd's limits even at the load of a small cluster of about 50 nodes.";
   }
 
   /**
@@ -82,7 +105,22 @@ public final class DiskAdvice {
    * the advice is to fix that cause instead of replacing the disk.
    */
   public static List<Step> next(DiskReport report) {
-    return report.verdict().reasons().isEmpty() ? List.of() : new DiskAdvice(report).next();
+    if (report.verdict().reasons().isEmpty()) {
+      return List.of();
+    }
+    DiskAdvice advice = new DiskAdvice(report);
+    return Step.concat(advice.next(), advice.credits());
+  }
+
+  private List<Step> credits() {
+    boolean idle = report.backToBack() != null && report.workload().ratePerSecond() != null;
+    return idle && advice(TargetWarning.CREDITS).isPresent()
+        ? again(
+            "To use up all credits, while no etcd runs on this disk",
+            "--full",
+            "--rate=max",
+            "--duration=1h")
+        : List.of();
   }
 
   private List<Step> next() {
@@ -105,7 +143,8 @@ public final class DiskAdvice {
             || report.workload().measuredNanos() >= ForecastText.MIN_NANOS
         ? List.of()
         : again(
-            "A short run misses rare stalls. To look for them, measure for longer",
+            "A short run misses rare stalls and the end of burst credits. To look for stalls,"
+                + " measure for longer",
             "--full",
             "--duration=10m");
   }
@@ -193,13 +232,41 @@ public final class DiskAdvice {
     if (main.status() == Status.UNKNOWN) {
       return measureLonger();
     }
-    if (main.status() == Status.WARNING) {
-      return thenAgain(List.of(Step.of("Give etcd a faster disk that nothing else writes to.")));
+    List<Step> steps = thenAgain(List.of(Step.of(fix())));
+    return main.status() == Status.CRITICAL ? Step.concat(steps, timing()) : steps;
+  }
+
+  private String fix() {
+    Bottleneck found = report.bottleneck();
+    if (found == null) {
+      return main.bound() == Bound.STALL
+              && report.latency(Phase.WAL_FSYNC).quantileNanos(0.5) < SLOW_MEDIAN_NANOS
+          ? "The disk is fast between stalls. Ask what pauses it, such as snapshots, other tenants"
+              + " or a worn SSD, or use another disk."
+          : "Give etcd a faster disk that nothing else writes to, such as a local SSD.";
     }
-    return Step.concat(
-        thenAgain(
-            List.of(Step.of("Replace this disk with a local SSD or a volume with more IOPS."))),
-        timing());
+    return switch (found.kind()) {
+      case IOPS_CAP ->
+          "Raise the IOPS of the volume and the VM to " + needed(found, 1000) + " or more.";
+      case THROUGHPUT_CAP ->
+          "Raise the throughput of the volume and the VM to "
+              + Quantity.bytes(needed(found, 10_000_000))
+              + "/s or more.";
+      case SLOW_FLUSH ->
+          "Use an SSD with power-loss protection, or a controller with a protected write cache.";
+      case LATENCY -> "Use a volume type with a lower write latency, or a local SSD.";
+    };
+  }
+
+  /** Scales a cap to the write rate that the run asked for, adds half, and rounds it up. */
+  private long needed(Bottleneck cap, long unit) {
+    double factor =
+        report.verdict().reasons().stream()
+            .filter(reason -> reason.bound() == Bound.SEQUENTIAL_IOPS)
+            .flatMap(reason -> Stream.ofNullable(reason.decision()))
+            .mapToDouble(rate -> rate.limits().soft() / Math.max(1, rate.measured()))
+            .reduce(1, Math::max);
+    return unit * (long) Math.ceil(1.5 * factor * cap.value() / unit);
   }
 
   /**

@@ -1,15 +1,18 @@
 package io.etcdprobe.export.text.disk;
 
+import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.limit.Limits;
 import io.etcdprobe.core.disk.Bound;
 import io.etcdprobe.core.disk.DiskBounds;
 import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.disk.Reason;
+import io.etcdprobe.core.disk.SequentialIops;
 import io.etcdprobe.core.disk.WorkloadFacts;
 import io.etcdprobe.core.disk.WritePattern;
 import io.etcdprobe.core.disk.forecast.Forecast;
 import io.etcdprobe.export.text.CommandText;
 import io.etcdprobe.export.text.Quantity;
+import io.etcdprobe.export.text.StepText;
 import java.util.List;
 
 /** Builds the {@code disk} command lines that repeat a measurement. */
@@ -23,7 +26,7 @@ public final class DiskCommandText {
    */
   private static final double FULL_RUN_FRACTION = 0.95;
 
-  private static final double DEFAULT_RATE = 150;
+  static final double DEFAULT_RATE = 150;
   private static final int DEFAULT_SIZE = 2300;
 
   private final DiskReport report;
@@ -84,6 +87,26 @@ public final class DiskCommandText {
     return finish();
   }
 
+  /** Returns the fio recipe for the measured directory, with a time limit. It removes its file. */
+  public static String fio(DiskReport report) {
+    // fio splits a directory at each colon.
+    return "fio --name=etcd-test --rw=write --ioengine=sync --fdatasync=1 --size=22m --bs=2300"
+        + " --runtime=60 --unlink=1 "
+        + StepText.command(List.of("--directory=" + report.target().path().replace(":", "\\:")));
+  }
+
+  /** Returns the p99 that fio's recipe should show, or an empty string if it was not measured. */
+  public static String fioP99(DiskReport report) {
+    SequentialIops burst = report.backToBack();
+    WorkloadFacts load = report.workload();
+    return burst == null
+            || burst.fsyncP99Nanos() == null
+            || load.pattern() != WritePattern.ETCD
+            || load.sizeBytes() != DEFAULT_SIZE
+        ? ""
+        : LatencyText.of(burst.fsyncP99Nanos());
+  }
+
   private String rate() {
     return load.ratePerSecond() == null ? "max" : Quantity.rate(load.ratePerSecond());
   }
@@ -127,10 +150,8 @@ public final class DiskCommandText {
     long nanos = load.warmupNanos();
     long unit = nanos < SECOND ? SECOND / 100 : nanos < 10 * SECOND ? SECOND / 10 : SECOND;
     long given = (nanos + unit / 2) / unit * unit;
-    long usual = load.pattern() == WritePattern.FIO ? 0 : 2 * SECOND;
-    // The warm-up stops after one second if the disk is clearly too slow.
-    boolean cutShort = load.decided() && given >= SECOND && given < usual;
-    if (given != usual && !cutShort) {
+    long usual = load.pattern() == WritePattern.FIO ? 0 : SECOND;
+    if (given != usual) {
       line.add("warmup", CommandText.duration(given));
     }
   }

@@ -86,11 +86,9 @@ public final class DiskHeader {
    * is long enough. A short run can still show that a disk is too slow.
    */
   private static String tooShort(DiskPlan plan) {
-    boolean commits = plan.pattern() == WritePattern.ETCD;
+    boolean commits = plan.pattern() == WritePattern.ETCD && plan.full();
     long least = EarlyEnd.samplesNanos(plan.ratePerSecond(), commits);
-    boolean fewerSamplesSuffice =
-        commits && !plan.full() && plan.burstNanos() >= EarlyEnd.MIN_NANOS_TO_PASS;
-    if (plan.plannedNanos() > 0 && plan.plannedNanos() < least && !fewerSamplesSuffice) {
+    if (plan.plannedNanos() > 0 && plan.plannedNanos() < least) {
       return "%s is too short for an OK, which takes %s%s. Use --duration %ss or more."
           .formatted(
               LatencyText.of(plan.plannedNanos()),

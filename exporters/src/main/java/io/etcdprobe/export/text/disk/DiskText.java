@@ -71,6 +71,10 @@ public final class DiskText {
     page.text(measured());
     page.blank();
     reasons();
+    String fio = DiskCommandText.fioP99(report);
+    if (!fio.isEmpty()) {
+      faint("like fio", "p99 is " + fio + " at full speed, without etcd's pauses and commits");
+    }
     notes();
     waits();
     if (page.style().verbose()) {

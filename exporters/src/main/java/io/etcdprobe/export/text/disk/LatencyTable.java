@@ -36,7 +36,11 @@ final class LatencyTable {
   private LatencyTable() {}
 
   private static Column quantile(String title, double quantile) {
-    return new Column(title, 9, profile -> LatencyText.of(profile.quantileNanos(quantile)));
+    return new Column(
+        title,
+        9,
+        profile ->
+            profile.supports(quantile) ? LatencyText.of(profile.quantileNanos(quantile)) : "-");
   }
 
   static void render(DiskReport report, Page page) {

@@ -1,5 +1,6 @@
 package io.etcdprobe.export.text.disk;
 
+import io.etcdprobe.core.common.latency.LatencyProfile;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.disk.DiskObserver;
 import io.etcdprobe.core.disk.DiskProgress;
@@ -61,11 +62,13 @@ public final class LiveProgress implements DiskObserver, AutoCloseable {
             });
     line.append(LatencyText.of(Math.rint(progress.elapsedNanos() / 1e9) * 1e9));
     if (progress.plannedNanos() > 0) {
-      line.append(" of ").append(LatencyText.of(progress.plannedNanos()));
+      line.append(" of up to ").append(LatencyText.of(progress.plannedNanos()));
     }
     line.append("  ").append(progress.batches()).append(" writes");
     if (progress.totalFsync().getTotalCount() > 0) {
       line.append("  p50 ").append(LatencyText.of(progress.totalFsync().getValueAtPercentile(50)));
+    }
+    if (LatencyProfile.supports(progress.totalFsync().getTotalCount(), 0.99)) {
       line.append("  p99 ").append(LatencyText.of(progress.totalFsync().getValueAtPercentile(99)));
     }
     if (progress.stalls() > 0) {

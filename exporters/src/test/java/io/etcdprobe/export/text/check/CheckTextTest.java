@@ -263,12 +263,12 @@ class CheckTextTest {
   }
 
   @Test
-  void warnsOfAClockThatIsNotSynchronized() {
+  void leadsWithTheClockOnlyIfItIsWrong() {
     CheckReport report = machine(Reports.healthy(), false);
 
-    assertThat(render(report, SCREEN))
-        .startsWith("WARNING  The clock is not synchronized")
-        .contains("timedatectl");
+    assertThat(render(report, SCREEN)).startsWith("OK").contains("timedatectl");
+    DiskReport early = RecordBuilder.from(Reports.healthy()).with("start", Instant.EPOCH).build();
+    assertThat(render(machine(early, false), SCREEN)).startsWith("WARNING  The clock");
   }
 
   @Test
@@ -366,8 +366,7 @@ class CheckTextTest {
     return new MachineChecklist(disk, synchronizedClock)
         .report(
             "No etcd found, so this machine was checked as a future member",
-            new MachineChecklist.Advice(DiskAdvice.impact(disk), DiskAdvice.next(disk)),
-            "sudo etcd-probe disk");
+            new MachineChecklist.Advice(DiskAdvice.impact(disk), DiskAdvice.next(disk)));
   }
 
   private static String render(CheckReport report, Style style) {

@@ -7,6 +7,7 @@ import io.etcdprobe.core.check.MachineChecklist;
 import io.etcdprobe.core.common.stall.Wait;
 import io.etcdprobe.core.common.stall.WaitDetail;
 import io.etcdprobe.core.common.stall.WaitReason;
+import io.etcdprobe.core.disk.Bottleneck;
 import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.disk.HostNoise.OtherWriter;
 import io.etcdprobe.core.disk.WaitJudge;
@@ -20,6 +21,7 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests how the samples of etcd-probe's own threads change the result of {@code disk}. */
@@ -44,7 +46,7 @@ class DiskReasonTest {
 
     assertThat(
             new MachineChecklist(report, true)
-                .report("", new MachineChecklist.Advice("", List.of()), "disk")
+                .report("", new MachineChecklist.Advice("", List.of()))
                 .headline())
         .isEqualTo("Disk writes stall because the file system was frozen");
   }
@@ -100,6 +102,38 @@ class DiskReasonTest {
     for (DiskReport run : List.of(Reports.healthy(), Reports.tooShort(), Reports.busy())) {
       assertThat(explained(run, WaitReason.IO_LIMIT, LIMIT)).isEqualTo(run);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "3.3, 3.7, 20, 0.8, IOPS_CAP, Raise the IOPS",
+    "3.3, 3.7, 3.8, 0.8, THROUGHPUT_CAP, Raise the throughput",
+    "3.3, 3.7, 20, 3.1, LATENCY, lower write latency"
+  })
+  void tellsCapsFromLatency(
+      double millis,
+      double smallMb,
+      double largeMb,
+      double restedMillis,
+      Bottleneck.Kind kind,
+      String fix) {
+    Bottleneck found =
+        Bottleneck.of(
+            new Bottleneck.Series(millis * MILLI, 900, smallMb * 1e6),
+            new Bottleneck.Series(millis * MILLI, 900, largeMb * 1e6),
+            (long) (restedMillis * MILLI));
+
+    assertThat(found.kind()).isEqualTo(kind);
+    assertThat(StepText.line(DiskAdvice.next(Reports.hopeless().with(found)))).contains(fix);
+  }
+
+  @Test
+  void looksForABottleneckOnlyIfTheDeviceIsSteadilySlow() {
+    assertThat(Bottleneck.isInQuestion(Reports.hopeless())).isTrue();
+    assertThat(
+            List.of(
+                Reports.healthy(), Reports.stallsOnce(), Reports.slowedByCpus(), Reports.empty()))
+        .noneMatch(Bottleneck::isInQuestion);
   }
 
   private static DiskReport withNeighbor(long bytes, boolean backlog) {

@@ -75,9 +75,9 @@ class DiskTextTest {
   @Test
   void suggestsLongerEtcdTimeoutsOnlyForADiskThatIsUsuallyFast() {
     assertThat(StepText.line(DiskAdvice.next(Reports.stallsOnce())))
-        .containsSubsequence("Replace", "--election-timeout=");
+        .containsSubsequence("another disk", "--election-timeout=");
     assertThat(StepText.line(DiskAdvice.next(Reports.hopeless())))
-        .startsWith("Replace")
+        .startsWith("Give etcd a faster")
         .doesNotContain("timeout");
   }
 
@@ -152,7 +152,7 @@ class DiskTextTest {
   void keepsProgressOnOneLineAndClearsItOnClose() {
     StringBuilder terminal = new StringBuilder();
     Histogram interval = LatencyRecorder.emptyHistogram();
-    interval.recordValue(2_000_000);
+    interval.recordValueWithCount(2_000_000, 300);
     try (LiveProgress live = new LiveProgress(terminal, new Style(false, true, 60))) {
       for (int second = 1; second < 40; second++) {
         live.progress(
@@ -170,7 +170,7 @@ class DiskTextTest {
     for (String shown : terminal.toString().split("\r\u001b\\[K", -1)) {
       assertThat(shown.length()).isLessThan(60);
     }
-    assertThat(terminal.toString()).contains("39s of 60s  5850 writes  p50 2ms  p99 2ms");
+    assertThat(terminal.toString()).contains("39s of up to 60s  5850 writes  p50 2ms  p99 2ms");
   }
 
   @Test

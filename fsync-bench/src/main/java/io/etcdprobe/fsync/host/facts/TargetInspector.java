@@ -120,6 +120,27 @@ public final class TargetInspector {
     return warnings;
   }
 
+  /**
+   * Returns the warnings for the directory of a running member, which may be in a container. There
+   * are none if its file system is not mounted here too.
+   */
+  public List<TargetWarning> warnings(Path directory, Volume volume) throws IOException {
+    String number = FileStatus.of(directory).deviceNumber();
+    Mount mount =
+        new ProcFs(proc)
+            .ownMounts().stream()
+                .filter(each -> each.deviceNumber().equals(number))
+                .findFirst()
+                .orElse(null);
+    // A subvolume of btrfs has a number that no mount has.
+    if (mount == null && !directory.startsWith(proc)) {
+      mount = mount(directory.toRealPath());
+    }
+    return mount == null
+        ? List.of()
+        : warnings(facts(directory, mount, volume.sizeBytes(), volume.freeBytes()));
+  }
+
   private List<TargetWarning> ownLimit(String device) {
     Set<String> disks = new TreeSet<>(new Disks(proc, sys).under(device));
     disks.add(device);

@@ -58,6 +58,15 @@ final class TargetWarnings {
    */
   static final long DURABLE_NANOS = 15_000;
 
+  /**
+   * Matches the models of the network volumes of AWS, Google Cloud, Azure, Oracle, Alibaba and
+   * DigitalOcean.
+   */
+  private static final Pattern CLOUD_MODEL =
+      Pattern.compile(
+          ".*(Elastic Block Stor|PersistentDisk|nvme_card-pd|Virtual Disk|MSFT NVMe"
+              + " Accelerator|BlockVolume).*|(DO )?Volume");
+
   private TargetWarnings() {}
 
   static List<TargetWarning> of(TargetFacts target) {
@@ -117,7 +126,7 @@ final class TargetWarnings {
             judged(
                 "nobarrier",
                 "the file system is mounted with " + option + ", so a power cut can lose data",
-                Step.of("Remount it without that option.")));
+                Step.of("Remove that option from /etc/fstab, and remount it with barrier.")));
       }
     }
   }
@@ -140,6 +149,22 @@ final class TargetWarnings {
               "loop",
               device.name()
                   + " is a file on another file system, so the latencies of both add up"));
+    }
+    if ("write through".equals(device.writeCache())
+        && !MEMORY_DEVICE.matcher(device.name()).matches()) {
+      warnings.add(
+          info(
+              TargetWarning.NO_FLUSHES,
+              device.name()
+                  + " is sent no flushes, which is safe only if it has no volatile cache"));
+    }
+    if (device.name().startsWith("xvd")
+        || (device.model() != null && CLOUD_MODEL.matcher(device.model()).matches())) {
+      warnings.add(
+          info(
+              TargetWarning.CREDITS,
+              device.name()
+                  + " looks like a cloud volume, whose burst credits can outlast this test"));
     }
     if (Boolean.TRUE.equals(device.rotational()) && !isVirtual(device) && !isGuest(target)) {
       warnings.add(

@@ -105,14 +105,6 @@ public final class NoiseMonitor implements AutoCloseable {
   }
 
   /**
-   * Returns the fraction of time that this process was throttled by its CPU quota. Covers only the
-   * time before the measurement.
-   */
-  public double throttledRatioBefore() {
-    return throttling.ratioBefore();
-  }
-
-  /**
    * Stops monitoring and returns the host metrics for the measurement.
    *
    * @param ownWrittenBytes the bytes that this process wrote during the measurement
@@ -131,6 +123,7 @@ public final class NoiseMonitor implements AutoCloseable {
     HostSampler.Account account = host.finish(deviceName, ownWrittenBytes, stalls);
     LatencyProfile late = meter.finish();
     return new HostNoise(
+        SmallFile.text(proc.resolve("sys/kernel/hostname")),
         kernel(),
         Runtime.getRuntime().availableProcessors(),
         late,

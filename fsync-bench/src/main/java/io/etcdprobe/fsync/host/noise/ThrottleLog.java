@@ -14,7 +14,6 @@ final class ThrottleLog {
   private long sampled;
   private volatile long begun;
   private volatile long begunAt;
-  private volatile double ratioBefore;
 
   /**
    * Creates the log and reads the initial throttled time.
@@ -36,7 +35,6 @@ final class ThrottleLog {
    * throttled.
    */
   void begin() {
-    ratioBefore = ratio();
     begun = group.nanos();
     begunAt = System.nanoTime();
   }
@@ -63,13 +61,5 @@ final class ThrottleLog {
     long nanos = group.nanos() - begun;
     long time = System.nanoTime() - begunAt;
     return begun < 0 || nanos < 0 || time <= 0 ? 0 : Math.min(1, (double) nanos / time);
-  }
-
-  /**
-   * Returns the fraction of time that this process was throttled. Covers only the period before the
-   * last call to {@link #begin}.
-   */
-  double ratioBefore() {
-    return ratioBefore;
   }
 }

@@ -171,7 +171,6 @@ class NoiseMonitorTest {
       assertThat(monitor.throttledRatio()).isEqualTo(1);
       monitor.beginMeasuring();
       assertThat(monitor.throttledRatio()).isZero();
-      assertThat(monitor.throttledRatioBefore()).as("during an early burst").isEqualTo(1);
     }
   }
 

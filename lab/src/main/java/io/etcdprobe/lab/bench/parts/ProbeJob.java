@@ -44,6 +44,7 @@ public record ProbeJob(
         ElectionTiming.DEFAULT,
         3,
         DiskBounds.defaults(ElectionTiming.DEFAULT),
+        false,
         false);
   }
 }

@@ -12,7 +12,6 @@ import io.etcdprobe.core.disk.Burst;
 import io.etcdprobe.core.disk.DiskBounds;
 import io.etcdprobe.core.disk.DiskEvidence;
 import io.etcdprobe.core.disk.DiskJudge;
-import io.etcdprobe.core.disk.EarlyBurst;
 import io.etcdprobe.core.disk.EarlyEnd;
 import io.etcdprobe.core.disk.SequentialIops;
 import io.etcdprobe.core.disk.Verdict;
@@ -23,7 +22,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.HdrHistogram.Histogram;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Simulates one run of the {@code disk} command on a synthetic disk.
@@ -32,8 +30,7 @@ import org.jspecify.annotations.Nullable;
  * database commit makes two fdatasync calls, and starts 100ms after the previous commit ends. Four
  * times per second, the run checks whether it can stop early.
  *
- * <p>Finally, the run writes without pauses to measure the maximum write rate. It skips this step
- * if the rate was already measured during the warm-up.
+ * <p>Finally, the run writes without pauses to measure the maximum write rate.
  */
 final class SyntheticRun {
 
@@ -66,7 +63,6 @@ final class SyntheticRun {
   private double arrival;
   private double begin;
   private boolean decided;
-  private @Nullable SequentialIops rate;
 
   /**
    * Creates a simulated run of the {@code disk} command on the given disk.
@@ -79,61 +75,11 @@ final class SyntheticRun {
     this.judged = judged;
   }
 
-  /**
-   * Warms up the same way as the {@code disk} command.
-   *
-   * @param earlyBurst whether the warm-up also tests a fast disk by writing without pauses (see
-   *     {@link EarlyBurst})
-   */
-  void warmUp(boolean earlyBurst) {
+  /** Warms up the same way as the {@code disk} command. */
+  void warmUp() {
     run(SECOND, false);
-    EarlyBurst burst = new EarlyBurst(BOUNDS);
-    boolean quick = false;
-    if (earlyBurst && EarlyBurst.isWorthwhile(fsync, BOUNDS)) {
-      long nanos = areQuick(burst) ? write(burst) : 0;
-      quick = nanos > 0 && burst.writesAreFast(nanos);
-      now += burst.restNanos(nanos);
-    } else {
-      run(2 * SECOND, false);
-    }
-    arrival = now;
-    commitDue = now + BETWEEN_COMMITS;
     early = new EarlyEnd(BOUNDS, true);
-    if (quick) {
-      early.allowFewCommits(burst);
-    }
     resetMeasurements();
-  }
-
-  private boolean areQuick(EarlyBurst burst) {
-    while (burst.wantsCommits()) {
-      long took = disk.commitNanos(now);
-      now += took;
-      burst.commit(took);
-    }
-    return burst.commitsAreFast();
-  }
-
-  private long write(EarlyBurst burst) {
-    double began = now;
-    double nextCheck = CHECK_INTERVAL;
-    for (long bytes = 0;
-        now - began < Burst.MAX_NANOS && bytes < EarlyBurst.MAX_BYTES;
-        bytes += WRITE_BYTES) {
-      long took = disk.fsyncNanos(now);
-      now += took;
-      burst.end().durable(took);
-      burst.writes().add((long) (now - began), took);
-      if (now - began >= nextCheck) {
-        nextCheck = now - began + CHECK_INTERVAL;
-        if (burst.due((long) (now - began))) {
-          break;
-        }
-      }
-    }
-    long nanos = (long) (now - began);
-    rate = burst.rate(nanos);
-    return nanos;
   }
 
   /**
@@ -181,7 +127,7 @@ final class SyntheticRun {
           decided = true;
           return;
         }
-        if (now - begin >= ENOUGH && !early.mayPass(longestStall, rate)) {
+        if (now - begin >= ENOUGH && !early.mayPass(longestStall)) {
           return;
         }
       }
@@ -249,7 +195,7 @@ final class SyntheticRun {
             LatencyProfile.watched(fsync, 0, early.fsyncAlike()),
             LatencyProfile.watched(commits, 0, early.commitAlike()),
             true,
-            certain.containsValue(Status.CRITICAL) ? null : rate != null ? rate : burst(),
+            certain.containsValue(Status.CRITICAL) ? null : burst(),
             true,
             stalls,
             StallHistory.NONE,

@@ -25,9 +25,8 @@ import picocli.CommandLine.Spec;
 
 /**
  * Measures how often the {@code disk} command gives a wrong verdict (pass or fail), and how long it
- * takes to decide. Simulated disks are measured like real ones. This is done both with and without
- * {@code EarlyBurst}, which writes without pauses during the warm-up. The simulation runs for ten
- * more minutes to find the true value of each metric.
+ * takes to decide. Simulated disks are measured like real ones. The simulation runs for ten more
+ * minutes to find the true value of each metric.
  *
  * <p>A verdict can be wrong in two ways. A disk passes although a metric violates its limit, or a
  * metric fails although it is within its limit. If the true value is within 10% of the limit, both
@@ -66,8 +65,6 @@ public final class Verdicts implements Callable<Integer> {
 
   /**
    * Counts how often the {@code disk} command was wrong, or could not decide, for one kind of disk.
-   * Runs with and without {@code EarlyBurst} (writing without pauses during the warm-up) are
-   * counted separately.
    */
   private static final class Count {
     private int disks;
@@ -128,21 +125,17 @@ public final class Verdicts implements Callable<Integer> {
           spec.commandLine(), "--disks must be at least " + kinds + ", not " + disks);
     }
     Output out = new Output(json, Host.describe(Path.of(".").toAbsolutePath()));
-    Map<SyntheticDisk.Kind, Count> with = new EnumMap<>(SyntheticDisk.Kind.class);
-    Map<SyntheticDisk.Kind, Count> without = new EnumMap<>(SyntheticDisk.Kind.class);
+    Map<SyntheticDisk.Kind, Count> counts = new EnumMap<>(SyntheticDisk.Kind.class);
     for (SyntheticDisk.Kind kind : SyntheticDisk.Kind.values()) {
-      with.put(kind, new Count());
-      without.put(kind, new Count());
+      counts.put(kind, new Count());
       for (int i = 0; i < disks / kinds; i++) {
         long distributionSeed = 1_000_003L * seed + 31L * i + kind.name().hashCode();
         Map<Bound, Truth> truth = truth(kind, distributionSeed);
-        measure(kind, distributionSeed, true, truth, with.get(kind));
-        measure(kind, distributionSeed, false, truth, without.get(kind));
+        measure(kind, distributionSeed, truth, counts.get(kind));
       }
       out.progress(kind.text() + ": done");
     }
-    out.table(table("with an early burst, in % of the disks", with));
-    out.table(table("without an early burst, in % of the disks", without));
+    out.table(table("in % of the disks", counts));
     out.end();
     return 0;
   }
@@ -198,15 +191,11 @@ public final class Verdicts implements Callable<Integer> {
   }
 
   private static void measure(
-      SyntheticDisk.Kind kind,
-      long distributionSeed,
-      boolean earlyBurst,
-      Map<Bound, Truth> truth,
-      Count count) {
+      SyntheticDisk.Kind kind, long distributionSeed, Map<Bound, Truth> truth, Count count) {
     SyntheticRun run =
         new SyntheticRun(
             new SyntheticDisk(kind, distributionSeed, distributionSeed ^ 0x5deece66dL), true);
-    run.warmUp(earlyBurst);
+    run.warmUp();
     run.measure(MAX_DURATION_NANOS);
     Verdict verdict = run.verdict();
     count.add(verdict, run.nanos() / 1e9, truth);

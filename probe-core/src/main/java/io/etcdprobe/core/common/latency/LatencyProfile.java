@@ -115,6 +115,16 @@ public final class LatencyProfile {
     return histogram.getTotalCount();
   }
 
+  /** Returns whether a quantile may be quoted, which takes three samples beyond it. */
+  public static boolean supports(long samples, double quantile) {
+    return samples * (1 - quantile) >= 3 - 1e-6;
+  }
+
+  /** Returns whether this profile has enough samples to quote a quantile. */
+  public boolean supports(double quantile) {
+    return supports(count(), quantile);
+  }
+
   /** Returns the arithmetic mean in nanoseconds, or 0 if the profile is empty. */
   public double meanNanos() {
     return isEmpty() ? 0 : histogram.getMean();

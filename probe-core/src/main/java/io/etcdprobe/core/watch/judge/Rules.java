@@ -11,6 +11,7 @@ import io.etcdprobe.core.watch.rule.disk.DiskHangRule;
 import io.etcdprobe.core.watch.rule.disk.DiskSlowRule;
 import io.etcdprobe.core.watch.rule.disk.DiskStallRule;
 import io.etcdprobe.core.watch.rule.disk.DurabilityRule;
+import io.etcdprobe.core.watch.rule.disk.FileSystemRule;
 import io.etcdprobe.core.watch.rule.disk.SharedStallRule;
 import io.etcdprobe.core.watch.rule.disk.VolumeRule;
 import io.etcdprobe.core.watch.rule.network.NetworkRule;
@@ -63,6 +64,7 @@ public final class Rules {
           new HostRule(),
           new BlockageRule(),
           new DurabilityRule(),
+          new FileSystemRule(),
           new VolumeRule(),
           new SharedStallRule(),
           new DiskStallRule(),

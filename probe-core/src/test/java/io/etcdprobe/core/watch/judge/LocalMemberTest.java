@@ -13,6 +13,7 @@ import io.etcdprobe.core.common.latency.LatencyRecorder;
 import io.etcdprobe.core.common.latency.Phase;
 import io.etcdprobe.core.common.stall.Stall;
 import io.etcdprobe.core.common.stall.StallOrigin;
+import io.etcdprobe.core.disk.TargetWarning;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.member.ReadError;
@@ -81,6 +82,20 @@ class LocalMemberTest {
 
     assertThat(found).hasSize(text.isEmpty() ? 0 : 1);
     assertThat(found).allSatisfy(one -> assertThat(one.text()).startsWith(text));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"nobarrier, true, WARNING", "tmpfs, true, INFO", "no-flushes, false, INFO"})
+  void reportsWhatDiskSaysOfTheFileSystem(String code, boolean judged, Severity severity) {
+    HostReading.Volume mounted =
+        new HostReading.Volume(
+            100 * GB, 50 * GB, null, false, List.of(new TargetWarning(code, code, judged)));
+    MemberVolumes volumes = new MemberVolumes(new MemberVolumes.Storage(mounted, null, true), null);
+
+    assertThat(judge(leader().machine(volume(100, 50, 900_000, false).with(volumes)).healthy(20)))
+        .singleElement()
+        .extracting(Suspicion::cause, Suspicion::severity)
+        .containsExactly(Cause.FILE_SYSTEM, severity);
   }
 
   @Test

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Nightly
-class EarlyBurstRunIT {
+class QuickPassIT {
 
   private static final double SECOND = 1e9;
 
@@ -37,7 +37,7 @@ class EarlyBurstRunIT {
 
   @Test
   @Timeout(90)
-  void diskPassesAfterOnlyFewCommitsIfEarlierFullSpeedCommitTestWasFast() throws Exception {
+  void diskPassesAfterOnlyFewCommits() throws Exception {
     List<DiskProgress.Part> parts = new ArrayList<>();
     DiskOptions options =
         new DiskOptions(
@@ -53,7 +53,8 @@ class EarlyBurstRunIT {
             ElectionTiming.DEFAULT,
             3,
             WIDE,
-            true);
+            true,
+            false);
     DiskReport report;
     try (DiskRun run = DiskRun.open(options, "test")) {
       report =
@@ -71,10 +72,10 @@ class EarlyBurstRunIT {
     assertThat(report.verdict().status()).as(report.verdict().summary()).isEqualTo(Status.OK);
     assertThat(report.latency(Phase.BACKEND_COMMIT).count())
         .isBetween(40L, EarlyEnd.MIN_SAMPLES / 2L);
-    assertThat(report.backToBack()).isNotNull();
+    assertThat(report.backToBack().fsyncP99Nanos()).isNotNull();
     assertThat(report.latency(Phase.SEGMENT_CUT).count()).isEqualTo(1);
     assertThat(parts)
-        .endsWith(DiskProgress.Part.BURST, DiskProgress.Part.MEASURED)
+        .endsWith(DiskProgress.Part.MEASURED, DiskProgress.Part.BURST)
         .hasSizeLessThan(4);
     assertThat(directory).isEmptyDirectory();
   }

@@ -1,0 +1,82 @@
+package io.etcdprobe.fsync.disk;
+
+import io.etcdprobe.core.disk.Bottleneck;
+import io.etcdprobe.core.disk.HostNoise;
+import io.etcdprobe.fsync.host.facts.DeviceStat;
+import io.etcdprobe.fsync.posix.PosixException;
+import io.etcdprobe.fsync.workspace.WorkDirectory;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the {@link Bottleneck} in about 4s. It must follow the burst, which has used up a cap's
+ * allowance.
+ */
+record BottleneckRun(WorkDirectory directory, String device, BooleanSupplier stopped) {
+  /** A whole block, so that every append makes the file system do the same work. */
+  private static final int SMALL_BYTES = 4096;
+
+  private static final int LARGE_BYTES = 16 * SMALL_BYTES;
+  private static final long SERIES_NANOS = 1_000_000_000;
+
+  /** Uses up what a cap has saved since the burst. */
+  private static final long LEAD_NANOS = 300_000_000;
+
+  private static final Duration REST = Duration.ofMillis(120);
+  private static final int RESTS = 9;
+
+  /** Returns null if the run was stopped, or if the device has no counters. */
+  @Nullable Bottleneck run() throws PosixException, InterruptedException {
+    Bottleneck.Series small;
+    Bottleneck.Series large;
+    long[] rested = new long[RESTS];
+    try (FioWriter writer = new FioWriter(directory, SMALL_BYTES, new SplittableRandom(0))) {
+      series(writer, LEAD_NANOS);
+      small = series(writer, SERIES_NANOS);
+      for (int i = 0; i < RESTS && !stopped.getAsBoolean(); i++) {
+        Thread.sleep(REST);
+        // The first write may have to wake the device up.
+        rested[i] = Math.min(append(writer), append(writer));
+      }
+    }
+    directory.unlink(FioWriter.NAME);
+    try (FioWriter writer = new FioWriter(directory, LARGE_BYTES, new SplittableRandom(0))) {
+      series(writer, LEAD_NANOS);
+      large = series(writer, SERIES_NANOS);
+    }
+    Arrays.sort(rested);
+    return small == null || large == null || stopped.getAsBoolean()
+        ? null
+        : Bottleneck.of(small, large, rested[RESTS / 2]);
+  }
+
+  private Bottleneck.@Nullable Series series(FioWriter writer, long longestNanos)
+      throws PosixException {
+    Path counters = Path.of("/sys/class/block", device, "stat");
+    DeviceStat before = DeviceStat.read(counters);
+    long nanos = 0;
+    int appends = 0;
+    for (; nanos < longestNanos && !writer.finished() && !stopped.getAsBoolean(); appends++) {
+      nanos += append(writer);
+    }
+    DeviceStat after = DeviceStat.read(counters);
+    if (before == null || after == null || appends == 0 || after.writes() == before.writes()) {
+      return null;
+    }
+    HostNoise.DeviceActivity done = after.since(before, device, nanos, 0);
+    return new Bottleneck.Series(
+        (double) nanos / appends, done.writes() * 1e9 / nanos, done.writtenBytes() * 1e9 / nanos);
+  }
+
+  private static long append(FioWriter writer) throws PosixException {
+    long start = System.nanoTime();
+    writer.append();
+    writer.write();
+    writer.sync();
+    return System.nanoTime() - start;
+  }
+}
