@@ -124,12 +124,25 @@ class ForeignFilesIT {
   }
 
   @Test
-  void createsNoOutputBehindTheLinkOfAnotherUser() throws IOException {
+  void createsNoOutputBehindTheLinkOfAnotherUser() throws Exception {
     Path target = create("private", 0, "rwx------");
     Path link = Files.createSymbolicLink(directory.resolve("link"), target);
     Files.setAttribute(link, "unix:uid", USER, LinkOption.NOFOLLOW_LINKS);
     assertThatThrownBy(() -> OutputFile.create("--output", link.resolve("result.json")))
         .isInstanceOf(UsageException.class);
+    Path chain = Files.createSymbolicLink(directory.resolve("own"), link);
+    for (String option : List.of("--trace=", "--events=")) {
+      ProbeProcess.Result result =
+          ProbeProcess.run(
+              directory,
+              "sidecar",
+              "--endpoints=127.0.0.1:1",
+              "--listen=127.0.0.1:0",
+              "--history=off",
+              option + chain.resolve("file"));
+      assertThat(result.status()).isEqualTo(3);
+      assertThat(result.err()).contains("does not follow");
+    }
     assertThat(target).isEmptyDirectory();
   }
 

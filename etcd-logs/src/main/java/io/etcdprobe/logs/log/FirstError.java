@@ -14,6 +14,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class FirstError {
 
+  /** The errors of etcd's own requests that its clients get at the same time. */
+  private static final List<String> REFUSALS =
+      List.of(
+          "etcdserver: request timed out",
+          "etcdserver: too many requests",
+          "etcdserver: mvcc: database space exceeded",
+          "etcdserver: corrupt cluster");
+
   /** Texts that etcd logs at level error during a normal shutdown, start or upgrade. */
   private static final List<String> HARMLESS =
       List.of(
@@ -69,7 +77,7 @@ final class FirstError {
               && HARMLESS.stream().noneMatch(record::contains);
       first = unexplained || !severe ? new LoggedError(number, record.failure()) : first;
       severe = true;
-    } else if (!starting && fails(record) && record.contains("etcdserver: request timed out")) {
+    } else if (!starting && fails(record) && REFUSALS.stream().anyMatch(record::contains)) {
       unexplained = true;
       first = new LoggedError(number, record.failure());
     } else if (first == null && fails(record)) {

@@ -24,11 +24,9 @@ final class MessageEvents {
   private static final double SLOW_SECONDS = 0.3;
 
   /**
-   * A write that takes at least this long is treated as timed out. etcd's actual timeout for an
-   * uncommitted write is this time plus two election timeouts (etcdserver/config.go, ReqTimeout).
-   * etcd logs shorter delays in a separate message.
+   * A write that takes this long is harm. No other line shows it if it waited before its commit.
    */
-  private static final double TIMED_OUT_SECONDS = 5;
+  private static final double HARMFUL_SECONDS = 1;
 
   /**
    * The gRPC methods that write. Reads are left out because etcd logs a separate message for slow
@@ -274,7 +272,7 @@ final class MessageEvents {
 
   private void requestStats(LogLine line) {
     double took = record.seconds("time spent", null);
-    if (took >= TIMED_OUT_SECONDS && WRITES.stream().anyMatch(record::contains)) {
+    if (took >= HARMFUL_SECONDS && WRITES.stream().anyMatch(record::contains)) {
       line.took(EventType.SLOW_REQUEST, "", took);
     }
     if (took >= SLOW_SECONDS

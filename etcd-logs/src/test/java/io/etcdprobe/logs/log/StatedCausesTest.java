@@ -148,7 +148,7 @@ class StatedCausesTest {
   })
   void reportsOnlySlowWritesFromRequestStatsLines(String method, String status) {
     String fields =
-        "\"request stats\",\"time spent\":\"6.2s\",\"response type\":\"" + method + "\"";
+        "\"request stats\",\"time spent\":\"3.1s\",\"response type\":\"" + method + "\"";
 
     assertThat(Answer.of(zap("warn", 0, "v3rpc/interceptor.go:197", fields))).startsWith(status);
   }

@@ -1,6 +1,7 @@
 package io.etcdprobe.watch.trace;
 
 import io.etcdprobe.core.watch.window.WatchReadings;
+import io.etcdprobe.fsync.host.ForeignFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -129,6 +130,7 @@ public final class TraceWriter implements AutoCloseable {
   }
 
   private static FileChannel begin(Path file) throws IOException {
+    ForeignFiles.requireOwnFile(file);
     if (holdsTrace(file)) {
       try (FileChannel previous =
           FileChannel.open(file, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {

@@ -40,7 +40,8 @@ record BottleneckRun(WorkDirectory directory, String device, BooleanSupplier sto
       for (int i = 0; i < RESTS && !stopped.getAsBoolean(); i++) {
         Thread.sleep(REST);
         // The first write may have to wake the device up.
-        rested[i] = Math.min(append(writer), append(writer));
+        long first = append(writer);
+        rested[i] = Math.min(first, append(writer));
       }
     }
     directory.unlink(FioWriter.NAME);

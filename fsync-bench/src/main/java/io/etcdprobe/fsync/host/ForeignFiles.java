@@ -83,10 +83,28 @@ public final class ForeignFiles {
 
   /** Fails for root if a path leads through a link that another user made. */
   public static void requireOwnLinks(Path path) throws IOException {
+    requireOwnLinks(path, MAX_LINKS);
+  }
+
+  private static void requireOwnLinks(Path path, int links) throws IOException {
     for (Path at = path; ROOT && at != null; at = at.getParent()) {
-      if (Files.isSymbolicLink(at) && Inode.of(at, LinkOption.NOFOLLOW_LINKS).uid() != 0) {
-        throw new IOException(at + " is another user's link, which root does not follow");
+      if (Files.isSymbolicLink(at)) {
+        if (links == 0 || Inode.of(at, LinkOption.NOFOLLOW_LINKS).uid() != 0) {
+          throw new IOException(at + " is a link that root does not follow");
+        }
+        requireOwnLinks(at.resolveSibling(Files.readSymbolicLink(at)), links - 1);
       }
+    }
+  }
+
+  /**
+   * Fails for root if a file that it is about to write is another user's, or lies behind that
+   * user's link.
+   */
+  public static void requireOwnFile(Path file) throws IOException {
+    requireOwnLinks(file);
+    if (ROOT && Files.isRegularFile(file) && Inode.of(file).uid() != 0) {
+      throw new IOException(file + " belongs to another user. Choose another name");
     }
   }
 

@@ -88,7 +88,10 @@ public final class CheckCommand extends ProbeCommand {
       names = "--duration",
       paramLabel = "TIME",
       converter = DurationText.class,
-      description = {"longest time to check (default: 10s, or 20s if in doubt)", "Without etcd, the default is 100s."})
+      description = {
+        "longest time to check (default: 10s, or 20s if in doubt)",
+        "Without etcd, the default is 100s."
+      })
   private @Nullable Duration duration;
 
   @Option(

@@ -6,6 +6,7 @@ import io.etcdprobe.cli.settings.OutputOptions;
 import io.etcdprobe.core.finding.FindingEvent;
 import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.log.LineSink;
+import io.etcdprobe.fsync.host.ForeignFiles;
 import io.etcdprobe.watch.history.HistoryStore;
 import io.etcdprobe.watch.trace.TraceWriter;
 import java.io.FileDescriptor;
@@ -30,6 +31,9 @@ final class OutputTargets {
    */
   static LineSink events(EventTarget target, NoticeLog log) throws UsageException {
     try {
+      if (target instanceof EventTarget.ToFile file) {
+        ForeignFiles.requireOwnFile(file.path());
+      }
       return switch (target) {
         case EventTarget.StandardOutput ignored ->
             LineSink.to(
@@ -74,6 +78,7 @@ final class OutputTargets {
 
   private static void check(String key, Path file) throws UsageException {
     try {
+      ForeignFiles.requireOwnFile(file);
       LineSink.check(file);
     } catch (IOException refused) {
       throw new UsageException(key + ": " + refused.getMessage());

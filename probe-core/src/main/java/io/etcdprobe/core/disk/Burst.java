@@ -46,8 +46,6 @@ public final class Burst {
     Status status = RateJudge.certain(rate, limits);
     return rate.nanos() >= EarlyEnd.MIN_NANOS_TO_PASS
         && status != Status.UNKNOWN
-        && (status != Status.OK
-           
-            || rate.nanos() >= NANOS_TO_PASS);
+        && (status != Status.OK || rate.nanos() >= NANOS_TO_PASS);
   }
 }

@@ -76,6 +76,13 @@ public final class WaitJudge {
     }
     // The usual summary blames the disk.
     boolean device = reason.kind() == WaitReason.DEVICE;
+    Optional<HostNoise.OtherWriter> neighbor = heavyNeighbor(report);
+    if (device && neighbor.isPresent()) {
+      return main.text()
+          + ", while "
+          + OneLine.brief(neighbor.get().command())
+          + " wrote heavily to the disk";
+    }
     return (device ? report.verdict().summary() : main.text()) + ", " + because;
   }
 

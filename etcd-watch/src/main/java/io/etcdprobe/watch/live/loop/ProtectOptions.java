@@ -1,6 +1,7 @@
 package io.etcdprobe.watch.live.loop;
 
 import io.etcdprobe.core.finding.Protection;
+import io.etcdprobe.fsync.host.ForeignFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ public record ProtectOptions(Protection.Mode mode, Path stateDirectory) {
     if (mode != Protection.Mode.ON) {
       return;
     }
+    ForeignFiles.requireOwnLinks(stateDirectory);
     try {
       Files.createDirectories(stateDirectory);
       if (!Files.isWritable(stateDirectory)) {

@@ -324,7 +324,11 @@ public final class DefragText {
       case DECLINED -> List.of();
       case BUSY -> List.of(Step.of("Let it finish, and do not restart it."), AGAIN);
       case CORRUPT -> List.of(Step.run("Find the member that differs", "sudo etcd-probe check"));
-      case DISK_FULL -> List.of(Step.of("Free some disk space on " + report.member() + "."), AGAIN);
+      case DISK_FULL ->
+          List.of(
+              Step.of(
+                  "Free some disk space on " + Step.name(String.valueOf(report.member())) + "."),
+              AGAIN);
       case UNREACHABLE, UNSAFE, FAILED -> List.of(CHECK, AGAIN);
       case INTERRUPTED, TIMED_OUT ->
           List.of(
@@ -350,13 +354,17 @@ public final class DefragText {
         && !report.disarms()
         && where(report, each -> !each.fits()).equals(report.with(Action.LEARNER))) {
       return List.of(
-          Step.of("etcd cannot defragment a learner. Promote or remove " + fullest.name() + "."),
+          Step.of(
+              "etcd cannot defragment a learner. Promote or remove "
+                  + Step.name(fullest.name())
+                  + "."),
           AGAIN);
     }
     if (fullest.action() == Action.SKIPPED && fullest.afterBytes() < 0.9 * fullest.beforeBytes()) {
       return List.of(
           Step.of(
-              fullest.name() + " was not in the plan, but can shrink. Run this command again."));
+              Step.name(fullest.name())
+                  + " was not in the plan, but can shrink. Run this command again."));
     }
     return report.history()
         ? List.of(
@@ -441,7 +449,7 @@ public final class DefragText {
   private static String names(List<DefragMember> members) {
     return members.size() > 3
         ? members.size() + " members"
-        : String.join(", ", members.stream().map(DefragMember::name).toList());
+        : String.join(", ", members.stream().map(DefragMember::name).map(Step::name).toList());
   }
 
   private static String sentence(List<String> parts) {

@@ -1,5 +1,6 @@
 package io.etcdprobe.export.text.explain;
 
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.explain.MissingInput;
 import java.util.List;
@@ -14,7 +15,7 @@ public record MissingText(String what, String detail) {
 
   /** Describes an input. */
   public static MissingText of(MissingInput missing) {
-    List<String> members = missing.members();
+    List<String> members = missing.members().stream().map(Step::name).toList();
     String names = String.join(", ", members);
     String then = " from that time";
     return switch (missing.kind()) {

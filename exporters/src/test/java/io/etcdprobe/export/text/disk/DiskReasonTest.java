@@ -79,7 +79,7 @@ class DiskReasonTest {
     assertThat(StepText.line(DiskAdvice.next(withNeighbor(2_000_000_000L, true))))
         .startsWith("Stop backup (pid 26)");
     assertThat(withNeighbor(2_000_000_000L, false).verdict().summary())
-        .endsWith("because the device is slow to write or flush");
+        .endsWith("while backup wrote heavily to the disk");
     assertThat(withNeighbor(50_000_000, true).verdict().summary())
         .endsWith("because the device is slow to write or flush");
   }

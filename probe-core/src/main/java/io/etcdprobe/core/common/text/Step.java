@@ -70,7 +70,9 @@ public record Step(
   /** Matches one name, or a list such as "m1, m2 and m3". */
   private static final Pattern NAMES =
       Pattern.compile(
-          "NAME(?:(?:, | and )NAME){0,15}".replace("NAME", "[\\p{L}\\d_.:/@%+=\\[\\]-]{1,253}"));
+          "NAME(?:(?:, | and )NAME){0,15}"
+              .replace(
+                  "NAME", "(?:the member (?:in|below line) )?[\\p{L}\\d_.:/@%+=*\\[\\]-]{1,253}"));
 
   public Step {
     node = node == null ? null : name(node);

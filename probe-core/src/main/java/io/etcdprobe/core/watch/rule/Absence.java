@@ -36,7 +36,8 @@ public final class Absence {
           WordList.of(facts.majorityRefuses() ? facts.refusing() : List.of(absent.member()));
       List<Step> first =
           facts.majorityRefuses()
-              ? List.of(Step.check("Start etcd on " + down + ". To see why it is down", down))
+              ? List.of(
+                  Step.check("Start etcd on " + Step.name(down) + ". To see why it is down", down))
               : findReason(down, member);
       return absent.advice(Step.concat(first, giveUp(id, facts, false)));
     }
@@ -91,7 +92,9 @@ public final class Absence {
   private static List<Step> findReason(String name, @Nullable MemberInfo member) {
     Step look =
         Step.check(
-            "If " + name + " should run, make sure that its node is up. Then see why etcd is down",
+            "If "
+                + Step.name(name)
+                + " should run, make sure that its node is up. Then see why etcd is down",
             name);
     return member != null && member.neverStarted()
         ? List.of(

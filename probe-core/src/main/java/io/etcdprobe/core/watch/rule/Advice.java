@@ -46,7 +46,9 @@ public final class Advice {
     return successor(member, facts).isEmpty()
         ? List.of()
         : List.of(
-            canStop("First move the leadership away from " + member.name(), member.name())
+            canStop(
+                    "First move the leadership away from " + Step.name(member.name()),
+                    member.name())
                 .words("--move-leader")
                 .as(Step.Action.MOVE_LEADER));
   }

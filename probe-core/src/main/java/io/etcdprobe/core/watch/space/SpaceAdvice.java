@@ -116,7 +116,7 @@ public record SpaceAdvice(
       return deleteEvents(stored, events.get());
     }
     List<Step> steps = new ArrayList<>();
-    String keys = stored.largest().map(StoredGroup::name).orElse("the keys");
+    String keys = stored.largest().map(StoredGroup::name).map(Step::name).orElse("the keys");
     if (alarm && !growing) {
       // Its writes fail during the alarm, so no growth shows whether it still runs.
       steps.add(Step.of("If a client keeps adding to " + keys + ", stop it first."));

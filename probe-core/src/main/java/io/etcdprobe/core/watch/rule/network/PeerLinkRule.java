@@ -54,7 +54,7 @@ public final class PeerLinkRule implements Rule {
                 "%s, so an election may fail if the leader %s stops".formatted(who, leader.name()))
             .evidence("members_lacking_a_link", names.size(), EtcdMetric.PEER_RECEIVED_BYTES)
             .advice(
-                Step.of("Do not stop " + leader.name() + " until the link is back."),
+                Step.of("Do not stop " + Step.name(leader.name()) + " until the link is back."),
                 Advice.etcdctl(
                     "Check the firewalls and routes between the followers' peer URLs",
                     leader,

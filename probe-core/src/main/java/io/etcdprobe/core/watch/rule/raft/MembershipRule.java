@@ -76,7 +76,7 @@ public final class MembershipRule implements Rule {
                 : "it was in cluster %s, and came back in cluster %s"
                     .formatted(moved.from(), moved.to()))
         .evidence("voters", cluster.voters(), "Cluster.MemberList")
-        .advice(Step.of((moved.split() ? replace : restored).formatted(moved.name())))
+        .advice(Step.of((moved.split() ? replace : restored).formatted(Step.name(moved.name()))))
         .asMeasured();
   }
 

@@ -85,7 +85,7 @@ public final class NodeRule implements Rule {
             .advice(
                 Step.of(
                     "Keep clients away from %s, and keep its data directory. Then follow \"other-cluster\" in docs/runbook.md."
-                        .formatted(name)))
+                        .formatted(Step.name(name))))
             .asMeasured()
             // A peer that was just removed has the old list until it exits.
             .after(Thresholds.SUSTAINED_NANOS));
