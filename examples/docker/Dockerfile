@@ -47,6 +47,8 @@ LABEL org.opencontainers.image.title="etcd-probe" \
 COPY --from=unpacked /opt/libraries/ /usr/lib/
 COPY --from=unpacked /opt/etcd-probe /opt/etcd-probe
 COPY --from=unpacked /opt/commands/ /usr/bin/
+# Root writes no history below another user's directory, so --chown must not create the parents.
+COPY --from=unpacked /opt/state /var/lib
 # For the history. A named volume that is mounted here gets the owner of this directory.
 COPY --from=unpacked --chown=65532:65532 /opt/state /var/lib/etcd-probe
 USER 65532:65532
