@@ -201,7 +201,9 @@ final class IncidentImpact {
     if (events.isEmpty()) {
       return Optional.empty();
     }
-    long count = count(events);
+    // etcd can log one write both as a slow request and as a slow apply.
+    long applies = count(events.stream().filter(event -> event.is(EventType.SLOW_APPLY)).toList());
+    long count = Math.max(applies, count(events) - applies);
     String slowest =
         LatencyText.of(1e9 * events.stream().mapToDouble(Event::atLeastSeconds).max().orElse(0));
     return Optional.of(
