@@ -1,5 +1,6 @@
 package io.etcdprobe.fsync.disk;
 
+import java.util.Optional;
 import io.etcdprobe.core.disk.Bottleneck;
 import io.etcdprobe.core.disk.HostNoise;
 import io.etcdprobe.fsync.host.facts.DeviceStat;
@@ -16,7 +17,10 @@ import org.jspecify.annotations.Nullable;
  * Finds the {@link Bottleneck} in about 4s. It must follow the burst, which has used up a cap's
  * allowance.
  */
-record BottleneckRun(WorkDirectory directory, String device, BooleanSupplier stopped) {
+final class BottleneckRun {
+  /** The time that is enough even for a very slow disk. */
+  static final Duration LONGEST = Duration.ofSeconds(10);
+
   /** A whole block, so that every append makes the file system do the same work. */
   private static final int SMALL_BYTES = 4096;
 
@@ -29,8 +33,24 @@ record BottleneckRun(WorkDirectory directory, String device, BooleanSupplier sto
   private static final Duration REST = Duration.ofMillis(120);
   private static final int RESTS = 9;
 
-  /** Returns null if the run was stopped, or if the device has no counters. */
-  @Nullable Bottleneck run() throws PosixException, InterruptedException {
+  private final WorkDirectory directory;
+  private final String device;
+  private final BooleanSupplier stopped;
+  private volatile long underWaySince = System.nanoTime();
+
+  BottleneckRun(WorkDirectory directory, String device, BooleanSupplier stopped) {
+    this.directory = directory;
+    this.device = device;
+    this.stopped = stopped;
+  }
+
+  /** Returns the nanoTime at which the latest write started. */
+  long underWaySince() {
+    return underWaySince;
+  }
+
+  /** Returns nothing if the run was stopped, or if the device has no counters. */
+  Optional<Bottleneck> run() throws PosixException, InterruptedException {
     Bottleneck.Series small;
     Bottleneck.Series large;
     long[] rested = new long[RESTS];
@@ -51,8 +71,8 @@ record BottleneckRun(WorkDirectory directory, String device, BooleanSupplier sto
     }
     Arrays.sort(rested);
     return small == null || large == null || stopped.getAsBoolean()
-        ? null
-        : Bottleneck.of(small, large, rested[RESTS / 2]);
+        ? Optional.empty()
+        : Optional.of(Bottleneck.of(small, large, rested[RESTS / 2]));
   }
 
   private Bottleneck.@Nullable Series series(FioWriter writer, long longestNanos)
@@ -73,8 +93,9 @@ record BottleneckRun(WorkDirectory directory, String device, BooleanSupplier sto
         (double) nanos / appends, done.writes() * 1e9 / nanos, done.writtenBytes() * 1e9 / nanos);
   }
 
-  private static long append(FioWriter writer) throws PosixException {
+  private long append(FioWriter writer) throws PosixException {
     long start = System.nanoTime();
+    underWaySince = start;
     writer.append();
     writer.write();
     writer.sync();

@@ -1,5 +1,6 @@
 package io.etcdprobe.fsync.disk;
 
+import java.util.function.Function;
 import io.etcdprobe.core.disk.Bottleneck;
 import io.etcdprobe.core.disk.DiskBounds;
 import io.etcdprobe.core.disk.DiskObserver;
@@ -258,30 +259,49 @@ public final class DiskRun implements AutoCloseable {
               report(running, ended, workload, report, atEnd),
               waits.samples(),
               running.startNanos());
-      return Bottleneck.isInQuestion(judged) && !running.abandoned()
-          ? withBottleneck(judged, ended != null && !ended.abandoned())
-          : judged;
+      if (!Bottleneck.isInQuestion(judged) || running.abandoned()) {
+        return judged;
+      }
+      return ended == null || ended.abandoned()
+          ? withBottleneck(judged, null)
+          : experiment(judged, running, failure -> report.build(workload, ended.rate(), failure));
     }
   }
 
-  private DiskReport withBottleneck(DiskReport report, boolean afterBurst)
+  /**
+   * Adds the bottleneck to a report.
+   *
+   * @param rebuild makes a new report if the disk fails or hangs meanwhile
+   */
+  private DiskReport experiment(
+      DiskReport report, MeasuredRun measured, Function<@Nullable PosixException, DiskReport> rebuild)
       throws InterruptedException, ProbeException {
     TargetFacts.BlockDevice device = target.device();
-    Bottleneck found = null;
-    if (afterBurst && !stopped && device != null && options.pattern() == WritePattern.ETCD) {
-      BottleneckRun run = new BottleneckRun(workspace.root(), device.name(), () -> stopped);
-      try {
-        found = new GuardedCall<>(run::run).await(grace.multipliedBy(2), () -> stopped, grace);
-      } catch (ExecutionException failed) {
-        // The verdict does not depend on these writes.
-        if (!(failed.getCause() instanceof PosixException)) {
-          throw defect(failed.getCause());
-        }
-      }
+    if (stopped || device == null || options.pattern() != WritePattern.ETCD) {
+      return withBottleneck(report, null);
     }
+    BottleneckRun run = new BottleneckRun(workspace.root(), device.name(), () -> stopped);
+    try {
+      DiskReport found =
+          new GuardedCall<>(() -> withBottleneck(report, run.run().orElse(null)))
+              .await(grace.plus(BottleneckRun.LONGEST), () -> stopped, grace);
+      if (found != null) {
+        return found;
+      }
+      measured.hung(run.underWaySince());
+      return rebuild.apply(null);
+    } catch (ExecutionException failed) {
+      if (!(failed.getCause() instanceof PosixException fault)) {
+        throw defect(failed.getCause());
+      }
+      return DiskFault.isResult(fault) ? rebuild.apply(fault) : withBottleneck(report, null);
+    }
+  }
+
+  private static DiskReport withBottleneck(DiskReport report, @Nullable Bottleneck found) {
     Bottleneck flushes = Bottleneck.ofFlushes(report);
     if (flushes != null && (found == null || found.kind() == Bottleneck.Kind.LATENCY)) {
-      found = flushes;
+      return report.with(flushes);
     }
     return found == null ? report : report.with(found);
   }

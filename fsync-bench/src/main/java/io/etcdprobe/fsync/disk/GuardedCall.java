@@ -19,11 +19,11 @@ final class GuardedCall<T> {
 
   private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);
 
-  private final FutureTask<@Nullable T> task;
+  private final FutureTask<T> task;
   private final long startNanos = System.nanoTime();
 
   /** Starts the call, which must not return null. */
-  GuardedCall(Callable<@Nullable T> call) {
+  GuardedCall(Callable<T> call) {
     task = new FutureTask<>(call);
     Thread.ofPlatform().daemon().name("disk-open").start(task);
   }

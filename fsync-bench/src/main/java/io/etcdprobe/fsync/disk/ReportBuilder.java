@@ -1,5 +1,7 @@
 package io.etcdprobe.fsync.disk;
 
+import java.util.LinkedHashSet;
+import java.util.Set;
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.latency.LatencyProfile;
 import io.etcdprobe.core.common.latency.Phase;
@@ -52,7 +54,7 @@ final class ReportBuilder {
   private final DiskOptions options;
   private final String toolVersion;
   private final TargetFacts target;
-  private final List<TargetWarning> warnings;
+  private final Set<TargetWarning> warnings;
   private final MeasuredRun ended;
   private final NoiseMonitor noise;
   private final Map<Phase, LatencyProfile> profiles;
@@ -70,7 +72,7 @@ final class ReportBuilder {
     this.options = options;
     this.toolVersion = toolVersion;
     this.target = target;
-    this.warnings = new ArrayList<>(warnings);
+    this.warnings = new LinkedHashSet<>(warnings);
     this.ended = ended;
     this.noise = noise;
     this.profiles = ended.recorders.profiles(ended.check.measured);
@@ -146,7 +148,7 @@ final class ReportBuilder {
         null,
         DiskJudge.forecast(evidence, options.timing(), options.members()),
         target,
-        warnings,
+        List.copyOf(warnings),
         host,
         workloadFacts(workload),
         profiles,

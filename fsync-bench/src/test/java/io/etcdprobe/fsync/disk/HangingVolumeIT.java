@@ -1,5 +1,13 @@
 package io.etcdprobe.fsync.disk;
 
+import io.etcdprobe.core.disk.Bound;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.nio.file.Files;
+import java.util.concurrent.Future;
+import io.etcdprobe.core.common.limit.Limits;
+import java.util.stream.Stream;
+import io.etcdprobe.core.disk.Reason;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.latency.Phase;
@@ -74,6 +82,40 @@ class HangingVolumeIT {
       assertThat(report.verdict().status()).isEqualTo(Status.CRITICAL);
       assertThat(report.verdict().summary()).contains("long enough to trigger an election");
       assertThat(report.stalls()).extracting(Stall::phase).contains(Phase.SEGMENT_CUT);
+    }
+  }
+
+  @Test
+  void reportsCriticalWhenDiskHangsWhileItsBottleneckIsSought() throws Exception {
+    try (LoopVolume volume = LoopVolume.create(directory, 2L << 30, "defaults")) {
+      Require.that(volume != null, "root, loop devices and mkfs.ext4");
+      DiskOptions usual = DiskOptions.usual(volume.path(), Duration.ofSeconds(25), TIMING);
+      DiskBounds limits = usual.bounds();
+      Limits beyondAnyDisk = new Limits(1e7, 1);
+      DiskOptions options =
+          new DiskOptions(usual.directory(), usual.pattern(), 150, 2300, usual.durationNanos(), usual.enoughNanos(), 0, 0, false, TIMING, 3,
+              new DiskBounds(limits.walFsyncP99(), limits.backendCommitP99(), beyondAnyDisk, limits.stall()), true, false);
+      try (DiskRun run = DiskRun.open(options, "test", GRACE);
+          ExecutorService thread = Executors.newSingleThreadExecutor()) {
+        Future<DiskReport> report = thread.submit(() -> run.measure(DiskObserver.NONE));
+        while (!report.isDone() && !hasFileOfExperiment(volume)) {
+          Thread.sleep(50);
+        }
+        volume.freeze();
+        try {
+          Reason main = report.get().verdict().reasons().getFirst();
+          assertThat(main.status()).isEqualTo(Status.CRITICAL);
+          assertThat(main.bound()).isEqualTo(Bound.STALL);
+        } finally {
+          volume.thaw();
+        }
+      }
+    }
+  }
+
+  private static boolean hasFileOfExperiment(LoopVolume volume) throws IOException {
+    try (Stream<Path> directories = Files.list(volume.path())) {
+      return directories.anyMatch(each -> Files.exists(each.resolve(FioWriter.NAME)));
     }
   }
 

@@ -101,17 +101,13 @@ public record MachineChecklist(DiskReport disk, @Nullable Boolean clockSynchroni
                     : "The disk is slower than etcd recommends";
           };
       String because = WaitJudge.because(disk);
-      return new Row(
-          new Item(Topic.DISK, status, problem.get().text()),
-          disk.bottleneck() != null
-              ? "The " + disk.bottleneck().text()
-              : because.isEmpty()
-                  ? headline
-                  : (problem.get().bound() == Bound.STALL
-                          ? "Disk writes stall "
-                          : "Disk writes are slow ")
-                      + because,
-          ofDisk);
+      if (disk.bottleneck() != null) {
+        headline = "The " + disk.bottleneck().text();
+      } else if (!because.isEmpty()) {
+        boolean stalls = problem.get().bound() == Bound.STALL;
+        headline = (stalls ? "Disk writes stall " : "Disk writes are slow ") + because;
+      }
+      return new Row(new Item(Topic.DISK, status, problem.get().text()), headline, ofDisk);
     }
     Optional<Reason> undecided =
         reasons.stream().filter(reason -> reason.status() == Status.UNKNOWN).findFirst();
@@ -184,18 +180,20 @@ public record MachineChecklist(DiskReport disk, @Nullable Boolean clockSynchroni
             List.of(HostNoise.AGAINST_STEAL)));
   }
 
+  private Item clockItem() {
+    if (disk.start().isBefore(EARLIEST)) {
+      return new Item(Topic.CLOCK, WARNING, "it shows " + disk.start().truncatedTo(ChronoUnit.SECONDS));
+    }
+    if (clockSynchronized == null) {
+      return new Item(Topic.CLOCK, null, "its state is not visible in this sandbox");
+    }
+    return new Item(Topic.CLOCK, OK,
+        clockSynchronized ? "synchronized" : "plausible. Note: no time service synchronizes it");
+  }
+
   private Row clock() {
-    Item item =
-        disk.start().isBefore(EARLIEST)
-            ? new Item(
-                Topic.CLOCK, WARNING, "it shows " + disk.start().truncatedTo(ChronoUnit.SECONDS))
-            : clockSynchronized == null
-                ? new Item(Topic.CLOCK, null, "its state is not visible in this sandbox")
-                : clockSynchronized
-                    ? new Item(Topic.CLOCK, OK, "synchronized")
-                    : new Item(Topic.CLOCK, OK, "plausible. Note: no time service synchronizes it");
     return new Row(
-        item,
+        clockItem(),
         "The clock is wrong",
         new Advice(
             "If clocks drift apart, members can reject new certificates, and their logs can't be"

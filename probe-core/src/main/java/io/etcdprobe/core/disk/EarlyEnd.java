@@ -171,10 +171,9 @@ public final class EarlyEnd {
     return 1 + (commits ? 1 : 0) + (writes == null ? 0 : 1);
   }
 
-  /** Returns whether there are enough samples to quote each p99. */
+  /** Returns whether there are enough samples to give each p99 with its confidence interval. */
   public boolean hasPercentiles() {
-    return LatencyProfile.supports(fsync.samples(), 0.99)
-        && (!commits || LatencyProfile.supports(commit.samples(), 0.99));
+    return fsync.samples() >= MIN_SAMPLES && (!commits || commit.samples() >= MIN_SAMPLES);
   }
 
   /** Returns whether a latency is known to exceed its hard limit. */
