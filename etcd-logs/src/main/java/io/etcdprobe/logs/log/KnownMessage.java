@@ -151,6 +151,8 @@ enum KnownMessage {
       "Reject promote member request",
       "Reject remove member request",
       "Validation on configuration change failed"),
+  /** The steps of a slow request (pkg/traceutil). */
+  TRACE("trace["),
   /** The statistics of one client request (etcdserver/api/v3rpc/interceptor.go). */
   REQUEST_STATS("request stats"),
   /**

@@ -103,6 +103,7 @@ final class LogStream {
   private long campaign;
   private boolean preVotes = true;
   private long preVote;
+  private long warnedOfRequest;
   private boolean worked;
   private boolean starting;
   private boolean firstTerm;
@@ -297,6 +298,15 @@ final class LogStream {
     boolean another = Math.abs(at - campaign) >= ELECTION_NANOS;
     campaign = another ? at : campaign;
     return another;
+  }
+
+  void warnedOfRequest(long at) {
+    warnedOfRequest = at;
+  }
+
+  /** Returns whether the member warned of a slow request in the last second. */
+  boolean warnsOfRequests(long at) {
+    return at - warnedOfRequest < 1_000_000_000;
   }
 
   /** Records whether the member was started with pre-votes, the default since etcd 3.5. */

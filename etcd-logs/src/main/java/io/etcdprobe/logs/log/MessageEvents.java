@@ -81,6 +81,7 @@ final class MessageEvents {
       case FDATASYNC -> took(line, EventType.SLOW_FDATASYNC, "took", "sync duration of ");
       case HEARTBEAT -> took(line, EventType.LATE_HEARTBEAT, "exceeded-duration", " for ");
       case REQUEST -> request(line);
+      case TRACE -> trace(line);
       case READ_INDEX -> took(line, EventType.SLOW_READ_INDEX, "retry-timeout", null);
       case STREAM_LOST -> {
         writer.id(record.word("local-member-id", null));
@@ -261,12 +262,21 @@ final class MessageEvents {
     double took = record.seconds("took", "took too long (");
     took = Double.isNaN(took) ? record.seconds("took", "took too long [") : took;
     if (!Double.isNaN(took)) {
+      line.writer().warnedOfRequest(line.at());
       // A read or a login changes no data.
       boolean reads = record.contains("read-only ") || record.contains("authenticate:");
       line.request(
           reads ? EventType.SLOW_REQUEST : EventType.SLOW_APPLY,
           took,
           line.writer().needsKeys(line.at(), took) ? record.slowRequest(took) : Optional.empty());
+    }
+  }
+
+  /** Adds a slow read that has no warning, as with a high --warning-apply-duration. */
+  private void trace(LogLine line) {
+    double took = record.seconds("duration", null);
+    if (took >= HARMFUL_SECONDS && record.contains("] range\"") && !line.writer().warnsOfRequests(line.at())) {
+      line.took(EventType.SLOW_REQUEST, "", took);
     }
   }
 

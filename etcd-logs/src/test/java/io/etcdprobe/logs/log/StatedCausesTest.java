@@ -153,6 +153,13 @@ class StatedCausesTest {
     assertThat(Answer.of(zap("warn", 0, "v3rpc/interceptor.go:197", fields))).startsWith(status);
   }
 
+  @Test
+  void reportsSlowReadThatHasOnlyATrace() {
+    String fields = "\"trace[7] range\",\"duration\":\"2.5s\"";
+
+    assertThat(Answer.of(zap("info", 0, "traceutil/trace.go:171", fields))).startsWith("OPEN");
+  }
+
   /** Any Go program can panic, so a panic alone does not show that the log is from etcd. */
   @ParameterizedTest
   @CsvSource({"etcdserver/server.go:1,EXPLAINED m1: data-damaged", "cmd/main.go:1,UNKNOWN"})

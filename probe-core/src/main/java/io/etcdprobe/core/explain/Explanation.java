@@ -282,7 +282,7 @@ public record Explanation(
    */
   public List<Step> unseen() {
     List<Step> advice =
-        client((log, client) -> incidents.isEmpty() ? client.advice() : connection(log, client))
+        client((_, client) -> client).filter(client -> incidents.isEmpty() || client.ofConnection()).map(ClientLogError::advice)
             .orElse(List.of());
     if (!advice.isEmpty()) {
       return advice;
@@ -322,15 +322,11 @@ public record Explanation(
                 + "Logs do not show fsync delays under 1s. Add the metrics of all members."));
   }
 
-  /**
-   * Describes a connection error from a client's log and adds advice. This is needed because the
-   * text about the incident's impact includes neither the error nor advice. Returns no steps for
-   * other errors.
-   */
-  private static List<Step> connection(String log, ClientLogError client) {
-    Step error =
-        Step.of("A client could not connect (see %s:%d).".formatted(Step.name(log), client.line()));
-    return client.ofConnection() ? Step.concat(List.of(error), client.advice()) : List.of();
+  /** Quotes why a client could not connect, which an incident's impact does not say. */
+  public Optional<String> connectionError() {
+    return client((log, client) ->
+            client.ofConnection() ? "%s (%s:%d)".formatted(client.text(), log, client.line()) : "")
+        .filter(text -> !text.isEmpty());
   }
 
   /** Explains why the status is {@link Conclusion#UNKNOWN}. */
