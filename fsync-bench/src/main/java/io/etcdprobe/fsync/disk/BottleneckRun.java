@@ -66,8 +66,9 @@ final class BottleneckRun {
     }
     directory.unlink(FioWriter.NAME);
     try (FioWriter writer = new FioWriter(directory, LARGE_BYTES, new SplittableRandom(0))) {
-      series(writer, LEAD_NANOS);
-      large = series(writer, SERIES_NANOS);
+      Bottleneck.Series lead = series(writer, LEAD_NANOS);
+      // With a high throughput, the file is already complete.
+      large = writer.finished() ? lead : series(writer, SERIES_NANOS);
     }
     Arrays.sort(rested);
     return small == null || large == null || stopped.getAsBoolean()
