@@ -5,7 +5,8 @@ endpoints: http://127.0.0.1:2379
 # The sidecar keeps a hidden directory here while etcd runs, and removes it when etcd stops.
 probe-dir: /var/lib/etcd
 listen: 127.0.0.1:9579
-events: stdout
+# One line of text per event: journalctl -u etcd-probe -p warning. "stdout" writes JSON instead.
+events: journal
 # A week of latencies and incidents, in at most 50 MB. "off" writes nothing.
 # history: /var/lib/etcd-probe/history
 # Move the leadership away from a member with a disk or CPU problem (docs/guides/protect-the-leadership.md). "dry-run"

@@ -160,6 +160,11 @@ class HostCommandsIT {
         String script =
             switch (known) {
               case PAUSE_PROCESS, RESUME_PROCESS -> command + " " + idle.pid();
+              case END_FSTRIM ->
+                  "unshare -pf --mount-proc bash -c '(echo -n fstrim >/proc/self/comm; sleep 60 &"
+                      + " wait) & until pgrep -x fstrim; do :; done; "
+                      + command
+                      + "'";
               case THAW_FILE_SYSTEM ->
                   "unshare -m sh -ec 'mount %1$s %2$s; fsfreeze -f %2$s; %3$s %2$s'"
                       .formatted(disk.device(), mount, command);

@@ -29,6 +29,7 @@ final class EtcdPackages {
           "compactor",
           "raft",
           "osutil",
+          "traceutil",
           "netutil");
 
   /** Package names that etcd uses but that other programs may also use. */

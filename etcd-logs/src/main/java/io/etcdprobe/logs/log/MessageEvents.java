@@ -275,7 +275,9 @@ final class MessageEvents {
   /** Adds a slow read that has no warning, as with a high --warning-apply-duration. */
   private void trace(LogLine line) {
     double took = record.seconds("duration", null);
-    if (took >= HARMFUL_SECONDS && record.contains("] range\"") && !line.writer().warnsOfRequests(line.at())) {
+    if (took >= HARMFUL_SECONDS
+        && record.contains("] range\"")
+        && !line.writer().warnsOfRequests(line.at())) {
       line.took(EventType.SLOW_REQUEST, "", took);
     }
   }

@@ -42,6 +42,7 @@ final class StartFailures {
               + "|exec \\S+: |\\S+ exec user process caused");
 
   private static final Pattern RUNTIME = Pattern.compile("exec \\S*/etcd: ");
+  private static final String TIMED_OUT = "start operation timed out";
   private static final String UNIT = "etcd.service: ";
 
   private static final Pattern NOT_RUN =
@@ -145,8 +146,15 @@ final class StartFailures {
       errors.exited(number, message);
       return true;
     }
+    boolean late = message.contains(TIMED_OUT);
     LogStream stream =
-        NOT_RUN.matcher(message).lookingAt() ? streams.of(record, ForeignLines.host(line)) : null;
+        late || NOT_RUN.matcher(message).lookingAt()
+            ? streams.of(record, ForeignLines.host(line))
+            : null;
+    if (stream != null && late) {
+      at(stream, file.time(line), number).add(EventType.START_TIMEOUT);
+      return true;
+    }
     return stream != null && add(new Failure(at(stream, file.time(line), number), message));
   }
 

@@ -659,6 +659,11 @@ public final class EtcdFinder {
             files));
   }
 
+  /** Returns whether the files are those of the machine on which programs run. */
+  boolean isSystem() {
+    return root.getNameCount() == 0;
+  }
+
   private boolean isInstalled(Layout layout) {
     // A static pod may keep its certificates elsewhere, or have none.
     return Files.exists(path(layout.marker()))

@@ -69,7 +69,9 @@ public final class Installations {
   public Installation withoutData() {
     Layout layout = finder.installedLayout();
     if (layout == null) {
-      return Installation.without(shell);
+      return unitText("etcd").isEmpty()
+          ? Installation.without(shell)
+          : of(Layout.OTHER, null, "default", new LogSource.Journal("-u etcd"), null);
     }
     String name = Objects.requireNonNullElse(finder.settings(layout).value("name"), "default");
     // A sidecar in a pod does not see the node's logs.

@@ -1,17 +1,25 @@
 package io.etcdprobe.watch.discovery;
 
 import com.fasterxml.jackson.core.type.TypeReference;
+import io.etcdprobe.core.check.Supervision;
 import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.installation.Shell;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.fsync.ProbeException;
+import io.etcdprobe.fsync.host.EtcdProcess;
+import io.etcdprobe.fsync.host.facts.Cgroups;
+import io.etcdprobe.fsync.host.supervisor.Kubelet;
+import io.etcdprobe.fsync.host.supervisor.LimitOwners;
+import io.etcdprobe.fsync.host.supervisor.Systemd;
 import io.etcdprobe.watch.client.access.ClientUrl;
 import io.etcdprobe.watch.client.start.StoredMembers;
 import io.etcdprobe.watch.discovery.EtcdFinder.Found;
 import io.etcdprobe.watch.trace.Input;
 import io.etcdprobe.watch.trace.Inputs;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +54,9 @@ public final class LocalMachine {
 
   private static final Input<Installation> INSTALLATION =
       Input.of("installation", Installation.class);
+
+  private static final Input<Supervision> SUPERVISION =
+      Input.of("supervisor", Supervision.class).as(Input.Role.OPTIONAL);
 
   private final EtcdFinder finder;
 
@@ -142,6 +153,39 @@ public final class LocalMachine {
   public List<String> initialPeers(LocalEtcd stopped) {
     return inputs.read(
         INITIAL_PEERS, () -> List.copyOf(finder.flags(stopped).initialPeers().keySet()));
+  }
+
+  /**
+   * Asks the supervisor and the kernel about the member, for at most a second.
+   *
+   * @param running the member if it runs, or else null
+   */
+  public Supervision supervision(Installation installation, @Nullable LocalEtcd running) {
+    Supervision found =
+        inputs.readOrNull(
+            SUPERVISION,
+            () -> {
+              EtcdProcess process =
+                  running == null ? null : LocalMembers.serving(running.endpoint());
+              return new Supervision(
+                  finder.isSystem() ? unit(installation, running != null) : null,
+                  process == null
+                      ? List.of()
+                      : new LimitOwners(
+                              new Cgroups(
+                                  process.root().resolveSibling(""), Path.of("/sys/fs/cgroup")))
+                          .hits());
+            });
+    return Objects.requireNonNullElse(found, new Supervision(null, List.of()));
+  }
+
+  private static Supervision.@Nullable Unit unit(Installation installation, boolean running) {
+    return switch (installation.kind()) {
+      case SYSTEMD -> Systemd.unit(installation.service() + ".service");
+      case K3S -> Systemd.unit("k3s.service");
+      case KUBEADM -> Kubelet.unit(running);
+      case RKE2, DOCKER, POD, OTHER -> null;
+    };
   }
 
   /** See {@link Installations#of}. */

@@ -137,6 +137,16 @@ record EtcdPod(
     return container.path("name").asText();
   }
 
+  /** Returns how many members its --initial-cluster names. */
+  int initialMembers() {
+    return (int)
+        Stream.of(Objects.requireNonNullElse(flags.value("initial-cluster"), "").split(","))
+            .filter(entry -> entry.contains("="))
+            .map(entry -> entry.replaceFirst("=.*", ""))
+            .distinct()
+            .count();
+  }
+
   /** Returns whether any flag is set in the container's command or arguments. */
   boolean hasArguments() {
     return Stream.of("command", "args")
@@ -267,9 +277,9 @@ record EtcdPod(
   /**
    * Returns what the API server says about the pod.
    *
-   * @param storageClass the class of its {@link #claim}; empty if unknown
+   * @param claimed its {@link #claim}, or a missing node if that is unknown
    */
-  PodState state(URI endpoint, String storageClass) {
+  PodState state(URI endpoint, JsonNode claimed) {
     JsonNode waiting = status().at("/state/waiting");
     String reason =
         condition("PodScheduled")
@@ -304,7 +314,11 @@ record EtcdPod(
             json.at("/status/qosClass").asText().equals("Guaranteed")),
         uid().isEmpty() || volume == null
             ? null
-            : new PodState.Volume(ephemeral, claim(), storageClass));
+            : new PodState.Volume(
+                ephemeral,
+                claim(),
+                claimed.at("/spec/storageClassName").asText(),
+                Math.round(quantity(claimed.at("/spec/resources/requests/storage").asText()))));
   }
 
   /** Parses a Kubernetes quantity, such as 250m or 1Gi. Returns 0 if there is none. */

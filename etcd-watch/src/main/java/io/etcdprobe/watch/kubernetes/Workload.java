@@ -1,6 +1,7 @@
 package io.etcdprobe.watch.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.installation.Shell;
 import io.etcdprobe.core.explain.Incident;
@@ -72,7 +73,7 @@ public final class Workload implements AutoCloseable {
   /** The URLs that are polled, by pod name. They stay the same when a pod gets another address. */
   private final Map<String, URI> endpoints = new TreeMap<>();
 
-  private final Map<String, String> storageClasses = new ConcurrentHashMap<>();
+  private final Map<String, JsonNode> claims = new ConcurrentHashMap<>();
   private final Map<String, PodReadings.LoggedExit> exits = new ConcurrentHashMap<>();
   private final Map<String, PodState.Exit> explained = new ConcurrentHashMap<>();
   private volatile List<EtcdPod> pods;
@@ -129,7 +130,7 @@ public final class Workload implements AutoCloseable {
               + " etcd has no metrics port without TLS, so pass --cert and --key.");
     }
 
-    List<Task> tasks = new ArrayList<>(List.of(this::readStorageClasses, this::countNodes));
+    List<Task> tasks = new ArrayList<>(List.of(this::readClaims, this::countNodes));
     for (EtcdPod pod : pods) {
       tasks.add(() -> explainExit(pod));
       tasks.add(() -> sidecars.ask(pod, states()));
@@ -207,6 +208,7 @@ public final class Workload implements AutoCloseable {
                 shell.runbook(),
                 options,
                 known == null ? Map.of() : known.etcdctl()))
+        .with(Installation.Trait.NO_CREDENTIALS, !lacking().isEmpty())
         .with(Installation.Trait.HAS_ARGUMENTS, example().hasArguments())
         .with(Installation.Trait.AUTO_COMPACTS, example().flags().autoCompacts());
   }
@@ -286,12 +288,14 @@ public final class Workload implements AutoCloseable {
         singleNode,
         files.secrets(),
         lacking(),
-        sidecars.refused());
+        sidecars.refused(),
+        example().initialMembers());
   }
 
   private List<PodState> states() {
     return pods.stream()
-        .map(pod -> pod.state(endpoint(pod), storageClasses.getOrDefault(pod.claim(), "")))
+        .map(pod ->
+            pod.state(endpoint(pod), claims.getOrDefault(pod.claim(), MissingNode.getInstance())))
         .toList();
   }
 
@@ -390,12 +394,11 @@ public final class Workload implements AutoCloseable {
                         .advice())));
   }
 
-  private void readStorageClasses() throws InterruptedException {
+  private void readClaims() throws InterruptedException {
     if (pods.stream().anyMatch(pod -> !pod.claim().isEmpty())) {
       for (JsonNode claim :
           set.kubectl().get(set.namespace(), "persistentvolumeclaims").path("items")) {
-        storageClasses.put(
-            claim.at("/metadata/name").asText(), claim.at("/spec/storageClassName").asText());
+        claims.put(claim.at("/metadata/name").asText(), claim);
       }
     }
   }

@@ -20,6 +20,8 @@ public record Input<T>(String name, Type type, Role role) {
      * So it cannot differ from its replay.
      */
     VALUE,
+    /** Like a value, but a recording that lacks it gives null. */
+    OPTIONAL,
     /** Like a value, but it advances the time of a replay, and cannot be read past its last one. */
     STEP,
     /** The recorded run continues with the original, because it needs the credentials in it. */

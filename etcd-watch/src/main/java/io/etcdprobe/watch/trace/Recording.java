@@ -110,6 +110,9 @@ public final class Recording extends Inputs {
   public <T, E extends Exception> @Nullable T requestOrNull(Input<T> input, Request<T, E> live)
       throws ProbeException {
     Track track = tracks.get(input.name());
+    if (track == null && input.role() == Input.Role.OPTIONAL) {
+      return null;
+    }
     if (track == null || (input.role() == Input.Role.STEP && track.unread.isEmpty())) {
       throw refusal(
           "%s '%s'. Replay it with the version and the format that recorded it"

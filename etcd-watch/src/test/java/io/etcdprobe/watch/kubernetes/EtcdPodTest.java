@@ -3,6 +3,7 @@ package io.etcdprobe.watch.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.etcdprobe.core.watch.pod.PodState;
 import java.net.URI;
 import java.util.List;
@@ -30,7 +31,7 @@ class EtcdPodTest {
   }
 
   private static PodState state(EtcdPod pod) {
-    return pod.state(URI.create(pod.endpoint().toString()), "");
+    return pod.state(URI.create(pod.endpoint().toString()), MissingNode.getInstance());
   }
 
   @Test
@@ -76,7 +77,7 @@ class EtcdPodTest {
             "");
 
     assertThat(state(pod).volume())
-        .isEqualTo(new PodState.Volume(ephemeral, ephemeral ? "" : "c", ""));
+        .isEqualTo(new PodState.Volume(ephemeral, ephemeral ? "" : "c", "", 0));
   }
 
   @Test

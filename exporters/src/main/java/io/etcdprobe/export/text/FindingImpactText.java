@@ -13,6 +13,9 @@ public final class FindingImpactText {
 
   private static final String LEASE = ValueText.nanos(ClientDeadlines.LEASE_NANOS);
 
+  /** With fdatasyncs this slow, about half of the readiness checks of Kubernetes 1.34 failed. */
+  private static final long UNREADY_NANOS = 300_000_000;
+
   private final Finding finding;
   private final Impact impact;
   private final String name;
@@ -118,7 +121,13 @@ public final class FindingImpactText {
     return (impact.delayNanos() == 0
             ? "Requests%s are delayed whenever this happens.".formatted(where)
             : "Recent writes%s took %s.".formatted(where, took))
-        + (finding.severity() == Severity.INFO ? "" : " " + deadline());
+        + (finding.severity() == Severity.INFO ? "" : readiness() + " " + deadline());
+  }
+
+  private String readiness() {
+    return impact.kubernetes() && impact.delayNanos() >= UNREADY_NANOS
+        ? " That can fail the API server's /readyz."
+        : "";
   }
 
   private String via() {

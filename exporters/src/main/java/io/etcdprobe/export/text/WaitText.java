@@ -59,7 +59,7 @@ public record WaitText(StallReason reason) {
       return "";
     }
     return switch (reason.kind()) {
-      case DEVICE, BUSY_DEVICE -> "device " + detail.place();
+      case DEVICE, BUSY_DEVICE, DISCARDS -> "device " + detail.place();
       case FROZEN_FILESYSTEM -> "mount point " + detail.place();
       case STOPPED -> "PID " + detail.place();
       default -> (detail.limit().isEmpty() ? "" : detail.limit() + " in ") + detail.place();
@@ -72,14 +72,19 @@ public record WaitText(StallReason reason) {
     if (detail == null || detail.limit().isEmpty()) {
       return "";
     }
-    String group = detail.place().replaceFirst("/[^/]*$", "");
+    return "The limit is set on " + owner(detail);
+  }
+
+  /** Returns the container, pod, unit or cgroup that has a limit. */
+  public static String owner(WaitDetail limit) {
+    String group = limit.place().replaceFirst("/[^/]*$", "");
     Place place = Place.of(group).brief();
-    String owner =
-        place.container() != null
-            ? "container " + place.container()
-            : place.pod() != null
-                ? "pod " + place.pod()
-                : place.unit() != null ? Step.name(place.unit()) : "the cgroup " + Step.name(group);
-    return "The limit is set on " + owner;
+    if (place.container() != null) {
+      return "container " + place.container();
+    }
+    if (place.pod() != null) {
+      return "pod " + place.pod();
+    }
+    return place.unit() != null ? Step.name(place.unit()) : "the cgroup " + Step.name(group);
   }
 }

@@ -68,6 +68,8 @@ class CauseEverywhereTest {
           Cause.NETWORK_MTU,
           // StopTruthIT tests this cause instead, by blocking individual links between members.
           Cause.PEER_LINK_DOWN,
+          // lab/waits causes this, and ReasonRecordingsTest replays it.
+          Cause.COMPACTION,
           // A scenario for this cause would need a member with its own clock.
           Cause.CLOCK);
 

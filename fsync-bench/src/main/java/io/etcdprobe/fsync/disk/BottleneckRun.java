@@ -1,6 +1,5 @@
 package io.etcdprobe.fsync.disk;
 
-import java.util.Optional;
 import io.etcdprobe.core.disk.Bottleneck;
 import io.etcdprobe.core.disk.HostNoise;
 import io.etcdprobe.fsync.host.facts.DeviceStat;
@@ -9,6 +8,7 @@ import io.etcdprobe.fsync.workspace.WorkDirectory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;

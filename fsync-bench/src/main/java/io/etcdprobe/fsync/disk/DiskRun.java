@@ -1,6 +1,5 @@
 package io.etcdprobe.fsync.disk;
 
-import java.util.function.Function;
 import io.etcdprobe.core.disk.Bottleneck;
 import io.etcdprobe.core.disk.DiskBounds;
 import io.etcdprobe.core.disk.DiskObserver;
@@ -21,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -274,7 +274,9 @@ public final class DiskRun implements AutoCloseable {
    * @param rebuild makes a new report if the disk fails or hangs meanwhile
    */
   private DiskReport experiment(
-      DiskReport report, MeasuredRun measured, Function<@Nullable PosixException, DiskReport> rebuild)
+      DiskReport report,
+      MeasuredRun measured,
+      Function<@Nullable PosixException, DiskReport> rebuild)
       throws InterruptedException, ProbeException {
     TargetFacts.BlockDevice device = target.device();
     if (stopped || device == null || options.pattern() != WritePattern.ETCD) {

@@ -1,7 +1,5 @@
 package io.etcdprobe.fsync.disk;
 
-import java.util.LinkedHashSet;
-import java.util.Set;
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.latency.LatencyProfile;
 import io.etcdprobe.core.common.latency.Phase;
@@ -28,8 +26,10 @@ import io.etcdprobe.fsync.posix.PosixException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,30 +1,30 @@
 package io.etcdprobe.fsync.disk;
 
-import io.etcdprobe.core.disk.Bound;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.nio.file.Files;
-import java.util.concurrent.Future;
-import io.etcdprobe.core.common.limit.Limits;
-import java.util.stream.Stream;
-import io.etcdprobe.core.disk.Reason;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.latency.Phase;
+import io.etcdprobe.core.common.limit.Limits;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stall.Stall;
 import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.disk.Bound;
 import io.etcdprobe.core.disk.DiskBounds;
 import io.etcdprobe.core.disk.DiskObserver;
 import io.etcdprobe.core.disk.DiskProgress;
 import io.etcdprobe.core.disk.DiskReport;
+import io.etcdprobe.core.disk.Reason;
 import io.etcdprobe.core.disk.WritePattern;
 import io.etcdprobe.fsync.real.LoopVolume;
 import io.etcdprobe.testing.Nightly;
 import io.etcdprobe.testing.Require;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -93,8 +93,22 @@ class HangingVolumeIT {
       DiskBounds limits = usual.bounds();
       Limits beyondAnyDisk = new Limits(1e7, 1);
       DiskOptions options =
-          new DiskOptions(usual.directory(), usual.pattern(), 150, 2300, usual.durationNanos(), usual.enoughNanos(), 0, 0, false, TIMING, 3,
-              new DiskBounds(limits.walFsyncP99(), limits.backendCommitP99(), beyondAnyDisk, limits.stall()), true, false);
+          new DiskOptions(
+              usual.directory(),
+              usual.pattern(),
+              150,
+              2300,
+              usual.durationNanos(),
+              usual.enoughNanos(),
+              0,
+              0,
+              false,
+              TIMING,
+              3,
+              new DiskBounds(
+                  limits.walFsyncP99(), limits.backendCommitP99(), beyondAnyDisk, limits.stall()),
+              true,
+              false);
       try (DiskRun run = DiskRun.open(options, "test", GRACE);
           ExecutorService thread = Executors.newSingleThreadExecutor()) {
         Future<DiskReport> report = thread.submit(() -> run.measure(DiskObserver.NONE));

@@ -11,6 +11,7 @@ import io.etcdprobe.cli.settings.StoppedMember;
 import io.etcdprobe.cli.settings.Target;
 import io.etcdprobe.cli.watch.ClusterArguments;
 import io.etcdprobe.core.check.CheckReport;
+import io.etcdprobe.core.check.Supervision;
 import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.limit.Status;
@@ -21,8 +22,8 @@ import io.etcdprobe.core.explain.MemberLog;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
 import io.etcdprobe.export.text.check.ClusterChecklist;
-import io.etcdprobe.export.text.check.PastText;
 import io.etcdprobe.export.text.check.PodText;
+import io.etcdprobe.export.text.check.SupervisionText;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.client.access.ClientUrl;
 import io.etcdprobe.watch.client.http.SidecarHttp;
@@ -36,9 +37,11 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 
@@ -112,10 +115,11 @@ final class Check {
         switch (target) {
           case Target.Sidecar sidecar -> ask(sidecar);
           case Target.InPods pods -> inPods(pods);
-          case Target.None _ -> withoutEtcd();
+          case Target.None _ -> withoutEtcd(target);
           case Target.Stopped stopped when !stopped.endpointsChosen() -> besideStopped(stopped);
           case Target.Running member -> onNode(member);
-          case Target.Remote _, Target.Stopped _ -> watch(target, place(target), past(target));
+          case Target.Remote remote -> remote(remote);
+          case Target.Stopped _ -> watch(target, place(target), past(target));
         };
     return target instanceof Target.Sidecar ? report : fit(report, target);
   }
@@ -180,7 +184,13 @@ final class Check {
     try {
       CheckReport report = watch(target, place(target), past(target));
       if (Objects.requireNonNull(report.watch()).respondingCount() > 0 || !hasExited(target)) {
-        return report;
+        return report.status() == Status.OK || request.monitors()
+            ? report
+            : supervised(report, target, target.local())
+                .running(
+                    report
+                        .time()
+                        .minus(request.past() == null ? Duration.ZERO : request.past().recent()));
       }
     } catch (ProbeException unreachable) {
       if (!hasExited(target)) {
@@ -206,8 +216,8 @@ final class Check {
     }
     return request.monitors()
         ? present
-        : new PastText(present)
-            .withExit(PastCheck.log(environment, target.local().log(), request.bundle()));
+        : supervised(present, target, null)
+            .down(PastCheck.log(environment, target.local().log(), request.bundle()));
   }
 
   /**
@@ -260,17 +270,16 @@ final class Check {
     }
   }
 
-  private CheckReport withoutEtcd() throws UsageException, ProbeException, InterruptedException {
+  private CheckReport withoutEtcd(Target target)
+      throws UsageException, ProbeException, InterruptedException {
     // A monitoring system or a script expects an etcd member here. If this machine has no etcd,
     // they must get an error instead of OK.
     if (request.localOnly() || request.monitors()) {
       throw new ProbeException("no etcd found on this machine. Pass --endpoints or --sidecar.");
     }
-    LogSource installed = machine.installedLog();
-    MemberLog log =
-        installed == null ? null : PastCheck.log(environment, installed, request.bundle());
-    if (log != null && log.failedSince(environment.now().minus(LookbackPeriod.DEFAULT.recent()))) {
-      return new PastText(MachineCheck.neverStarted(tool(), environment.now())).withExit(log);
+    Optional<CheckReport> failed = neverStarted(target);
+    if (failed.isPresent()) {
+      return failed.get();
     }
     // A member in an unusual directory is found only while it runs, but its sidecar knows of it.
     CheckReport recorded =
@@ -280,6 +289,41 @@ final class Check {
         : withPlugin(
             new MachineCheck(environment)
                 .run(request.duration(), cluster.timing().or(ElectionTiming.DEFAULT)));
+  }
+
+  /** Returns the result for an installed etcd that fails before it has stored anything. */
+  private Optional<CheckReport> neverStarted(Target target) throws InterruptedException {
+    LogSource installed = machine.installedLog();
+    MemberLog log =
+        installed == null
+            ? new MemberLog("", null, "not found", "")
+            : PastCheck.log(environment, installed, request.bundle());
+    Instant recent = environment.now().minus(LookbackPeriod.DEFAULT.recent());
+    SupervisionText failed =
+        supervised(MachineCheck.neverStarted(tool(), environment.now()), target, null);
+    Supervision.Unit unit = failed.node().unit();
+    if (log.failedSince(recent) || (unit != null && unit.failedSince(recent))) {
+      return Optional.of(failed.down(log));
+    }
+    return Optional.empty();
+  }
+
+  /** The variables of etcdctl often name this node's member, even before it has ever run. */
+  private CheckReport remote(Target.Remote target)
+      throws UsageException, ProbeException, InterruptedException {
+    try {
+      return watch(target, place(target), past(target));
+    } catch (ProbeException unreachable) {
+      ClientUrl first = ClientUrl.of(target.settings().endpoints().getFirst());
+      if (!target.endpointFromShell()
+          || request.monitors()
+          || request.localOnly()
+          || !machine.isLocal(first)
+          || machine.isListening(first)) {
+        throw unreachable;
+      }
+      return neverStarted(target).orElseThrow(() -> unreachable);
+    }
   }
 
   /** Mentions the plugin to a user who probably meant a cluster, not this workstation. */
@@ -303,14 +347,23 @@ final class Check {
 
   /** Fits the steps that were added after the engine's report, or without one. */
   private CheckReport fit(CheckReport report, Target target) {
+    return report.withNext(installation(target).fit(report.next()));
+  }
+
+  private Installation installation(Target target) {
     ClusterProbe probe = running;
-    Installation installation =
-        probe != null
-            ? probe.installation()
-            : target.local() == null
-                ? machine.installationWithoutData(environment.shell())
-                : target.installation(environment);
-    return report.withNext(installation.fit(report.next()));
+    if (probe != null) {
+      return probe.installation();
+    }
+    return target.local() == null
+        ? machine.installationWithoutData(environment.shell())
+        : target.installation(environment);
+  }
+
+  private SupervisionText supervised(
+      CheckReport report, Target target, @Nullable LocalEtcd process) {
+    Installation installation = installation(target);
+    return new SupervisionText(report, machine.supervision(installation, process), installation);
   }
 
   private static String place(Target target) throws UsageException {

@@ -36,9 +36,10 @@ public record OutputOptions(
   static final Setting<EventTarget> EVENTS =
       Setting.of(
           "events",
-          ValueType.of("stdout|FILE|off", ValueType.Form.SINGLE, EventTarget::parse),
+          ValueType.of("stdout|journal|FILE|off", ValueType.Form.SINGLE, EventTarget::parse),
           "stdout",
-          "where to log findings. Writes a line of JSON when a finding opens, changes or closes");
+          "where to log findings. Writes a line of JSON when a finding opens, changes or closes."
+              + " \"journal\" writes text with priorities, for systemd");
 
   /** The directory in which a sidecar saves its history, and in which other commands find it. */
   public static final Setting<Path> HISTORY =

@@ -57,6 +57,14 @@ public sealed interface Target {
    */
   record None(Settings settings, String reason) implements Target {}
 
+  /** Returns whether there is one endpoint, and it comes from ETCDCTL_ENDPOINTS. */
+  default boolean endpointFromShell() {
+    SettingValue value = settings().get(ClusterOptions.ENDPOINTS);
+    return value != null
+        && EtcdctlVariables.isOrigin(value.origin())
+        && !value.text().contains(",");
+  }
+
   /**
    * Returns whether the user asked for certain endpoints, and not just for this node's member. On a
    * node, ETCDCTL_ENDPOINTS is often set to that member for every shell.
@@ -64,12 +72,7 @@ public sealed interface Target {
   default boolean endpointsChosen() {
     SettingValue value = settings().get(ClusterOptions.ENDPOINTS);
     LocalEtcd local = local();
-    boolean onlyTheNode =
-        value != null
-            && EtcdctlVariables.isOrigin(value.origin())
-            && !value.text().contains(",")
-            && local != null
-            && local.ofNode();
+    boolean onlyTheNode = endpointFromShell() && local != null && local.ofNode();
     return settings().endpointsGiven() && !onlyTheNode;
   }
 

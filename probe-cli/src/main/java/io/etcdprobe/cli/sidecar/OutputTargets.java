@@ -4,8 +4,11 @@ import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.settings.EventTarget;
 import io.etcdprobe.cli.settings.OutputOptions;
 import io.etcdprobe.core.finding.FindingEvent;
+import io.etcdprobe.core.finding.Protection;
+import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.log.LineSink;
+import io.etcdprobe.export.text.watch.WatchLine;
 import io.etcdprobe.fsync.host.ForeignFiles;
 import io.etcdprobe.watch.history.HistoryStore;
 import io.etcdprobe.watch.trace.TraceWriter;
@@ -13,6 +16,7 @@ import java.io.FileDescriptor;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +39,7 @@ final class OutputTargets {
         ForeignFiles.requireOwnFile(file.path());
       }
       return switch (target) {
-        case EventTarget.StandardOutput ignored ->
+        case EventTarget.StandardOutput _, EventTarget.Journal _ ->
             LineSink.to(
                 "events", FileDescriptor.out, what -> log.write("events", "events: " + what));
         case EventTarget.ToFile file ->
@@ -48,9 +52,14 @@ final class OutputTargets {
     }
   }
 
-  /** Writes one line for each event. An event says that a finding began, changed or ended. */
-  static void write(List<FindingEvent> changes, LineSink events) {
-    changes.forEach(change -> events.offer(DocumentType.EVENT.line(change)));
+  /** Returns a line for each change since the previous report, which is null at first. */
+  static List<String> lines(EventTarget target, @Nullable WatchReport before, WatchReport after) {
+    return target instanceof EventTarget.Journal
+        ? WatchLine.journal(before, after)
+        : Stream.concat(
+                FindingEvent.between(before, after).stream().map(DocumentType.EVENT::line),
+                Protection.between(before, after).stream().map(DocumentType.PROTECTION::line))
+            .toList();
   }
 
   /** Checks that the output files can be written, without creating them. */

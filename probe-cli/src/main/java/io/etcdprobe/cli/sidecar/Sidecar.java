@@ -12,15 +12,12 @@ import io.etcdprobe.cli.settings.Setting;
 import io.etcdprobe.cli.settings.Settings;
 import io.etcdprobe.cli.settings.SidecarOptions;
 import io.etcdprobe.cli.settings.Target;
-import io.etcdprobe.core.finding.FindingEvent;
 import io.etcdprobe.core.finding.MemberReport;
-import io.etcdprobe.core.finding.Protection;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
 import io.etcdprobe.core.watch.sidecar.HostReading;
 import io.etcdprobe.core.watch.sidecar.SidecarReport;
-import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.log.LineSink;
 import io.etcdprobe.export.prometheus.SidecarMetrics;
 import io.etcdprobe.fsync.host.SelfReader;
@@ -257,10 +254,9 @@ public final class Sidecar implements AutoCloseable {
     metrics.updateWrites(components.history().writeNanos());
     SidecarReport before = latest;
     latest = report;
-    OutputTargets.write(
-        FindingEvent.between(before == null ? null : before.watch(), watched), components.events());
-    Protection.between(before == null ? null : before.watch(), watched)
-        .forEach(event -> components.events().offer(DocumentType.PROTECTION.line(event)));
+    OutputTargets.lines(
+            components.options().output().events(), before == null ? null : before.watch(), watched)
+        .forEach(components.events()::offer);
     components.history().add(Objects.requireNonNull(cluster.watch().readings()), watched);
     logListener();
     if (host.pauses().longestDelayNanos() < SECOND_NANOS && cluster.watch().ready()) {

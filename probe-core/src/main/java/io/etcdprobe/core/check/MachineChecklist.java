@@ -182,12 +182,15 @@ public record MachineChecklist(DiskReport disk, @Nullable Boolean clockSynchroni
 
   private Item clockItem() {
     if (disk.start().isBefore(EARLIEST)) {
-      return new Item(Topic.CLOCK, WARNING, "it shows " + disk.start().truncatedTo(ChronoUnit.SECONDS));
+      return new Item(
+          Topic.CLOCK, WARNING, "it shows " + disk.start().truncatedTo(ChronoUnit.SECONDS));
     }
     if (clockSynchronized == null) {
       return new Item(Topic.CLOCK, null, "its state is not visible in this sandbox");
     }
-    return new Item(Topic.CLOCK, OK,
+    return new Item(
+        Topic.CLOCK,
+        OK,
         clockSynchronized ? "synchronized" : "plausible. Note: no time service synchronizes it");
   }
 

@@ -16,6 +16,8 @@ public enum Topic implements Keyed {
   CERTIFICATES("Certificates"),
   SETTINGS("Settings"),
   CLOCK("Clock"),
+  SERVICE("Service"),
+  LIMITS("Limits"),
   PODS("Pods"),
   ACCESS("Access"),
   EARLIER("Earlier"),

@@ -1,6 +1,5 @@
 package io.etcdprobe.core.disk;
 
-import io.etcdprobe.core.common.latency.LatencyProfile;
 import io.etcdprobe.core.common.latency.QuantileInterval;
 import io.etcdprobe.core.common.limit.Status;
 import java.util.EnumMap;

@@ -282,7 +282,9 @@ public record Explanation(
    */
   public List<Step> unseen() {
     List<Step> advice =
-        client((_, client) -> client).filter(client -> incidents.isEmpty() || client.ofConnection()).map(ClientLogError::advice)
+        client((_, client) -> client)
+            .filter(client -> incidents.isEmpty() || client.ofConnection())
+            .map(ClientLogError::advice)
             .orElse(List.of());
     if (!advice.isEmpty()) {
       return advice;

@@ -194,6 +194,12 @@ public enum Cause implements Keyed {
       Step.of(
           "Save the snapshots of % to another disk or another machine, or limit their write"
               + " rate.")),
+  /** Requests waited for a compaction (etcd issue 19406). */
+  COMPACTION(
+      "requests wait during compaction",
+      Step.of(
+          "Update etcd to the latest patch release, because some releases compact without pauses."),
+      Step.run("Find the keys whose writes make the history large", "sudo etcd-probe top")),
   /** Several members stall at the same time because they share a host, storage or power. */
   SHARED_STALL(
       "members stall together, probably on shared storage",
@@ -269,8 +275,8 @@ public enum Cause implements Keyed {
   STOPPED(
       "stopped by a signal",
       Step.of(
-          "Find out who stopped etcd on %: systemd, the kubelet after a failed liveness probe, or a"
-              + " person. It was not the OOM killer, which gives no warning.")),
+          "Find out who stopped etcd on %: a person, or its supervisor after a failed health check"
+              + " or a start timeout. It was not the OOM killer, which gives no warning.")),
   /** No member was running for a while, and no member's log states an error that explains it. */
   DOWN_TOGETHER(
       "members were down at the same time",
@@ -395,12 +401,6 @@ public enum Cause implements Keyed {
           "Start or remove the members that never started, and promote one learner before you add"
               + " the next. To see them",
           "member list")),
-  /** Requests waited for a compaction (etcd issue 19406). */
-  COMPACTION(
-      "requests wait during compaction",
-      Step.of(
-          "Update etcd to the latest patch release, because some releases compact without pauses."),
-      Step.run("Find the keys whose writes make the history large", "sudo etcd-probe top")),
   /**
    * Only this member lost contact with the leader. Its higher term then forced the leader to step
    * down.
@@ -499,7 +499,9 @@ public enum Cause implements Keyed {
   public static Cause implied(WaitReason reason) {
     return reason.ofDisk()
         ? DISK_STALL
-        : reason == WaitReason.LOG_OUTPUT ? UNRESPONSIVE : CPU_STARVED;
+        : reason == WaitReason.LOG_OUTPUT || reason == WaitReason.DATABASE_READ
+            ? UNRESPONSIVE
+            : CPU_STARVED;
   }
 
   /** Returns the cause with the given {@linkplain #key name}, or empty if there is none. */

@@ -1,10 +1,12 @@
 package io.etcdprobe.core.finding;
 
+import io.etcdprobe.core.common.stall.LimitOwner;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.WaitDetail;
 import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Builds the steps that remove the measured reason for a stall. */
 public final class Remedies {
@@ -39,10 +41,7 @@ public final class Remedies {
 
   private static List<Step> at(WaitDetail detail, StallReason reason) {
     return switch (reason.kind()) {
-      case IO_LIMIT, CPU_LIMIT, MEMORY_LIMIT ->
-          List.of(
-              write("Lift the limit", detail),
-              Step.of("Then remove it from the unit, pod or container that sets it."));
+      case IO_LIMIT, CPU_LIMIT, MEMORY_LIMIT -> List.of(lift("Lift the limit", detail));
       case FROZEN_CGROUP -> List.of(write("If the cgroup is still frozen, thaw it", detail));
       case FROZEN_FILESYSTEM ->
           List.of(
@@ -59,6 +58,62 @@ public final class Remedies {
                   .on("%"));
       default -> general(reason);
     };
+  }
+
+  /**
+   * Returns the step that changes a limit where it is set, unless it is not etcd's own.
+   *
+   * @param text the instruction, for the case that one command removes the limit
+   */
+  public static Step lift(String text, WaitDetail limit) {
+    LimitOwner owner = limit.owner();
+    if (owner == null) {
+      return write(text, limit);
+    }
+    return switch (owner.kind()) {
+      case UNIT -> setProperty(Step.of(text).on("%"), owner);
+      case DOCKER -> {
+        Step update =
+            Step.run("Raise the limit, also in any Compose file", "sudo docker update").on("%");
+        for (String option : owner.settings()) {
+          update = update.words("--" + option.replaceAll("[^\\w=-]", "?"));
+        }
+        yield update.value(owner.name());
+      }
+      case POD ->
+          Step.of(
+              "Raise the limit in the pod's resources. A static pod has them in its manifest on the"
+                  + " node, and any other pod in its chart or workload.");
+      case OTHER ->
+          Step.of("Raise the limit in the settings of that container or unit, and start it again.");
+      case SHARED ->
+          owner.name().isEmpty()
+              ? Step.of(
+                  "Keep that limit, because it covers other processes too. Reduce their load, or"
+                      + " move etcd out of that cgroup.")
+              : Step.run(
+                      "Keep that limit, because it protects the node. Stop or limit "
+                          + Step.name(owner.name())
+                          + ", which holds the most memory. To see the largest processes",
+                      HostCommand.MEMORY_USERS)
+                  .on("%");
+    };
+  }
+
+  private static Step setProperty(Step empty, LimitOwner unit) {
+    Step step = empty.words("sudo systemctl set-property").value(unit.name());
+    for (String setting : unit.settings()) {
+      step = step.value(setting);
+    }
+    String names =
+        unit.settings().stream()
+            .map(each -> each.replaceFirst("(?s)\\W.*", ""))
+            .collect(Collectors.joining("|"));
+    for (String file : unit.files()) {
+      step =
+          step.words("&& sudo sed -i -E").value("/^[[:space:]]*(" + names + ") *=/d").value(file);
+    }
+    return unit.files().isEmpty() ? step : step.words("&& sudo systemctl daemon-reload");
   }
 
   private static Step write(String text, WaitDetail detail) {
@@ -78,6 +133,17 @@ public final class Remedies {
                           + " move etcd to a faster disk. To see errors",
                       HostCommand.KERNEL_ERRORS)
                   .on("%"));
+      case DISCARDS ->
+          List.of(
+              Step.run("If fstrim runs, end it", HostCommand.END_FSTRIM).on("%"),
+              Step.of(
+                  "Mount the volume without the discard option, and trim one member at a time,"
+                      + " while it is not the leader."));
+      case DATABASE_READ ->
+          List.of(
+              Step.of(
+                  "Wait until % has read the file, and do not restart it. A smaller database or"
+                      + " faster reads shorten the next start."));
       case CPU_WAIT -> List.of(Step.of("Reserve CPUs for etcd on %, or raise its CPU weight."));
       case PAGE_FAULT ->
           List.of(Step.of("Free or add memory on %, so that etcd and its database stay in RAM."));

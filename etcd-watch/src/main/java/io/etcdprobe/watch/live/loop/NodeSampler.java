@@ -14,6 +14,7 @@ import io.etcdprobe.watch.client.access.ClientUrl;
 import io.etcdprobe.watch.client.start.StartSettings;
 import io.etcdprobe.watch.client.start.StoredMembers;
 import io.etcdprobe.watch.timer.SleepClock;
+import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.ByteBuffer;
@@ -34,6 +35,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -218,7 +220,7 @@ final class NodeSampler implements AutoCloseable {
   private @Nullable Waiting waiting(URI endpoint) throws InterruptedException {
     List<MemberInfo> members = sources.membersAtDefaultPeerPort(endpoint);
     return Discovery.onHost(members, endpoint)
-        .map(self -> new Waiting(self, members, List.of(), false))
+        .map(self -> new Waiting(self, members, List.of(), 0))
         .orElse(null);
   }
 
@@ -258,16 +260,21 @@ final class NodeSampler implements AutoCloseable {
             .filter(theirs -> theirs.stream().anyMatch(each -> each.id().equals(self.id())))
             .findFirst()
             .orElse(members);
-    return new Waiting(self, complete, peers, data != null && receives(Path.of(data)));
+    return new Waiting(self, complete, peers, data == null ? 0 : receivedBytes(Path.of(data)));
   }
 
   /** etcd writes an incoming snapshot to member/snap/tmpNUMBER (snap/db.go, SaveDBFrom). */
-  private static boolean receives(Path data) {
+  private static long receivedBytes(Path data) {
     try (DirectoryStream<Path> files =
         Files.newDirectoryStream(data.resolve("member/snap"), "tmp[0-9]*")) {
-      return files.iterator().hasNext();
+      // A transfer that was killed leaves its file behind.
+      return StreamSupport.stream(files.spliterator(), false)
+          .map(Path::toFile)
+          .max(Comparator.comparingLong(File::lastModified))
+          .map(File::length)
+          .orElse(0L);
     } catch (IOException | DirectoryIteratorException unreadable) {
-      return false;
+      return 0;
     }
   }
 

@@ -136,7 +136,7 @@ final class PeerCounters {
   }
 
   private static PeerPath path(String peer, PeerReading reading) {
-    return new PeerPath(peer, reading.to(peer), List.of(), 0);
+    return new PeerPath(peer, reading.to(peer), List.of(), 0, null);
   }
 
   private Totals of(String peer) {

@@ -52,6 +52,9 @@ import java.util.stream.Stream;
  */
 public record ClusterChecklist(WatchReport watch) {
 
+  /** A round trip within one region is shorter than this. */
+  private static final long FAR_NANOS = 5_000_000;
+
   private static final List<Topic> TOPICS =
       List.of(
           Topic.QUORUM,
@@ -69,7 +72,7 @@ public record ClusterChecklist(WatchReport watch) {
    *     this text after the etcd version
    */
   public CheckReport report(Tool tool, String place) {
-    List<Item> items = TOPICS.stream().map(this::item).toList();
+    List<Item> items = TOPICS.stream().map(this::item).map(this::withNotes).toList();
     Headline headline = Headline.of(watch, 2, CulpritText::title);
     Optional<Finding> lead = headline.finding();
     return CheckReport.of(tool, watch, subject(place))
@@ -203,11 +206,19 @@ public record ClusterChecklist(WatchReport watch) {
             .isPresent()) {
       return row(topic, "not measured on all members yet");
     }
-    // Hides informational findings if the cluster has a problem, because they would distract from
-    // the problem.
-    return all.isEmpty() || watch.status() != OK
-        ? measured
-        : new Item(topic, measured.status(), measured.text() + ". Note: " + texts(all));
+    return measured;
+  }
+
+  /** Adds the notes. Beside a problem they distract, unless they say why a member is missing. */
+  private Item withNotes(Item item) {
+    List<Finding> notes =
+        item.topic().select(watch.findings()).stream()
+            .filter(found -> found.severity() == Severity.INFO)
+            .filter(found -> watch.status() == OK || found.cause() == Cause.NOT_SERVING)
+            .toList();
+    return notes.isEmpty()
+        ? item
+        : new Item(item.topic(), item.status(), item.text() + ". Note: " + texts(notes));
   }
 
   /** Says so if a row about each member's machine covers only some of the members. */
@@ -233,7 +244,7 @@ public record ClusterChecklist(WatchReport watch) {
       case DATABASE -> database();
       case CERTIFICATES -> certificates();
       case SETTINGS -> settings();
-      case FILESYSTEM, CLOCK, PODS, ACCESS, EARLIER, RISK, HISTORY, LOG ->
+      case FILESYSTEM, CLOCK, SERVICE, LIMITS, PODS, ACCESS, EARLIER, RISK, HISTORY, LOG ->
           throw new IllegalArgumentException(topic + " is not measured by a watch");
     };
   }
@@ -362,10 +373,11 @@ public record ClusterChecklist(WatchReport watch) {
       long sent = paths.stream().mapToLong(PeersReport.Peer::sentSegments).sum();
       return row(
           Topic.NETWORK,
-          "round trip up to %s, %s"
+          "round trip up to %s, %s%s"
               .formatted(
                   ValueText.nanos((double) roundTrip.getAsLong()),
-                  lost == 0 ? "no packet loss" : lost + " of " + sent + " packets lost"));
+                  lost == 0 ? "no packet loss" : lost + " of " + sent + " packets lost",
+                  distance(paths)));
     }
     // A linearizable read includes one round trip from the leader to a quorum. So the round trip
     // cannot take longer than the read.
@@ -389,6 +401,27 @@ public record ClusterChecklist(WatchReport watch) {
             Topic.NETWORK,
             null,
             "not visible from here" + (read.isPresent() ? " while requests are slow" : ""));
+  }
+
+  /** Says so if even the nearest peer is so far away that it explains most of a write's time. */
+  private String distance(List<PeersReport.Peer> paths) {
+    long nearest =
+        paths.stream()
+            .mapToLong(path -> Objects.requireNonNullElse(path.roundTripNanos(), 0L))
+            .min()
+            .orElse(0);
+    List<String> peers = paths.stream().map(PeersReport.Peer::name).toList();
+    return responding()
+        .filter(member -> !peers.contains(member.name()))
+        .flatMap(member -> {
+          // A follower first forwards the write, and then waits for the leader's commit.
+          long trips = member.name().equals(watch.cluster().leader()) ? 1 : 2;
+          return Stream.ofNullable(member.latency().get("put"))
+              .filter(put -> nearest >= FAR_NANOS && 2 * trips * nearest > put);
+        })
+        .findFirst()
+        .map(put -> "; distance causes most of a write's " + ValueText.nanos((double) put))
+        .orElse("");
   }
 
   private Item database() {

@@ -9,21 +9,13 @@ import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.WordList;
-import io.etcdprobe.core.explain.Incident.Culprit;
 import io.etcdprobe.core.explain.MemberLog;
-import io.etcdprobe.core.explain.event.Event;
-import io.etcdprobe.core.finding.Cause;
-import io.etcdprobe.core.finding.Harm;
-import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.history.Risk;
 import io.etcdprobe.export.text.watch.HistoryText;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -36,10 +28,6 @@ import org.jspecify.annotations.Nullable;
 public record PastText(CheckReport present) {
 
   private static final int MAX_LISTED = 3;
-
-  /** The causes whose advice is only to find out why a member is missing. */
-  private static final Set<Cause> MISSING =
-      EnumSet.of(Cause.MEMBER_DOWN, Cause.NOT_STARTED, Cause.NO_LEADER);
 
   /**
    * Returns the result with steps that can be followed away from the sidecar's node.
@@ -156,56 +144,6 @@ public record PastText(CheckReport present) {
     return present.withRows(List.of(new Item(Topic.HISTORY, null, problem)));
   }
 
-  /** Returns the result with the reason why the local member is down. */
-  public CheckReport withExit(MemberLog log) {
-    Culprit reason = log.exit().orElse(null);
-    if (reason == null) {
-      return present.withRows(List.of(new Item(Topic.LOG, null, noReason(log))));
-    }
-    Event error = reason.evidence().getFirst();
-    String when = log.time().isEmpty() ? "" : ago(MemberLog.instant(error.toNanos())) + ", ";
-    CheckReport down = present.with(Harm.Kind.MEMBER_OUT);
-    WatchReport watch = present.watch();
-    // The cluster knows better than the log how to bring back a member that left without an error.
-    boolean logKnowsBest =
-        watch == null
-            || (reason.cause() != Cause.STOPPED
-                && reason.cause() != Cause.MEMBER_REMOVED
-                && Headline.of(watch)
-                    .finding()
-                    .map(finding -> MISSING.contains(finding.cause()))
-                    .orElse(true));
-    return down.withRows(List.of(new Item(Topic.LOG, down.status(), when + "etcd " + error.text())))
-        .withLead(
-            present.headline() + ". Reason in its log: " + reason.why(),
-            present.impact(),
-            logKnowsBest ? afterExit(reason) : present.next());
-  }
-
-  /** Returns the steps that remove the reason for the local member's exit, and start it again. */
-  private static List<Step> afterExit(Culprit reason) {
-    List<Step> steps =
-        reason.advice().stream()
-            .map(step -> reason.member().equals(step.node()) ? step.on(null) : step)
-            .toList();
-    boolean starts =
-        steps.stream()
-            .map(Step::action)
-            .anyMatch(action -> action == Step.Action.START || action == Step.Action.CHANGE_FLAGS);
-    return starts || reason.cause().needsRecovery()
-        ? steps
-        : Step.concat(steps, List.of(Step.start("Then start etcd.", null)));
-  }
-
-  private String noReason(MemberLog log) {
-    if (log.problem() != null) {
-      return log.problem();
-    }
-    return log.time().map(time -> "ends " + ago(MemberLog.instant(time.toNanos()))).orElse("ends")
-        + " without a known reason. Last line: "
-        + log.lastLine();
-  }
-
   private String withoutWarning(PastReport past) {
     if (past.coverage().isEmpty() && past.episodes().isEmpty()) {
       return "not visible from here (no metrics and no log)";
@@ -231,9 +169,5 @@ public record PastText(CheckReport present) {
     return notes.isEmpty()
         ? "no trouble in " + period
         : "nothing to act on in " + period + ". Note: " + notes;
-  }
-
-  private String ago(Instant time) {
-    return LatencyText.span(Duration.between(time, present.time())) + " ago";
   }
 }

@@ -73,7 +73,9 @@ public final class ExplainText {
       verdict(worst.verdict(), 5);
       layout.blank();
       worst.addRows();
-      explanation.connectionError().ifPresent(text -> layout.required(Priority.INPUT, text, 3, 2, row("client")));
+      explanation
+          .connectionError()
+          .ifPresent(text -> layout.required(Priority.INPUT, text, 3, 2, row("client")));
       others(incidents.subList(1, incidents.size()));
       input();
       layout.blank();

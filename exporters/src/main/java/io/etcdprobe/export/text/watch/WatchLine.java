@@ -47,6 +47,20 @@ public final class WatchLine {
       return new Change(INFO, title, ".", true);
     }
 
+    String text() {
+      return Page.printable(label + " " + title + rest);
+    }
+
+    /** Returns the priority of syslog(3). */
+    int priority() {
+      return switch (label) {
+        case "CRITICAL" -> 2;
+        case "WARNING" -> 4;
+        case INFO -> 6;
+        default -> 5;
+      };
+    }
+
     String paintedLabel(Style style) {
       return switch (label) {
         case INFO -> style.severity(Severity.INFO, label);
@@ -66,11 +80,14 @@ public final class WatchLine {
   public static List<String> changes(@Nullable WatchReport before, WatchReport after) {
     return (before == null ? first(after) : between(before, after))
         .stream()
-            .map(change ->
-                after.time().truncatedTo(ChronoUnit.SECONDS)
-                    + " "
-                    + Page.printable(change.label() + " " + change.title() + change.rest()))
+            .map(change -> after.time().truncatedTo(ChronoUnit.SECONDS) + " " + change.text())
             .toList();
+  }
+
+  /** Works like {@link #changes}, with a priority in place of the time (sd-daemon(3)). */
+  public static List<String> journal(@Nullable WatchReport before, WatchReport after) {
+    return (before == null ? first(after) : between(before, after))
+        .stream().map(change -> "<" + change.priority() + ">" + change.text()).toList();
   }
 
   private static List<Change> first(WatchReport report) {

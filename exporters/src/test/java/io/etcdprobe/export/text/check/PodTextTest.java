@@ -24,7 +24,7 @@ class PodTextTest {
                 RecordBuilder.of(PodState.class)
                     .with("node", node)
                     .with("phase", PodState.Phase.READY)
-                    .with("volume", new PodState.Volume(ephemeral, "", "gp2"))
+                    .with("volume", new PodState.Volume(ephemeral, "", "gp2", 0))
                     .build())
             .toList();
     return PodText.addTo(
@@ -40,7 +40,7 @@ class PodTextTest {
             null,
             null),
         new PodReadings(
-            "shop", "etcd", pods, Map.of(), Map.of(), singleNode, List.of(), "", List.of()));
+            "shop", "etcd", pods, Map.of(), Map.of(), singleNode, List.of(), "", List.of(), 0));
   }
 
   @Test

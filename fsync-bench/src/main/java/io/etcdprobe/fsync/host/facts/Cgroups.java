@@ -3,12 +3,16 @@ package io.etcdprobe.fsync.host.facts;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.stall.WaitDetail;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -147,6 +151,31 @@ public record Cgroups(Path process, Path mount) {
     return limits;
   }
 
+  /** Returns how many evicted pages the process's cgroup has read again, or -1 if unknown. */
+  public long reloadedPages() {
+    String stat =
+        lineage("memory").stream().findFirst().map(own -> text(own, "memory.stat")).orElse("");
+    return Math.max(
+        after(stat, "", "workingset_refault_file "), after(stat, "", "workingset_refault "));
+  }
+
+  /** Returns the innermost cgroup below another that has the most memory in use, or null. */
+  public static @Nullable Path largestBelow(Path group) {
+    try (Stream<Path> tree = Files.find(group, 6, (_, file) -> file.isDirectory())) {
+      return tree.skip(1)
+          .filter(each -> !text(each, "cgroup.procs").isEmpty())
+          .max(Comparator.comparingLong(each -> heldBytes(text(each, "memory.stat"))))
+          .orElse(null);
+    } catch (IOException | UncheckedIOException unreadable) {
+      return null;
+    }
+  }
+
+  /** Returns the memory that the kernel cannot reclaim without swap. */
+  private static long heldBytes(String stat) {
+    return Math.max(after(stat, "", "anon "), after(stat, "", "rss ")) + after(stat, "", "shmem ");
+  }
+
   /** Returns the file that freezes the process, or null if it is not frozen. */
   public @Nullable WaitDetail freezer() {
     for (Path group : lineage("freezer")) {
@@ -179,7 +208,8 @@ public record Cgroups(Path process, Path mount) {
     return -1;
   }
 
-  private static long number(String text) {
+  /** Parses the value of a cgroup file. Returns -1 if it is not a number. */
+  public static long number(String text) {
     try {
       return text.isEmpty() || !Character.isDigit(text.charAt(0)) ? -1 : Long.parseLong(text);
     } catch (NumberFormatException malformed) {

@@ -17,6 +17,8 @@ public record DeviceStat(
     long writeMillis,
     long inFlight,
     long busyMillis,
+    long discards,
+    long discardMillis,
     @Nullable Long flushes,
     @Nullable Long flushMillis) {
 
@@ -33,6 +35,7 @@ public record DeviceStat(
       return null;
     }
     try {
+      boolean countsDiscards = fields.size() >= 15;
       boolean countsFlushes = fields.size() >= 17;
       return new DeviceStat(
           Long.parseLong(fields.getFirst()),
@@ -41,6 +44,8 @@ public record DeviceStat(
           Long.parseLong(fields.get(7)),
           Long.parseLong(fields.get(8)),
           Long.parseLong(fields.get(9)),
+          countsDiscards ? Long.parseLong(fields.get(11)) : 0,
+          countsDiscards ? Long.parseLong(fields.get(14)) : 0,
           countsFlushes ? Long.valueOf(fields.get(15)) : null,
           countsFlushes ? Long.valueOf(fields.get(16)) : null);
     } catch (NumberFormatException malformed) {

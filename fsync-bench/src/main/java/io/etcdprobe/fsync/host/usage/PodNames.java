@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Names are remembered, because a pod may be deleted before a report needs its name.
  * Thread-safe.
  */
-final class PodNames {
+public final class PodNames {
 
   /** Maximum number of remembered containers. The least recently seen one is dropped first. */
   private static final int MAX_CONTAINERS = 2000;
@@ -44,7 +44,7 @@ final class PodNames {
    *
    * @param logs the log directory, normally /var/log
    */
-  PodNames(Path logs) {
+  public PodNames(Path logs) {
     links = logs.resolve("containers");
   }
 
@@ -52,7 +52,7 @@ final class PodNames {
    * Reads the kubelet's container log links to learn the current names. Holds no lock while
    * reading, because a slow disk can block the read.
    */
-  void refresh() {
+  public void refresh() {
     try (DirectoryStream<Path> directory = Files.newDirectoryStream(links)) {
       int listed = 0;
       for (Path link : directory) {
@@ -98,7 +98,7 @@ final class PodNames {
    * Returns a copy of {@code place} that has container and pod names instead of IDs. An ID stays if
    * its name is unknown.
    */
-  synchronized Place named(Place place) {
+  public synchronized Place named(Place place) {
     Names names = place.container() == null ? null : byContainerId.get(place.container());
     if (names != null) {
       return new Place(place.unit(), names.container(), names.pod());

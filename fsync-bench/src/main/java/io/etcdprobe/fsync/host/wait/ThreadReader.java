@@ -23,6 +23,8 @@ final class ThreadReader {
 
   private static final int START = 19;
 
+  private static final String MMAP = "amd64".equals(System.getProperty("os.arch")) ? "9" : "222";
+
   /** The numbers of write, pwrite, writev, fsync, fdatasync, ftruncate and fallocate. */
   private static final Set<String> WRITE_CALLS =
       switch (System.getProperty("os.arch", "")) {
@@ -36,6 +38,8 @@ final class ThreadReader {
    *
    * @param state the state letter, such as D for an uninterruptible wait
    * @param descriptor the file descriptor that it writes or syncs; -1 if it does not
+   * @param mapped the file descriptor that it is blocked on in mmap(2), which bbolt uses to read
+   *     the whole database; -1 if there is none
    * @param inFault whether it is blocked outside a system call, as in a page fault
    * @param ran whether it used any CPU time; true if unknown
    * @param delayNanos how long it was runnable but not running
@@ -45,6 +49,7 @@ final class ThreadReader {
       Path directory,
       char state,
       int descriptor,
+      int mapped,
       boolean inFault,
       boolean ran,
       long delayNanos,
@@ -121,6 +126,9 @@ final class ThreadReader {
         thread,
         now.state,
         call.size() > 1 && WRITE_CALLS.contains(call.getFirst()) ? descriptor(call.get(1)) : -1,
+        now.state == 'D' && call.size() > 5 && call.getFirst().equals(MMAP)
+            ? descriptor(call.get(5))
+            : -1,
         now.state == 'D' && now.call.startsWith("-1 "),
         ran,
         stillWaiting ? elapsedNanos : now.delayNanos - then.delayNanos,

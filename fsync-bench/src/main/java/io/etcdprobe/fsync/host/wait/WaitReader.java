@@ -10,6 +10,7 @@ import io.etcdprobe.fsync.host.facts.Disks;
 import io.etcdprobe.fsync.host.facts.Mount;
 import io.etcdprobe.fsync.host.facts.ProcFs;
 import io.etcdprobe.fsync.host.facts.SmallFile;
+import io.etcdprobe.fsync.host.supervisor.LimitOwners;
 import io.etcdprobe.fsync.host.wait.ThreadReader.Activity;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -57,6 +58,9 @@ public final class WaitReader {
 
   private static final long WINDOW_NANOS = 2_000_000_000L;
 
+  /** The owner of a limit is looked up again after this time. */
+  private static final long OWNERS_NANOS = 30_000_000_000L;
+
   /** The mount point of a file, and the numbers of the devices below it by name. */
   private record Volume(@Nullable WaitDetail mountPoint, Map<String, String> devices) {}
 
@@ -79,6 +83,8 @@ public final class WaitReader {
   private final Deque<Counters> counters = new ArrayDeque<>();
   private Map<Path, Found> diskWaits = Map.of();
   private @Nullable Long backlogAt;
+  private final Map<WaitDetail, WaitDetail> owners = new HashMap<>();
+  private long ownersAt;
 
   /**
    * Creates a reader for a running process.
@@ -134,7 +140,7 @@ public final class WaitReader {
     }
     Limit memory = grown(first.memory, last.memory, 0);
     if (memory != null && all.stream().anyMatch(thread -> thread.faulted() || thread.inFault())) {
-      return new Found(WaitReason.MEMORY_LIMIT, memory.detail());
+      return new Found(WaitReason.MEMORY_LIMIT, owned(memory, toNanos));
     }
     Found disk = diskWait(all, toNanos);
     // The disk comes first, because a bad disk also blocks a log that is stored on it.
@@ -144,16 +150,29 @@ public final class WaitReader {
     if (all.stream().anyMatch(each -> !each.ran() && writesLog(each))) {
       return new Found(WaitReason.LOG_OUTPUT, null);
     }
-    if (all.stream().anyMatch(thread -> thread.inFault() && !thread.ran())) {
+    if (all.stream()
+        .anyMatch(thread -> thread.mapped() >= 0 && dataFile.test(threads.file(thread.mapped())))) {
+      return new Found(WaitReason.DATABASE_READ, null);
+    }
+    if (all.stream().anyMatch(thread -> thread.inFault() && (!thread.ran() || thread.faulted()))) {
       return new Found(WaitReason.PAGE_FAULT, null);
     }
     if (all.stream().anyMatch(thread -> thread.delayNanos() >= DELAYED * (toNanos - fromNanos))) {
       Limit cpu = grown(first.cpu, last.cpu, 0);
       return cpu == null
           ? new Found(WaitReason.CPU_WAIT, null)
-          : new Found(WaitReason.CPU_LIMIT, cpu.detail());
+          : new Found(WaitReason.CPU_LIMIT, owned(cpu, toNanos));
     }
     return null;
+  }
+
+  private WaitDetail owned(Limit limit, long nowNanos) {
+    if (owners.isEmpty() || nowNanos - ownersAt > OWNERS_NANOS) {
+      owners.clear();
+      ownersAt = nowNanos;
+    }
+    return owners.computeIfAbsent(
+        limit.detail(), detail -> detail.with(new LimitOwners(cgroups).of(detail)));
   }
 
   /** Returns the most specific reason of the threads that wait for a data file, or null. */
@@ -191,11 +210,14 @@ public final class WaitReader {
     for (String device : volume.devices.keySet()) {
       if (slow(device, nowNanos)) {
         DeviceStat now = stat(device);
+        if (now != null && discards(device, now, nowNanos)) {
+          return new Found(WaitReason.DISCARDS, WaitDetail.at(device));
+        }
         if (now != null && now.inFlight() >= BACKLOG) {
           backlogAt = nowNanos;
         }
         boolean backlog = backlogAt != null && nowNanos - backlogAt < BACKLOG_NANOS;
-        return new Found(WaitReason.DEVICE, new WaitDetail(device, "", "", backlog));
+        return new Found(WaitReason.DEVICE, new WaitDetail(device, "", "", backlog, null));
       }
     }
     Counters last = counters.getLast();
@@ -207,7 +229,7 @@ public final class WaitReader {
               last.io.getOrDefault(device, List.of()),
               AT_IO_LIMIT * (last.nanos - first.nanos) / 1e9);
       if (limit != null) {
-        return new Found(WaitReason.IO_LIMIT, limit.detail());
+        return new Found(WaitReason.IO_LIMIT, owned(limit, nowNanos));
       }
     }
     return new Found(WaitReason.DISK, null);
@@ -238,6 +260,15 @@ public final class WaitReader {
         || (working
             && writes > 0
             && now.writeMillis() - then.writeMillis() >= SLOW_DEVICE_MILLIS * writes);
+  }
+
+  /** Returns whether a device has worked on one discard after another for most of the time. */
+  private boolean discards(String device, DeviceStat now, long nowNanos) {
+    Counters first = firstWith(device);
+    DeviceStat then = first.disks.get(device);
+    return then != null
+        && now.discards() - then.discards() > 1
+        && 2 * (now.discardMillis() - then.discardMillis()) > (nowNanos - first.nanos) / 1_000_000;
   }
 
   private static boolean writesLog(Activity thread) {

@@ -2,6 +2,7 @@ package io.etcdprobe.fsync.host.wait;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.common.stall.LimitOwner;
 import io.etcdprobe.core.common.stall.Wait;
 import io.etcdprobe.core.common.stall.WaitDetail;
 import io.etcdprobe.core.common.stall.WaitReason;
@@ -14,6 +15,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the reasons on files like those of a cgroup v2 host. The faults are in StallReasonsIT. */
 class WaitReaderTest {
@@ -95,13 +98,23 @@ class WaitReaderTest {
     assertThat(wait.detail()).isEqualTo(WaitDetail.at("vda"));
   }
 
+  @ParameterizedTest
+  @CsvSource({"290, DISCARDS", "3, DEVICE"})
+  void discardsAreTheReasonOnlyIfTheyTakeTheTime(int millis, WaitReason reason) throws IOException {
+    thread('D', SYNC_WAL, "submit_bio_wait");
+    disk(0, 0, 1);
+    sample();
+    write("sys/devices/vda/stat", "0 0 0 0 3 0 0 290 1 300 0 3 0 6000 " + millis);
+    assertThat(sample().reason()).isEqualTo(reason);
+  }
+
   @Test
   void aBacklogCountsWhileTheQueueDrains() throws IOException {
     thread('D', SYNC_WAL, "submit_bio_wait");
     disk(0, 0, 32);
     sampleTwice();
     disk(31, 31_000, 1);
-    assertThat(sample().detail()).isEqualTo(new WaitDetail("vda", "", "", true));
+    assertThat(sample().detail()).isEqualTo(new WaitDetail("vda", "", "", true, null));
   }
 
   @Test
@@ -127,7 +140,8 @@ class WaitReaderTest {
     assertThat(wait.detail())
         .isEqualTo(
             new WaitDetail(
-                root + "/sys/fs/cgroup/system.slice/io.max", "100 writes/s", "254:0 wiops=max"));
+                    root + "/sys/fs/cgroup/system.slice/io.max", "100 writes/s", "254:0 wiops=max")
+                .with(LimitOwner.of(LimitOwner.Kind.SHARED, "")));
 
     for (int i = 0; i < 20; i++) {
       assertThat(sample().reason()).as("the same wait").isEqualTo(WaitReason.IO_LIMIT);
@@ -180,7 +194,7 @@ class WaitReaderTest {
     write(UNIT + "cpu.stat", "nr_periods 12\nnr_throttled 6\n");
     Wait wait = sample();
     assertThat(wait.reason()).isEqualTo(WaitReason.CPU_LIMIT);
-    assertThat(wait.detail())
+    assertThat(wait.detail().with(null))
         .isEqualTo(new WaitDetail(root + "/" + UNIT + "cpu.max", "0.5 CPUs", "max"));
   }
 

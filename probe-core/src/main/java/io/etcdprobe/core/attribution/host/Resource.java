@@ -47,7 +47,9 @@ public enum Resource {
           ? CPU
           : reason.kind() == WaitReason.PAGE_FAULT ? MEMORY : null;
     }
-    if (reason != null && reason.kind() == WaitReason.FROZEN_FILESYSTEM) {
+    if (reason != null
+        && (reason.kind() == WaitReason.FROZEN_FILESYSTEM
+            || reason.kind() == WaitReason.DISCARDS)) {
       return null;
     }
     if (finding.cause() == Cause.DISK_SLOW || finding.cause() == Cause.DISK_STALL) {

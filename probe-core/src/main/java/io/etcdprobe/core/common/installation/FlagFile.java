@@ -2,6 +2,7 @@ package io.etcdprobe.core.common.installation;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -47,6 +48,21 @@ public record FlagFile(String path, Syntax syntax, String text, Set<String> else
     String names =
         NAME_OR_VALUE.matcher(text).replaceAll(part -> part.group("value") == null ? "$0" : "*");
     return new FlagFile(path, syntax, names, elsewhere);
+  }
+
+  /** Returns the last line that sets a flag, such as "line 7 (ETCD_NAME)", if there is one. */
+  public Optional<String> line(String flag) {
+    String variable = new Flag(flag, null).variable();
+    return Pattern.compile(
+            "(?m)^(?:[^#\\n]*(--%1$s|\\b%2$s)(?![\\w-])|%1$s:)".formatted(flag, variable))
+        .matcher(text)
+        .results()
+        .reduce((_, last) -> last)
+        .map(found ->
+            "line %d (%s)"
+                .formatted(
+                    text.substring(0, found.end()).lines().count(),
+                    Objects.requireNonNullElse(found.group(1), flag)));
   }
 
   /** Returns whether a change belongs in another place. */

@@ -43,6 +43,8 @@ public record Installation(
     AUTO_COMPACTS,
     /** A pod passes flags as arguments, and etcd refuses a variable for the same flag. */
     HAS_ARGUMENTS,
+    /** The plugin has no credentials for etcd. */
+    NO_CREDENTIALS,
     /** The cluster has only one member. */
     SINGLE_MEMBER
   }
@@ -216,6 +218,7 @@ public record Installation(
               ? List.of(Step.of("If the history grows back, lower --auto-compaction-retention."))
               : new FlagChange(this, step).steps();
       case START -> List.of(start(step));
+      case STOP -> List.of(stop(step));
       case RENEW_CERTIFICATES -> renew(step);
     };
   }
@@ -275,6 +278,17 @@ public record Installation(
       return inPod(step, "kubectl logs --tail 50 --namespace NAMESPACE MEMBER");
     }
     return isHere(step) && !log.isEmpty() ? step.withCommand(log).as(null) : step;
+  }
+
+  private Step stop(Step step) {
+    boolean alone = kind == InstallationKind.SYSTEMD || kind == InstallationKind.DOCKER;
+    return alone && isHere(step)
+        ? new Step(
+            step.text().replaceFirst("\\.$", ""),
+            fill(kind.restart().replace("restart", "stop"), member),
+            null,
+            step.node())
+        : step;
   }
 
   private Step start(Step step) {

@@ -34,8 +34,16 @@ record KubectlCall(Installation here) {
         words.size() > 1
             && words.getFirst().equals(Shell.PROGRAM)
             && (Shell.CONNECTING.contains(words.get(1)) || words.get(1).equals("explain"));
-    if (ours && step.action() != Step.Action.CHECK) {
-      return Optional.of(plugin(step, words));
+    boolean denied =
+        here.traits().contains(Installation.Trait.NO_CREDENTIALS)
+            && words.stream().anyMatch(Set.of("top", "defrag", "--move-leader")::contains);
+    boolean needsNode =
+        step.action() == Step.Action.CHECK
+            || step.action() == Step.Action.FAIL_OVER
+            || (denied && here.kind() == InstallationKind.KUBEADM);
+    if (ours && !needsNode) {
+      return Optional.of(
+          plugin(denied ? step.withText(step.text() + " (add your credentials)") : step, words));
     }
     // The control plane's nodes can be logged in to, but those of an application often cannot.
     if (here.kind() == InstallationKind.KUBEADM) {

@@ -138,6 +138,9 @@ public record Shell(
   static Optional<Step> withoutCommand(Step step) {
     Matcher introduction = INTRODUCTION.matcher(step.text());
     String text = introduction.find() ? introduction.replaceFirst("") : step.text() + ".";
-    return text.isEmpty() ? Optional.empty() : Optional.of(Step.of(text));
+    // The text of a failover is about its firewall rule.
+    return text.isEmpty() || step.action() == Step.Action.FAIL_OVER
+        ? Optional.empty()
+        : Optional.of(Step.of(text));
   }
 }

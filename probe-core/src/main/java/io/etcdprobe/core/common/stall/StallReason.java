@@ -84,15 +84,18 @@ public record StallReason(
    */
   public String text(String process) {
     String limit = detail == null ? "" : " of " + detail.limit();
+    String hit = process + (detail != null && detail.shared() ? " hit a shared " : " hit its ");
     return switch (kind) {
       case DISK -> process + " had to wait for the disk";
       case DEVICE -> "the device is slow to write or flush";
       case BUSY_DEVICE -> "another process keeps it busy";
-      case IO_LIMIT -> process + " hit its I/O limit" + limit;
+      case DISCARDS -> "the device is busy with discards (fstrim or deleted files)";
+      case DATABASE_READ -> process + " is reading its database from disk";
+      case IO_LIMIT -> hit + "I/O limit" + limit;
       case FROZEN_FILESYSTEM -> "the file system was frozen";
-      case CPU_LIMIT -> process + " hit its CPU limit" + limit;
+      case CPU_LIMIT -> hit + "CPU limit" + limit;
       case CPU_WAIT -> process + " had to wait for a CPU";
-      case MEMORY_LIMIT -> process + " hit its memory limit" + limit;
+      case MEMORY_LIMIT -> hit + "memory limit" + limit;
       case PAGE_FAULT -> process + " had to wait for pages from disk";
       case STOPPED -> process + " was stopped by a signal (SIGSTOP)";
       case FROZEN_CGROUP -> process + "'s cgroup was frozen";

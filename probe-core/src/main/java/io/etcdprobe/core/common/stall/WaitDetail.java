@@ -1,5 +1,7 @@
 package io.etcdprobe.core.common.stall;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Says where the reason for a wait is, and how to remove it.
  *
@@ -9,11 +11,23 @@ package io.etcdprobe.core.common.stall;
  * @param reset the text that removes the limit when it is written to the cgroup file; otherwise
  *     empty
  * @param backlog whether a slow device had more requests in flight than one process's syncs cause
+ * @param owner what sets the limit; null if nothing does
  */
-public record WaitDetail(String place, String limit, String reset, boolean backlog) {
+public record WaitDetail(
+    String place, String limit, String reset, boolean backlog, @Nullable LimitOwner owner) {
   /** Creates a detail that is not about a device. */
   public WaitDetail(String place, String limit, String reset) {
-    this(place, limit, reset, false);
+    this(place, limit, reset, false, null);
+  }
+
+  /** Returns a copy with the owner of the limit. */
+  public WaitDetail with(@Nullable LimitOwner found) {
+    return new WaitDetail(place, limit, reset, backlog, found);
+  }
+
+  /** Returns whether this is a limit that covers other processes too. */
+  public boolean shared() {
+    return owner != null && owner.kind() == LimitOwner.Kind.SHARED;
   }
 
   /** Returns a detail that has no limit. */

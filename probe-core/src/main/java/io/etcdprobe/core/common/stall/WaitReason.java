@@ -10,6 +10,8 @@ public enum WaitReason implements Keyed {
   DEVICE("slow device"),
   /** Like {@link #DEVICE} or {@link #DISK}, and another process caused most of the device's I/O. */
   BUSY_DEVICE("device busy with another process"),
+  /** Like {@link #DEVICE}, and the device spent most of that time on discards. */
+  DISCARDS("device busy with discards"),
   /** A write or sync of a data file was held back by an I/O limit of the process's cgroup. */
   IO_LIMIT("I/O limit"),
   /** A write to a data file was blocked because its file system was frozen (fsfreeze(8)). */
@@ -22,6 +24,8 @@ public enum WaitReason implements Keyed {
   MEMORY_LIMIT("memory limit"),
   /** A thread waited for a page from swap or from a mapped file. */
   PAGE_FAULT("waiting for pages from disk"),
+  /** A thread waited for the whole database to be read, as at a start. */
+  DATABASE_READ("reading the database"),
   /** The process was stopped by a signal, such as SIGSTOP. */
   STOPPED("stopped by a signal"),
   /** The process's cgroup was frozen, as by {@code docker pause}. */

@@ -13,6 +13,7 @@ public enum HostCommand {
   RAID_STATE("cat /proc/mdstat"),
   ZFS_SYNC("zfs get sync"),
   THAW_FILE_SYSTEM("sudo fsfreeze --unfreeze"),
+  END_FSTRIM("sudo pkill -x fstrim"),
   CPU_USERS("ps -eo pcpu,pid,comm --sort=-pcpu | head"),
   MEMORY_USERS("ps -eo rss,pid,comm --sort=-rss | head"),
   STEAL_AND_SWAP("vmstat 1 10"),

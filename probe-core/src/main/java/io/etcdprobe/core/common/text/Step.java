@@ -43,6 +43,8 @@ public record Step(
     AUTO_COMPACT,
     /** Starts a member that is down. */
     START,
+    /** Stops a member. */
+    STOP,
     /** Renews a member's certificates. */
     RENEW_CERTIFICATES
   }

@@ -59,6 +59,8 @@ public enum EventType implements Keyed {
   LEADS_ALONE(Weight.HINT, "leads as the only voter{times}"),
   /** The member could not publish its addresses after starting, because there was no quorum. */
   NOT_PUBLISHED(Weight.ANCHOR, "found no quorum after starting{times}"),
+  /** systemd stopped the member, because it was not ready in time. */
+  START_TIMEOUT(Weight.ANCHOR, "hit systemd's start timeout{times}"),
   /** The member saw a leader change. */
   LEADER_CHANGE(Weight.LEADERSHIP, "saw {n} leader change{s}"),
   /** The member had no leader when it was scraped. */
@@ -277,6 +279,7 @@ public enum EventType implements Keyed {
           REFUSED,
           CONNECTION_CLOSED,
           NOT_PUBLISHED,
+          START_TIMEOUT,
           NO_FIRST_QUORUM ->
           Harm.Kind.MEMBER_OUT;
       case API_REQUEST_FAILED, API_ETCD_ERROR, CLIENT_ERROR, REQUEST_WITHOUT_LEADER ->

@@ -2,9 +2,12 @@ package io.etcdprobe.core.explain.event;
 
 import static java.util.regex.Pattern.CASE_INSENSITIVE;
 
+import io.etcdprobe.core.common.installation.FlagFile;
 import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.common.text.WordList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -27,7 +30,41 @@ public final class FlagError {
   private static final Pattern ESSENTIAL =
       Pattern.compile(".*(url|cluster|name|dir|cert|tls|auth|cipher|key|ca-file).*");
 
+  private static final Pattern NAME = Pattern.compile("(?<![\\w-])(?:--?|ETCD_)([a-zA-Z][\\w-]*)");
+
+  private static final Set<String> TIMING = Set.of("heartbeat-interval", "election-timeout");
+
   private FlagError() {}
+
+  /**
+   * Adds the lines of a file that set the flags in an error.
+   *
+   * @param advice the meaning of the error, followed by its fix
+   */
+  public static List<Step> inFile(String error, FlagFile file, List<Step> advice) {
+    List<String> flags =
+        NAME.matcher(error)
+            .results()
+            .map(name -> name.group(1).toLowerCase(Locale.ROOT).replace('_', '-'))
+            .distinct()
+            .filter(flag -> file.line(flag).isPresent())
+            .toList();
+    if (flags.isEmpty()) {
+      return advice;
+    }
+    String lines = WordList.of(flags.stream().flatMap(flag -> file.line(flag).stream()).toList());
+    // The two defaults fit each other.
+    boolean oneTiming = flags.size() == 1 && TIMING.contains(flags.getFirst());
+    return Step.concat(
+        List.of(advice.getFirst(), Step.of("See " + Step.name(file.path()) + ", " + lines + ".")),
+        oneTiming
+            ? List.of(
+                Step.changeFlags(
+                    "Use the value of the other members, or the default",
+                    null,
+                    List.of("--" + flags.getFirst())))
+            : advice.subList(1, advice.size()));
+  }
 
   /**
    * Returns the steps for an error that names a flag. Returns none for another error, and if only

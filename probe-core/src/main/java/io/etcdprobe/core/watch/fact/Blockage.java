@@ -21,7 +21,12 @@ public final class Blockage {
   /** A healthy member has these waits too, but not for most of the time. */
   private static final Set<WaitReason> SHORTAGES =
       Set.of(
-          WaitReason.CPU_LIMIT, WaitReason.CPU_WAIT, WaitReason.MEMORY_LIMIT, WaitReason.IO_LIMIT);
+          WaitReason.CPU_LIMIT,
+          WaitReason.CPU_WAIT,
+          WaitReason.MEMORY_LIMIT,
+          WaitReason.PAGE_FAULT,
+          WaitReason.DATABASE_READ,
+          WaitReason.IO_LIMIT);
 
   private Blockage() {}
 

@@ -27,6 +27,8 @@ public record PathState(PeerPath path, Fault fault) {
     REFUSES_NEW,
     /** The link has packet loss. */
     LOSES,
+    /** The link carries less than the member sends. */
+    NARROW,
     /** A round trip takes at least one heartbeat interval. */
     FAR,
     /** The link has no problem. */
@@ -114,6 +116,7 @@ public record PathState(PeerPath path, Fault fault) {
     return path.watchedNanos() >= Thresholds.SHORT_WINDOW_NANOS
         && !path.open().isEmpty()
         && path.stuck(1).isEmpty()
+        && path.backlog() == null
         && loss().lost() <= Thresholds.MANY_EVENTS
         && path.roundTripNanos() < heartbeatNanos / 2;
   }
@@ -148,6 +151,12 @@ public record PathState(PeerPath path, Fault fault) {
     }
     if (loses) {
       return Fault.LOSES;
+    }
+    PeerPath.Backlog backlog = path.backlog();
+    // Data stays in the queue until it is acknowledged, so a long link has a long queue too.
+    if (backlog != null
+        && backlog.nanos() >= cluster.timing(member).heartbeatNanos() + 2 * path.roundTripNanos()) {
+      return Fault.NARROW;
     }
     return path.roundTripNanos() >= cluster.timing(member).heartbeatNanos()
         ? Fault.FAR

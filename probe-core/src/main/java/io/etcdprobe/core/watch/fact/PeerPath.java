@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The link between the local member and one peer, based on the kernel's statistics for their TCP
@@ -26,15 +28,67 @@ import java.util.TreeSet;
  * @param before earlier statistics of the connections, one list for each time they were read,
  *     newest first
  * @param watchedNanos the time between the oldest and the latest statistics
+ * @param backlog the entries that wait for the link; null if it keeps up
  */
 public record PeerPath(
-    String peer, List<TcpConnection> now, List<List<TcpConnection>> before, long watchedNanos) {
+    String peer,
+    List<TcpConnection> now,
+    List<List<TcpConnection>> before,
+    long watchedNanos,
+    @Nullable Backlog backlog) {
 
   /**
    * The connection statistics count as out of date after this time. They are read at least every
    * two seconds and evaluated every second.
    */
   private static final long FRESH_NANOS = 3 * Lookback.SECOND;
+
+  /**
+   * A send queue that stays long while data flows.
+   *
+   * @param bytes the length of the queue
+   * @param bytesPerSecond the rate at which the link drains it
+   */
+  public record Backlog(long bytes, double bytesPerSecond) {
+
+    private static final int READINGS = 3;
+    private static final long LEAST_BYTES = 128_000;
+
+    private static @Nullable Backlog of(List<ReadResult<PeerReading>> all, String peer) {
+      List<ReadResult<PeerReading>> last =
+          all.subList(Math.max(0, all.size() - READINGS), all.size());
+      // A snapshot fills any link, and has a dialed connection. If the peer's process does not
+      // read, the queue is long too, but nothing is in flight.
+      List<TcpConnection> full =
+          last.stream()
+              .flatMap(each -> Stream.ofNullable(each.answer()))
+              .flatMap(reading ->
+                  reading.connections().stream()
+                      .filter(each -> each.peer().equals(peer) && !each.dialled())
+                      .map(PeerConnection::tcp)
+                      .filter(tcp -> tcp.sending().queuedBytes() >= LEAST_BYTES)
+                      .filter(tcp ->
+                          tcp.sending().unackedSegments() > 0 && tcp.sending().timeouts() == 0)
+                      .limit(1))
+              .toList();
+      if (full.size() < READINGS || full.getFirst().id() != full.getLast().id()) {
+        return null;
+      }
+      TcpConnection now = full.getLast();
+      long segments = now.sending().sentSegments() - full.getFirst().sending().sentSegments();
+      double rate =
+          1e9
+              * segments
+              * now.path().segmentBytes()
+              / (last.getLast().endNanos() - last.getFirst().endNanos());
+      return rate > 0 ? new Backlog(now.sending().queuedBytes(), rate) : null;
+    }
+
+    /** Returns how long an entry waits in the queue, in nanoseconds. */
+    public double nanos() {
+      return 1e9 * bytes / bytesPerSecond;
+    }
+  }
 
   /** Copies the lists. */
   public PeerPath {
@@ -94,7 +148,8 @@ public record PeerPath(
                 peer,
                 latest.to(peer),
                 earlier.stream().map(reading -> reading.to(peer)).toList(),
-                watched))
+                watched,
+                Backlog.of(readings, peer)))
         .toList();
   }
 

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.judge;
 
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.timing.ClientDeadlines;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
@@ -64,8 +65,26 @@ final class ImpactJudge {
 
   /** Returns the finding with its current or expected impact on clients. */
   static Finding describe(Finding finding, Facts facts) {
-    return finding.withImpact(
-        new ImpactJudge(finding.member(), finding.cause(), facts).impact(finding.severity()));
+    ImpactJudge judge = new ImpactJudge(finding.member(), finding.cause(), facts);
+    return finding
+        .withImpact(judge.impact(finding.severity()))
+        .withAdvice(Step.concat(finding.advice(), judge.relief()));
+  }
+
+  /** API servers keep using an external member that is cut off, but not one that is down. */
+  private List<Step> relief() {
+    if (cause != Cause.NETWORK_PARTITION
+        || member == null
+        || !facts.of(member).cutOff()
+        || !facts.hasQuorumWithout(member)
+        || !facts.servesKubernetes()
+        || facts.apiServers().all().stream().anyMatch(server -> server.memberId() != null)) {
+      return List.of();
+    }
+    String text =
+        "If the API servers list all members, their requests to %s wait until you stop it.";
+    return List.of(
+        Step.of(text.formatted(Step.name(member.name()))).as(Step.Action.STOP).on(member.name()));
   }
 
   private Severity damage() {
@@ -136,6 +155,7 @@ final class ImpactJudge {
               OVERLOAD,
               CLIENT_LOAD,
               DEFRAGMENTATION,
+              COMPACTION,
               MAINTENANCE ->
               severity == Severity.INFO ? latency() : delay();
           case MEMBER_DOWN, NOT_SERVING, NOT_STARTED -> redundancy();

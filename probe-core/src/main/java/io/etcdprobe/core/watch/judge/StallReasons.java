@@ -35,7 +35,9 @@ final class StallReasons {
     List<Step> remedy = Remedies.of(finding.member(), reason);
     // A limit can be lifted at once. A slow device cannot, so the clients need protection.
     List<Step> protection =
-        reason.kind() == WaitReason.DEVICE || reason.kind() == WaitReason.CPU_WAIT
+        reason.kind() == WaitReason.DEVICE
+                || reason.kind() == WaitReason.DISCARDS
+                || reason.kind() == WaitReason.CPU_WAIT
             ? finding.advice().stream().filter(Step::protectsClients).toList()
             : List.of();
     return finding

@@ -3,6 +3,7 @@ package io.etcdprobe.core.watch.judge;
 import static io.etcdprobe.core.finding.Cause.ALARM;
 import static io.etcdprobe.core.finding.Cause.APPLY_BACKLOG;
 import static io.etcdprobe.core.finding.Cause.CLIENT_LOAD;
+import static io.etcdprobe.core.finding.Cause.COMPACTION;
 import static io.etcdprobe.core.finding.Cause.CPU_STARVED;
 import static io.etcdprobe.core.finding.Cause.DEFRAGMENTATION;
 import static io.etcdprobe.core.finding.Cause.DISK_SLOW;
@@ -167,6 +168,13 @@ public final class SuppressionTable {
           row(Set.of(DEFRAGMENTATION), Set.of(RAFT_STUCK))
               .lingering()
               .because("nothing is applied during a defragmentation"),
+          row(with(DISK, CPU_STARVED), Set.of(COMPACTION))
+              .when(CAUSE_IS_WARNING)
+              .lingering()
+              .because("a compaction holds its lock while it waits for the disk or a CPU"),
+          row(Set.of(COMPACTION), with(union(BACKLOG, ANY_SLOW), CLIENT_LOAD, UNRESPONSIVE))
+              .lingering()
+              .because("nothing is applied while a compaction locks the database"),
           row(Set.of(MAINTENANCE), DISK)
               .when(EFFECT_IS_INFERRED)
               .because("snapshots and compactions write to the same disk"),
@@ -198,6 +206,7 @@ public final class SuppressionTable {
                       MEMBER_DOWN,
                       NOT_SERVING,
                       APPLY_BACKLOG,
+                      COMPACTION,
                       MAINTENANCE,
                       ALARM,
                       OTHER_CLUSTER),

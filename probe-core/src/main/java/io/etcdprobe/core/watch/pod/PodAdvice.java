@@ -5,9 +5,11 @@ import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Remedies;
 import io.etcdprobe.core.finding.Severity;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Builds the steps that change a member's pod. A new template restarts all members, which ends the
@@ -36,6 +38,12 @@ record PodAdvice(PodReadings readings, PodState pod) {
       return finding;
     }
     StallReason reason = finding.reason();
+    if (reason != null && reason.detail() != null && reason.detail().shared()) {
+      return finding.withAdvice(Remedies.of(finding.member(), reason));
+    }
+    if (finding.cause() == Cause.DISK_FULL) {
+      return finding.withAdvice(expand().orElse(finding.advice()));
+    }
     if (reason != null && reason.kind() == WaitReason.CPU_LIMIT) {
       return finding.withAdvice(moreCpu());
     }
@@ -131,6 +139,9 @@ record PodAdvice(PodReadings readings, PodState pod) {
 
   /** Returns the steps for the error that ends each start. */
   List<Step> afterExit(PodReadings.LoggedExit exit) {
+    if (exit.cause() == Cause.DISK_FULL) {
+      return expand().orElse(exit.advice());
+    }
     PodState.Volume volume = pod.volume();
     if (exit.cause() != Cause.MEMBER_REMOVED || volume == null || volume.claim().isEmpty()) {
       // A StatefulSet does not always replace a pod that never becomes ready.
@@ -152,6 +163,33 @@ record PodAdvice(PodReadings readings, PodState pod) {
                 "delete --wait=false",
                 "pvc/" + volume.claim())
             .value("pod/" + pod.name()));
+  }
+
+  /** Returns the steps that double the pod's claim, if it has one. */
+  private Optional<List<Step>> expand() {
+    PodState.Volume volume = pod.volume();
+    if (volume == null || volume.claim().isEmpty()) {
+      return Optional.empty();
+    }
+    String text = "If its storage class allows it, expand the claim " + Step.name(volume.claim());
+    return Optional.of(
+        List.of(
+            volume.bytes() == 0
+                ? inNamespace(text, "edit pvc", volume.claim())
+                : inNamespace(text, "patch pvc", volume.claim())
+                    .words("--patch")
+                    .value(
+                        "{\"spec\":{\"resources\":{\"requests\":{\"storage\":\"%dGi\"}}}}"
+                            .formatted(Math.ceilDiv(2 * volume.bytes(), 1L << 30))),
+            Step.of("Otherwise, replace the member with one that has a larger claim.")));
+  }
+
+  /** Returns the step that gives each member a pod. */
+  Step scale(int members) {
+    return inNamespace(
+        "Give each member a pod again",
+        "scale --replicas=" + members,
+        "statefulset/" + readings.statefulSet());
   }
 
   private Step inNamespace(String text, String verb, String name) {

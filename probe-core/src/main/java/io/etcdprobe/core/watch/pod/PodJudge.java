@@ -3,6 +3,7 @@ package io.etcdprobe.core.watch.pod;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.text.Plural;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Doubt;
@@ -21,6 +22,7 @@ import io.etcdprobe.core.watch.fact.PeerReachability;
 import io.etcdprobe.core.watch.pod.PodReadings.LoggedExit;
 import io.etcdprobe.core.watch.pod.PodState.Phase;
 import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
+import io.etcdprobe.core.watch.space.SpaceAdvice;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
@@ -77,7 +79,7 @@ public record PodJudge(PodReadings readings, ClusterWindow window, Duration look
     List<Doubt> doubts = new ArrayList<>(report.doubts());
     for (PodState pod : readings.pods()) {
       MemberWindow member = member(pod);
-      String name = member == null ? pod.member() : member.name();
+      String name = name(pod);
       List<Finding> own = take(findings, each -> each.member().equals(name));
       List<Doubt> open = take(doubts, each -> each.member().equals(name));
       if (down(pod, member, own)) {
@@ -117,8 +119,58 @@ public record PodJudge(PodReadings readings, ClusterWindow window, Duration look
                   new Evidence(Measure.QUORUM, Math.floorDiv(voters(report), 2) + 1, SOURCE)),
               List.of()));
     }
+    scaledDown(report, findings);
+    findings.replaceAll(this::withoutKeys);
     findings.sort(Comparator.comparing(Finding::severity).reversed());
     return report.judgedAgain(findings, doubts);
+  }
+
+  /** Explains the members that are missing because the StatefulSet has too few replicas. */
+  private void scaledDown(WatchReport report, List<Finding> findings) {
+    int replicas = readings.pods().size();
+    int members = report.cluster().size() > 0 ? report.cluster().size() : readings.initialMembers();
+    // A cluster with more members than its pods were set up for has some elsewhere.
+    if (readings.statefulSet().isEmpty()
+        || replicas >= members
+        || members > readings.initialMembers()) {
+      return;
+    }
+    List<String> inPods = readings.pods().stream().map(this::name).toList();
+    // --initial-cluster can be outdated, so it counts only if nothing else explains the outage.
+    boolean outage =
+        replicas <= members / 2
+            && running() == replicas
+            && findings.stream().anyMatch(each -> each.cause() == Cause.NO_LEADER);
+    Predicate<Finding> podless =
+        each -> each.cause() == Cause.MEMBER_DOWN && !inPods.contains(each.member());
+    String text =
+        "the StatefulSet has %s for %d members".formatted(Plural.of(replicas, "replica"), members);
+    List<Step> scale = List.of(new PodAdvice(readings, readings.pods().getFirst()).scale(members));
+    List<Evidence> evidence =
+        List.of(
+            new Evidence(Measure.MEMBERS_RESPONDING, (double) running(), SOURCE),
+            new Evidence(Measure.QUORUM, Math.floorDiv(members, 2) + 1, SOURCE));
+    findings.removeIf(podless.and(_ -> outage));
+    for (Finding each :
+        take(findings, outage ? found -> found.cause() == Cause.NO_LEADER : podless)) {
+      Finding explained =
+          new Finding(
+              each.member(), each.cause(), each.severity(), each.since(), text, evidence, scale);
+      findings.add(each.impact() == null ? explained : explained.withImpact(each.impact()));
+    }
+  }
+
+  /** Gives the steps for NOSPACE that need no count of the keys, if we have no credentials. */
+  private Finding withoutKeys(Finding finding) {
+    SpaceAdvice space = SpaceAdvice.of(finding.evidence());
+    return space.alarm() && !readings.lacking().isEmpty()
+        ? finding.withAdvice(space.stepsWithoutAccess())
+        : finding;
+  }
+
+  private String name(PodState pod) {
+    MemberWindow member = member(pod);
+    return member == null ? pod.member() : member.name();
   }
 
   private static <T> List<T> take(List<T> from, Predicate<T> wanted) {

@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
  * @param secrets the names of the Secrets that the credentials come from
  * @param lacking why there are no credentials although etcd needs them; empty otherwise
  * @param strangers the pods whose sidecars were ignored, because they report other members
+ * @param initialMembers how many members the pods' --initial-cluster names; 0 if unknown
  */
 public record PodReadings(
     String namespace,
@@ -32,7 +33,8 @@ public record PodReadings(
     boolean singleNode,
     List<String> secrets,
     String lacking,
-    @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> strangers) {
+    @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> strangers,
+    int initialMembers) {
 
   /**
    * The reason for an exit.

@@ -73,6 +73,7 @@ public record PodState(
    * @param ephemeral whether it is deleted with the pod
    * @param claim the name of its PersistentVolumeClaim; empty if it has none
    * @param storageClass that claim's class; empty if unknown
+   * @param bytes that claim's size; 0 if unknown
    */
-  public record Volume(boolean ephemeral, String claim, String storageClass) {}
+  public record Volume(boolean ephemeral, String claim, String storageClass, long bytes) {}
 }

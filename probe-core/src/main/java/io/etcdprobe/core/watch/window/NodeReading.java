@@ -69,10 +69,10 @@ public record NodeReading(
    * @param self its entry in {@code members}
    * @param members the members that it knows
    * @param peers the other voters; empty unless the member is on this machine
-   * @param receiving whether its data directory has an unfinished snapshot from the leader
+   * @param receivedBytes the size of an unfinished snapshot in its data directory; 0 if it has none
    */
   public record Waiting(
-      MemberInfo self, List<MemberInfo> members, List<Peer> peers, boolean receiving) {
+      MemberInfo self, List<MemberInfo> members, List<Peer> peers, long receivedBytes) {
 
     public Waiting {
       members = List.copyOf(members);

@@ -147,7 +147,7 @@ class StallReasonsTest {
     Map<WaitReason, Long> waited = Map.of(WaitReason.DEVICE, 1L);
     StallReason slow = new StallReason(WaitReason.DEVICE, WaitDetail.at("vda"), 1, waited);
     StallReason full =
-        new StallReason(WaitReason.DEVICE, new WaitDetail("vda", "", "", true), 1, waited);
+        new StallReason(WaitReason.DEVICE, new WaitDetail("vda", "", "", true, null), 1, waited);
 
     assertThat(slow.withBusyDevice(false).kind()).isEqualTo(WaitReason.DEVICE);
     assertThat(slow.withBusyDevice(true).kind()).isEqualTo(WaitReason.BUSY_DEVICE);

@@ -36,12 +36,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class PodJudgeTest {
 
-  private static final Volume CLAIM = new Volume(false, "data-m2", "gp2");
+  private static final Volume CLAIM = new Volume(false, "data-m2", "gp2", 8L << 30);
   private static final Limits LIMITS = new Limits(0.1, 192 << 20, false);
 
   private final Samples m2 = Samples.follower("m2");
   private final Map<String, SidecarVerdict> sidecars = new HashMap<>();
   private final Map<String, PodReadings.LoggedExit> exits = new HashMap<>();
+  private int initialMembers = 3;
   private UnaryOperator<RecordBuilder<PodState>> m2Pod = pod -> pod;
 
   private ClusterWindow window() {
@@ -85,7 +86,8 @@ class PodJudgeTest {
       pods.add(name.equals("m2") ? m2Pod.apply(RecordBuilder.from(pod)).build() : pod);
     }
     PodReadings readings =
-        new PodReadings("shop", "etcd", pods, exits, sidecars, false, List.of(), "", List.of());
+        new PodReadings(
+            "shop", "etcd", pods, exits, sidecars, false, List.of(), "", List.of(), initialMembers);
     return new PodJudge(readings, window, Duration.ofHours(1)).complete(report(measured));
   }
 
@@ -98,6 +100,33 @@ class PodJudgeTest {
     return finding.advice().stream()
         .map(step -> String.join(" ", step.command()))
         .collect(Collectors.joining("\n"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, false", "5, false", "7, true"})
+  void scalesUpOnlyIfThePodsAreTooFewForAQuorum(int members, boolean scales) {
+    m2.healthy(30);
+    initialMembers = members;
+    Finding outage =
+        new Finding(
+            Finding.CLUSTER,
+            Cause.NO_LEADER,
+            Severity.CRITICAL,
+            Instant.EPOCH,
+            "",
+            List.of(),
+            List.of());
+
+    assertThat(commands(only(judge(outage))).contains("scale --replicas=" + members))
+        .isEqualTo(scales);
+  }
+
+  @Test
+  void doublesTheClaimOfAFullVolume() {
+    m2.healthy(30);
+
+    assertThat(commands(only(judge(finding(Cause.DISK_FULL, "free_bytes")))))
+        .contains("patch pvc", "data-m2", "16Gi");
   }
 
   @Test

@@ -22,6 +22,7 @@ import io.etcdprobe.core.watch.window.MemberWindow;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -64,12 +65,40 @@ public final class MaintenanceRule implements Rule {
                 evidence,
                 "Wait for it to finish. The member may be slow until then."));
       }
+      blocking(member, cluster).ifPresent(suspicions::add);
       if (termFell(member) != null) {
         replaced.add(member);
       }
     }
     restored(replaced, cluster, suspicions);
     return suspicions;
+  }
+
+  /** Suspects a compaction if it locked the database for most of the time that a write waited. */
+  private static Optional<Suspicion> blocking(MemberWindow member, ClusterWindow cluster) {
+    long now = cluster.nowNanos();
+    for (ReadResult<?> put :
+        Lookback.within(member.canary().puts(), now, Thresholds.EVENT_WINDOW_NANOS).reversed()) {
+      if (put.nanos() < cluster.timing(member).leadershipAtRiskNanos()) {
+        continue;
+      }
+      // etcd counts a batch when it ends, so it began before its step.
+      double locked =
+          Lookback.steps(member, EtcdMetric.COMPACTION_PAUSE, now, WINDOW_NANOS).stream()
+              .filter(step -> step.toNanos() - put.startNanos() > 0)
+              .filter(step -> step.fromNanos() - put.endNanos() < step.events().sum() * 1e6)
+              .mapToDouble(step -> step.events().sum() / MILLIS)
+              .sum();
+      if (2e9 * locked > put.nanos()) {
+        return Optional.of(
+            Suspicion.of(member, Cause.COMPACTION, Severity.WARNING)
+                .text(
+                    "a compaction locked the database for %s, and a write waited for %s"
+                        .formatted(ValueText.seconds(locked), ValueText.nanos(put.nanos())))
+                .evidence("compaction_pause_seconds", locked, EtcdMetric.COMPACTION_PAUSE));
+      }
+    }
+    return Optional.empty();
   }
 
   private static void snapshots(

@@ -20,6 +20,7 @@ import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Checks the network paths from the local member to its peers, using the kernel's TCP statistics.
@@ -88,6 +89,7 @@ public final class PathRule implements Rule {
     // TCP retransmits lost segments, so a leader still reaches its quorum despite packet loss.
     boolean noQuorum =
         bad.getFirst().fault() != PathState.Fault.LOSES
+            && bad.getFirst().fault() != PathState.Fault.NARROW
             && cluster.leads(member)
             && cluster.voters() - bad.size() < cluster.quorum();
     return List.of(
@@ -106,6 +108,7 @@ public final class PathRule implements Rule {
       case MUTE -> mute(faulty);
       case REFUSES_NEW -> refusesNew(faulty);
       case LOSES -> lossy(faulty);
+      case NARROW -> narrow(faulty);
       case FAR -> {
         Suspicion far = far(faulty, TimingText.assumed(member, cluster));
         boolean surely =
@@ -201,6 +204,25 @@ public final class PathRule implements Rule {
         .evidence("peer_sent_segments", loss.sent(), SOCKETS)
         .evidence("peer_round_trip_seconds", faulty.path().roundTripNanos() / 1e9, SOCKETS)
         .after(Thresholds.CONFIRM_NANOS);
+  }
+
+  private static Suspicion narrow(Faulty faulty) {
+    PeerPath.Backlog backlog = Objects.requireNonNull(faulty.path().backlog());
+    return faulty
+        .suspicion(Cause.NETWORK_SLOW)
+        .text(
+            "replication falls behind, because the link from %s to %s carries only %s/s (%s in the send queue)"
+                .formatted(
+                    faulty.from,
+                    faulty.to,
+                    ValueText.bytes(backlog.bytesPerSecond()),
+                    ValueText.bytes(backlog.bytes())))
+        .evidence("peer_queued_bytes", backlog.bytes(), SOCKETS)
+        .evidence("peer_bytes_per_second", backlog.bytesPerSecond(), SOCKETS)
+        .advice(
+            Step.run(
+                "Give the link more bandwidth, or write less. To see what is written",
+                "sudo etcd-probe top"));
   }
 
   private static Suspicion far(Faulty faulty, String assumed) {

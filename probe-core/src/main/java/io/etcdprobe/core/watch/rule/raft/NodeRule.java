@@ -200,7 +200,7 @@ public final class NodeRule implements Rule {
         .text(
             "it was removed from the cluster, which no longer lists its ID %s, so it cannot start with its old data"
                 .formatted(local.id()))
-        .evidence("listed", 0, "Cluster.MemberList")
+        .evidence(Measure.LISTED, 0, "Cluster.MemberList")
         .advice(
             Step.of(
                 "To bring it back, follow \"Add a member\" in docs/runbook.md. Otherwise, disable"

@@ -1,6 +1,7 @@
 package io.etcdprobe.core.watch.rule.raft;
 
 import io.etcdprobe.core.common.latency.ValueText;
+import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
@@ -173,6 +174,15 @@ public final class RaftRule implements Rule {
                     "it is %s entries%s behind the leader"
                         .formatted(behind, tooLate ? " and " + ValueText.nanos(late) : ""))
                 .evidence("entries_behind", behind, "/debug/vars raft.status")
+                .advice(
+                    Step.concat(
+                        Cause.FOLLOWER_LAGGING.advice(member.name()),
+                        List.of(
+                            Step.run(
+                                    "To see whether the link is too narrow, look for a large"
+                                        + " Send-Q",
+                                    HostCommand.CONNECTIONS)
+                                .on(leader.name()))))
                 .after(Thresholds.LASTING_NANOS));
       }
     }

@@ -121,18 +121,18 @@ public final class ServingRule implements Rule {
 
   private static @Nullable String getsDatabase(String id, ClusterWindow cluster) {
     MemberWindow sender = LaggingMembers.sender(id, cluster).orElse(null);
+    NodeReading.Waiting local = cluster.membership().node().waiting();
+    long received = local != null && local.self().id().equals(id) ? local.receivedBytes() : 0;
+    String part = received == 0 ? "" : ValueText.bytes(received) + " of ";
     if (sender == null) {
       // The transfer can fill the link, so that the sender's metrics do not arrive.
-      NodeReading.Waiting local = cluster.membership().node().waiting();
-      return local != null && local.receiving() && local.self().id().equals(id)
-          ? "it has an unfinished snapshot of the leader's database"
-          : null;
+      return received == 0 ? null : "it has received " + part + "a snapshot from the leader";
     }
     MetricsReading metrics = Lookback.last(sender.metrics());
     double bytes = metrics == null ? 0 : metrics.value(EtcdMetric.DB_SIZE);
     return sender.name()
         + " is sending it the whole database"
-        + (bytes > 0 ? " (" + ValueText.bytes(bytes) + ")" : "");
+        + (bytes > 0 ? " (" + part + ValueText.bytes(bytes) + ")" : "");
   }
 
   private static Suspicion suspicion(String member, boolean learner, String why, Facts facts) {

@@ -34,6 +34,8 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the path rule with simulated connections that change every second like real ones. */
 class PathRuleTest {
@@ -165,6 +167,24 @@ class PathRuleTest {
     seconds(30, Wire::healthy, Wire::healthy);
 
     assertThat(found()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"700, 70, true", "70000, 70, false", "700, 0, false"})
+  void callsALinkNarrowOnlyIfItDrainsItsQueueSlowly(int perSecond, int inFlight, boolean narrow) {
+    seconds(
+        20,
+        Wire::healthy,
+        wire -> {
+          wire.healthy();
+          wire.appends.queued = 1_300_000;
+          wire.appends.unacked = inFlight;
+          wire.appends.sent += perSecond;
+        });
+
+    assertThat(found())
+        .map(each -> each.member() + " " + each.cause())
+        .isEqualTo(narrow ? List.of("m3 NETWORK_SLOW") : List.of());
   }
 
   @Test

@@ -197,7 +197,7 @@ class NodeRuleTest {
     return judge(
         new Membership(3, 0, true, List.of(M2, M3), List.of()),
         all,
-        new NodeReading(null, new Waiting(M1, all, List.of(peers), false), null),
+        new NodeReading(null, new Waiting(M1, all, List.of(peers), 0), null),
         member);
   }
 

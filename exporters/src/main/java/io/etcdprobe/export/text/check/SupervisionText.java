@@ -1,0 +1,287 @@
+package io.etcdprobe.export.text.check;
+
+import io.etcdprobe.core.check.CheckReport;
+import io.etcdprobe.core.check.CheckReport.Item;
+import io.etcdprobe.core.check.Supervision;
+import io.etcdprobe.core.check.Supervision.Exit;
+import io.etcdprobe.core.check.Supervision.How;
+import io.etcdprobe.core.check.Supervision.State;
+import io.etcdprobe.core.check.Supervision.Unit;
+import io.etcdprobe.core.check.Topic;
+import io.etcdprobe.core.common.installation.FlagFile;
+import io.etcdprobe.core.common.installation.Installation;
+import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.common.stall.WaitDetail;
+import io.etcdprobe.core.common.stall.WaitReason;
+import io.etcdprobe.core.common.text.HostCommand;
+import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.explain.Incident.Culprit;
+import io.etcdprobe.core.explain.MemberLog;
+import io.etcdprobe.core.explain.event.Event;
+import io.etcdprobe.core.explain.event.FlagError;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Harm;
+import io.etcdprobe.core.finding.Headline;
+import io.etcdprobe.core.finding.Measure;
+import io.etcdprobe.core.finding.Remedies;
+import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.export.text.WaitText;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adds what the supervisor and the log know about the local member's process to a result. The
+ * supervisor knows who ended the process, and the log knows why it exited by itself.
+ *
+ * @param present the result so far
+ */
+public record SupervisionText(CheckReport present, Supervision node, Installation installation) {
+
+  /** The causes whose advice is only to find out why a member is missing. */
+  private static final Set<Cause> MISSING =
+      EnumSet.of(Cause.MEMBER_DOWN, Cause.NOT_STARTED, Cause.NO_LEADER);
+
+  /** Returns the result for a running member, with its failures since a time, and its limits. */
+  public CheckReport running(Instant from) {
+    CheckReport report = present;
+    Unit unit = node.unit();
+    Exit exit = unit == null ? null : unit.exit();
+    boolean failed = exit != null && exit.how().failure() && exit.time().isAfter(from);
+    if (unit != null && (failed || unit.state() == State.STARTING)) {
+      report = report.withRows(List.of(row(unit, failed ? exit : null)));
+      report = failed ? report.withNext(Step.concat(moreMemory(unit), report.next())) : report;
+    }
+    WatchReport watch = present.watch();
+    boolean measured =
+        watch != null && watch.findings().stream().anyMatch(each -> each.reason() != null);
+    return measured
+        ? report
+        : report.withRows(node.limits().stream().limit(2).map(SupervisionText::row).toList());
+  }
+
+  /** Returns the result with the reason why the member is down. */
+  public CheckReport down(MemberLog log) {
+    Unit unit = node.unit();
+    Culprit logged = log.exit().orElse(null);
+    if (unit == null || unit.state() == State.RUNNING) {
+      return fromLog(log, logged);
+    }
+    Exit exit = unit.exit();
+    // A member that was removed, or whose data is damaged, must not simply be started.
+    boolean byItself =
+        exit == null
+            ? unit.state() != State.DISABLED && unit.state() != State.MASKED
+            : exit.how() == How.ERROR || (exit.how() == How.CLEANLY && logged == null);
+    if (byItself || (logged != null && logged.cause().needsRecovery())) {
+      return fromLog(log, logged).withRows(List.of(row(unit, exit)));
+    }
+    return present
+        .with(Harm.Kind.MEMBER_OUT)
+        .withRows(List.of(row(unit, exit)))
+        .withLead(
+            present.headline()
+                + ". "
+                + unit.name()
+                + " "
+                + (exit == null ? state(unit) : ended(exit, unit)),
+            present.impact(),
+            onlyMissing() ? steps(unit) : present.next());
+  }
+
+  /** Returns whether the cluster knows of nothing that speaks against starting the member. */
+  private boolean onlyMissing() {
+    WatchReport watch = present.watch();
+    return watch == null
+        || Headline.of(watch)
+            .finding()
+            .map(found -> MISSING.contains(found.cause()) && !Measure.LISTED.isIn(found.evidence()))
+            .orElse(true);
+  }
+
+  private Item row(Unit unit, @Nullable Exit exit) {
+    return new Item(
+        Topic.SERVICE,
+        present.status(),
+        unit.name()
+            + " "
+            + state(unit)
+            + (exit == null
+                ? ""
+                : ". It "
+                    + ended(exit, unit)
+                    + (repeats(exit) ? ", last " : ", ")
+                    + ago(exit.time())));
+  }
+
+  private static Item row(Supervision.Hit hit) {
+    String text =
+        hit.kind() == WaitReason.CPU_LIMIT
+            ? "a CPU limit of %s paused etcd %d times".formatted(hit.limit().limit(), hit.count())
+            : "a memory limit of %s was reached, and etcd read %d pages again"
+                .formatted(hit.limit().limit(), hit.count());
+    return new Item(
+        Topic.LIMITS,
+        null,
+        text + ", but the kernel does not say when. It is set on " + WaitText.owner(hit.limit()));
+  }
+
+  private static String state(Unit unit) {
+    return switch (unit.state()) {
+      case RUNNING -> "runs again";
+      case STARTING -> "is still starting";
+      case RESTARTING -> "waits for its restart";
+      case FAILED -> "has failed";
+      case STOPPED -> "is stopped";
+      case DISABLED -> "is stopped and disabled";
+      case MASKED -> "is masked";
+    };
+  }
+
+  private static boolean repeats(Exit exit) {
+    return exit.how().failure() && exit.times() > 1;
+  }
+
+  private static String ended(Exit exit, Unit unit) {
+    String times = repeats(exit) ? " " + exit.times() + " times" : "";
+    WaitDetail memory = unit.memory();
+    String limit = memory == null ? "" : " with a memory limit of " + memory.limit();
+    return switch (exit.how()) {
+      case ON_REQUEST -> "was stopped on request";
+      case CLEANLY -> "shut down, but not through systemd";
+      case START_TIMEOUT -> "hit systemd's start timeout" + times;
+      case OUT_OF_MEMORY -> "ran out of memory" + times + limit;
+      case KILLED -> "was killed" + times + limit;
+      case NOT_LAUNCHED ->
+          "could not be launched" + (exit.status().isEmpty() ? "" : " (" + exit.status() + ")");
+      case ERROR -> "exited with " + exit.status() + times;
+    };
+  }
+
+  private List<Step> steps(Unit unit) {
+    Exit exit = unit.exit();
+    if (exit == null) {
+      return List.of(start("If it should run, start it", unit));
+    }
+    long second = exit.time().getEpochSecond();
+    return switch (exit.how()) {
+      case ON_REQUEST, CLEANLY ->
+          List.of(
+              Step.run(
+                  "See who stopped it",
+                  "sudo journalctl -n 15 -t sudo -t sshd -t systemd --no-pager --until @"
+                      + (second + 1)),
+              start("If it should run, start it", unit));
+      case START_TIMEOUT ->
+          List.of(
+              start(
+                  "etcd is ready only once it has a quorum, so start it on all members. On this"
+                      + " one",
+                  unit));
+      case OUT_OF_MEMORY, KILLED ->
+          Stream.of(
+                  List.of(
+                      Step.run(
+                          "See whether the kernel killed it for lack of memory",
+                          HostCommand.OOM_KILLS)),
+                  moreMemory(unit),
+                  unit.state() == State.RESTARTING
+                      ? List.<Step>of()
+                      : List.of(start("Start it again", unit)))
+              .skip(exit.how() == How.OUT_OF_MEMORY && unit.memory() != null ? 1 : 0)
+              .flatMap(List::stream)
+              .toList();
+      case NOT_LAUNCHED, ERROR ->
+          List.of(
+              Step.readLog("See which user, file or directory of the unit is missing", null),
+              start("If you have fixed that, start it", unit));
+    };
+  }
+
+  private static List<Step> moreMemory(Unit unit) {
+    Exit exit = unit.exit();
+    WaitDetail limit = unit.memory();
+    if (exit == null
+        || limit == null
+        || (exit.how() != How.KILLED && exit.how() != How.OUT_OF_MEMORY)) {
+      return List.of();
+    }
+    String text =
+        exit.how() == How.KILLED ? "If it ran out of memory, lift the limit" : "Lift the limit";
+    return List.of(Remedies.lift(text, limit).on(null));
+  }
+
+  /** Without --no-block, systemctl would wait for a quorum, and fail after 90s. */
+  private static Step start(String text, Unit unit) {
+    Step step = Step.of(text);
+    if (unit.state() == State.MASKED || unit.state() == State.FAILED) {
+      step =
+          step.words("sudo systemctl " + (unit.state() == State.MASKED ? "unmask" : "reset-failed"))
+              .value(unit.name())
+              .words("&&");
+    }
+    return step.words(
+            "sudo systemctl " + (unit.state() == State.DISABLED ? "enable --now" : "start"))
+        .words("--no-block")
+        .value(unit.name());
+  }
+
+  private CheckReport fromLog(MemberLog log, @Nullable Culprit reason) {
+    if (reason == null) {
+      return present.withRows(List.of(new Item(Topic.LOG, null, noReason(log))));
+    }
+    Event error = reason.evidence().getFirst();
+    String when = log.time().isEmpty() ? "" : ago(MemberLog.instant(error.toNanos())) + ", ";
+    CheckReport down = present.with(Harm.Kind.MEMBER_OUT);
+    // The cluster knows better than the log how to bring back a member that left without an error.
+    boolean logKnowsBest =
+        present.watch() == null
+            || (reason.cause() != Cause.STOPPED
+                && reason.cause() != Cause.MEMBER_REMOVED
+                && onlyMissing());
+    return down.withRows(List.of(new Item(Topic.LOG, down.status(), when + "etcd " + error.text())))
+        .withLead(
+            present.headline()
+                + (reason.cause() == Cause.MEMBER_DOWN
+                    ? ""
+                    : ". Reason in its log: " + reason.why()),
+            present.impact(),
+            logKnowsBest ? afterExit(reason) : present.next());
+  }
+
+  /** Returns the steps that remove the reason for the member's exit, and start it again. */
+  private List<Step> afterExit(Culprit reason) {
+    List<Step> steps =
+        reason.advice().stream()
+            .map(step -> reason.member().equals(step.node()) ? step.on(null) : step)
+            .toList();
+    FlagFile file = installation.flags();
+    if (reason.cause() == Cause.CONFIGURATION && file != null) {
+      steps = FlagError.inFile(reason.evidence().getFirst().quote(), file, steps);
+    }
+    boolean starts =
+        steps.stream()
+            .map(Step::action)
+            .anyMatch(action -> action == Step.Action.START || action == Step.Action.CHANGE_FLAGS);
+    return starts || reason.cause().needsRecovery()
+        ? steps
+        : Step.concat(steps, List.of(Step.start("When that is fixed, start etcd.", null)));
+  }
+
+  private String noReason(MemberLog log) {
+    if (log.problem() != null) {
+      return log.problem();
+    }
+    return log.time().map(time -> "ends " + ago(MemberLog.instant(time.toNanos()))).orElse("ends")
+        + " without a known reason. Last line: "
+        + log.lastLine();
+  }
+
+  private String ago(Instant time) {
+    return LatencyText.span(Duration.between(time, present.time())) + " ago";
+  }
+}

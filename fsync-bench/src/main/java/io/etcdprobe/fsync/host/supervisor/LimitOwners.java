@@ -1,0 +1,113 @@
+package io.etcdprobe.fsync.host.supervisor;
+
+import io.etcdprobe.core.attribution.host.Place;
+import io.etcdprobe.core.check.Supervision;
+import io.etcdprobe.core.common.stall.LimitOwner;
+import io.etcdprobe.core.common.stall.LimitOwner.Kind;
+import io.etcdprobe.core.common.stall.WaitDetail;
+import io.etcdprobe.core.common.stall.WaitReason;
+import io.etcdprobe.fsync.host.facts.Cgroups;
+import io.etcdprobe.fsync.host.facts.SmallFile;
+import io.etcdprobe.fsync.host.usage.PodNames;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Finds what sets the limits of a process's cgroups. */
+public record LimitOwners(Cgroups cgroups) {
+
+  private static final Pattern SYSTEM_UNIT =
+      Pattern.compile("(?:[^/]+\\.slice/)*(?!user@)(\\w[\\w@.:-]*\\.(?:service|scope))");
+  private static final Pattern DOCKER =
+      Pattern.compile("docker[-/]([0-9a-f]{12})[0-9a-f]{52}(\\.scope)?$");
+
+  /** Fewer throttled periods or reloaded pages than these cannot add up to a second. */
+  private static final long LEAST_PERIODS = 10;
+
+  private static final long LEAST_PAGES = 1000;
+
+  private static final long LEAST_MEMORY = 512 << 20;
+
+  /** Returns the limits that the process has hit, without their owners. */
+  public List<Supervision.Hit> hits() {
+    long pages = cgroups.reloadedPages();
+    return Stream.concat(
+            cgroups.cpuLimits().stream()
+                .filter(limit -> limit.count() >= LEAST_PERIODS)
+                .map(limit ->
+                    new Supervision.Hit(WaitReason.CPU_LIMIT, limit.detail(), limit.count())),
+            cgroups.memoryLimits().stream()
+                .filter(limit -> limit.count() > 0 && pages >= LEAST_PAGES)
+                .map(limit -> new Supervision.Hit(WaitReason.MEMORY_LIMIT, limit.detail(), pages)))
+        .toList();
+  }
+
+  /** Returns the owner of a limit, or null if it has none. This can take a second. */
+  public @Nullable LimitOwner of(WaitDetail limit) {
+    Path file = Path.of(limit.place());
+    Path group = file.resolveSibling("");
+    String name = String.valueOf(file.getFileName());
+    String controller = name.startsWith("io.") ? "blkio" : name.replaceFirst("\\..*", "");
+    List<Path> lineage = cgroups.lineage(controller);
+    if (lineage.isEmpty() || group.equals(lineage.getLast())) {
+      // Only a container sees a limit on its root cgroup.
+      return LimitOwner.of(Kind.OTHER, "");
+    }
+    String path = lineage.getLast().relativize(group).toString();
+    Place place = Place.of(path);
+    boolean io = controller.equals("blkio");
+    if (place.pod() != null) {
+      // Kubernetes has no limits on I/O.
+      return io ? null : LimitOwner.of(Kind.POD, "");
+    }
+    // With cgroup v1, a process is in its slice's cgroup unless its unit uses that controller.
+    if (path.endsWith(".slice") || !group.equals(lineage.getFirst())) {
+      return LimitOwner.of(Kind.SHARED, controller.equals("memory") ? largest(group) : "");
+    }
+    Matcher docker = DOCKER.matcher(path);
+    if (docker.find() && !io) {
+      return new LimitOwner(
+          Kind.DOCKER, docker.group(1), dockerOptions(controller, file), List.of());
+    }
+    Matcher unit = SYSTEM_UNIT.matcher(path);
+    if (unit.matches() && place.container() == null) {
+      String resource =
+          Stream.of("high", "iops", "bps")
+              .filter((name + limit.reset())::contains)
+              .findFirst()
+              .orElse(controller);
+      return Systemd.owner(unit.group(1), resource);
+    }
+    return place.equals(Place.UNKNOWN) ? null : LimitOwner.of(Kind.OTHER, "");
+  }
+
+  /** Docker can raise a limit, but it ignores a request to remove one. */
+  private static List<String> dockerOptions(String controller, Path file) {
+    if (controller.equals("cpu")) {
+      return List.of("cpus=" + Runtime.getRuntime().availableProcessors());
+    }
+    long bytes = Cgroups.number(Objects.requireNonNullElse(SmallFile.text(file), ""));
+    long mebibytes = Math.max(LEAST_MEMORY, 2 * bytes) >> 20;
+    return List.of("memory=" + mebibytes + "m", "memory-swap=" + 2 * mebibytes + "m");
+  }
+
+  /** Returns the pod, container, unit or cgroup below a cgroup that holds the most memory. */
+  private static String largest(Path group) {
+    Path leaf = Cgroups.largestBelow(group);
+    if (leaf == null) {
+      return "";
+    }
+    PodNames names = new PodNames(Path.of("/var/log"));
+    names.refresh();
+    String path = group.relativize(leaf).toString();
+    Place place = names.named(Place.of(path)).brief();
+    return Stream.of(place.pod(), place.container(), place.unit())
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElse(path);
+  }
+}

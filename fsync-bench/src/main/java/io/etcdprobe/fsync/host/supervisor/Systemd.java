@@ -1,0 +1,188 @@
+package io.etcdprobe.fsync.host.supervisor;
+
+import io.etcdprobe.core.check.Supervision.Exit;
+import io.etcdprobe.core.check.Supervision.How;
+import io.etcdprobe.core.check.Supervision.State;
+import io.etcdprobe.core.check.Supervision.Unit;
+import io.etcdprobe.core.common.latency.ValueText;
+import io.etcdprobe.core.common.stall.LimitOwner;
+import io.etcdprobe.core.common.stall.WaitDetail;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Asks systemd about a unit. Each method returns within a second. */
+public final class Systemd {
+
+  private static final Pattern PROPERTY = Pattern.compile("(?m)^(\\w+)=(.*)$");
+  private static final Pattern MESSAGE =
+      Pattern.compile("(?m)^(\\d{1,11})\\.\\d+ \\S+ \\S+: (.*)$");
+  private static final Pattern STATUS =
+      Pattern.compile("Main process exited, .*status=(\\d+/\\w+)");
+  private static final Pattern END =
+      Pattern.compile(
+          ": (?:Failed with result '([a-z-]+)'|Deactivated successfully|Succeeded)\\.$");
+
+  /** Exits that are further apart are not one series. */
+  private static final Duration SERIES = Duration.ofHours(1);
+
+  /** The settings for each cgroup file, the current name first (systemd.resource-control(5)). */
+  private static final Map<String, List<String>> SETTINGS =
+      Map.of(
+          "cpu", List.of("CPUQuota="),
+          "high", List.of("MemoryHigh=infinity"),
+          "memory", List.of("MemoryMax=infinity", "MemoryLimit=infinity"),
+          "iops", List.of("IOWriteIOPSMax="),
+          "bps", List.of("IOWriteBandwidthMax=", "BlockIOWriteBandwidth="));
+
+  private Systemd() {}
+
+  /** Returns the state of a unit, or null if it does not exist or systemd does not respond. */
+  public static @Nullable Unit unit(String name) {
+    CompletableFuture<String> properties = Query.start(List.of("systemctl", "show", "--", name));
+    CompletableFuture<String> files = cat(name);
+    // The properties forget a failure at the next start. Only systemd itself can log as PID 1.
+    CompletableFuture<String> journal =
+        Query.start(
+            List.of("journalctl", "-qb", "-n1000", "-oshort-unix", "_PID=1", "UNIT=" + name));
+    return unit(name, properties.join(), files.join(), journal.join());
+  }
+
+  static @Nullable Unit unit(String name, String shown, String files, String journal) {
+    Map<String, String> properties = new HashMap<>();
+    PROPERTY.matcher(shown).results().forEach(each -> properties.put(each.group(1), each.group(2)));
+    if (properties.getOrDefault("LoadState", "not-found").equals("not-found")) {
+      return null;
+    }
+    WaitDetail memory =
+        Stream.of("MemoryMax", "MemoryLimit")
+            .map(key -> properties.getOrDefault(key, ""))
+            .filter(value -> value.matches("\\d{1,18}"))
+            .findFirst()
+            .map(bytes ->
+                new WaitDetail(name, ValueText.bytes(Double.parseDouble(bytes)), "")
+                    .with(owner(name, "memory", files)))
+            .filter(limit -> limit.owner() != null)
+            .orElse(null);
+    return new Unit(name, state(properties), lastExit(journal), memory);
+  }
+
+  private static State state(Map<String, String> properties) {
+    boolean masked = "masked".equals(properties.get("LoadState"));
+    return switch (properties.getOrDefault("ActiveState", "")) {
+      case "activating" ->
+          properties.getOrDefault("SubState", "").startsWith("auto-restart")
+              ? State.RESTARTING
+              : State.STARTING;
+      case "failed" -> masked ? State.MASKED : State.FAILED;
+      case "inactive" ->
+          switch (properties.getOrDefault("UnitFileState", "")) {
+            case "masked" -> State.MASKED;
+            case "disabled" -> State.DISABLED;
+            default -> State.STOPPED;
+          };
+      default -> State.RUNNING;
+    };
+  }
+
+  private static @Nullable Exit lastExit(String journal) {
+    Exit last = null;
+    How announced = null;
+    String status = "";
+    for (MatchResult line : MESSAGE.matcher(journal).results().toList()) {
+      String message = line.group(2);
+      Matcher exited = STATUS.matcher(message);
+      Matcher end = END.matcher(message);
+      if (message.startsWith("Stopping ")) {
+        announced = How.ON_REQUEST;
+      } else if (message.contains("tart operation timed out")) {
+        announced = How.START_TIMEOUT;
+      } else if (exited.find()) {
+        status = exited.group(1);
+      } else if (message.startsWith("Stopped ") && last != null && last.how() == How.CLEANLY) {
+        // A unit that is stopped during its start gets no "Stopping".
+        last = new Exit(How.ON_REQUEST, "", 1, last.time());
+      } else if (end.find()) {
+        How how = announced == null ? how(end.group(1), status) : announced;
+        Instant time = Instant.ofEpochSecond(Long.parseLong(line.group(1)));
+        last = how == null ? last : next(last, new Exit(how, status, 1, time));
+        announced = null;
+        status = "";
+      } else if (message.contains("Scheduled restart job")
+          && last != null
+          && last.how() == How.CLEANLY) {
+        last = null; // The "Stopped" that follows is no request.
+      }
+    }
+    return last;
+  }
+
+  private static Exit next(@Nullable Exit last, Exit exit) {
+    return last != null && last.how() == exit.how() && last.time().plus(SERIES).isAfter(exit.time())
+        ? new Exit(exit.how(), exit.status(), last.times() + 1, exit.time())
+        : exit;
+  }
+
+  /** Returns null if no process ended. systemd repeats the last result when it gives up. */
+  private static @Nullable How how(@Nullable String result, String status) {
+    if (result == null) {
+      return How.CLEANLY;
+    }
+    // systemd.exec(5) lists the statuses from 200 on.
+    if (result.equals("resources") || status.matches("2\\d\\d/(?!EXCEPTION)[A-Z_]+")) {
+      return How.NOT_LAUNCHED;
+    }
+    if (status.equals("9/KILL")) {
+      return result.equals("oom-kill") ? How.OUT_OF_MEMORY : How.KILLED;
+    }
+    return status.isEmpty() ? null : How.ERROR;
+  }
+
+  /** Returns the unit as the owner of a limit, or null if it is known not to set that limit. */
+  static @Nullable LimitOwner owner(String unit, String resource) {
+    return owner(unit, resource, cat(unit).join());
+  }
+
+  static @Nullable LimitOwner owner(String unit, String resource, String files) {
+    List<String> candidates = Objects.requireNonNull(SETTINGS.get(resource));
+    Set<String> settings = new TreeSet<>(files.isEmpty() ? candidates.subList(0, 1) : List.of());
+    Set<String> dropIns = new TreeSet<>();
+    String file = "";
+    for (String line : files.lines().toList()) {
+      file = line.matches("# /\\S*/systemd/\\S+") ? line.substring(2) : file;
+      for (String setting : candidates) {
+        if (line.matches("\\s*" + setting.replaceFirst("=.*", "") + "\\s*=\\s*\\S.*")) {
+          settings.add(setting);
+          // set-property writes 50-NAME.conf, which loses against override.conf at the next reload.
+          if (file.endsWith(".conf")
+              && !file.contains("/system.control/")
+              && !file.contains("/transient/")) {
+            dropIns.add(file);
+          }
+        }
+      }
+    }
+    if (dropIns.stream().anyMatch(each -> !each.contains("/" + unit + ".d/"))) {
+      // Such a file applies to other units too.
+      return LimitOwner.of(LimitOwner.Kind.OTHER, unit);
+    }
+    return settings.isEmpty()
+        ? null
+        : new LimitOwner(LimitOwner.Kind.UNIT, unit, List.copyOf(settings), List.copyOf(dropIns));
+  }
+
+  private static CompletableFuture<String> cat(String unit) {
+    return Query.start(List.of("systemctl", "cat", "--", unit));
+  }
+}

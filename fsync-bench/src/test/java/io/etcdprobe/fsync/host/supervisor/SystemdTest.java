@@ -1,0 +1,88 @@
+package io.etcdprobe.fsync.host.supervisor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.check.Supervision.Exit;
+import io.etcdprobe.core.check.Supervision.How;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the parsing of what systemd 252 prints. SupervisorIT asks a real one. */
+class SystemdTest {
+
+  private static final String UNIT = "etcd.service";
+  private static final String KILLED =
+      "etcd.service: Main process exited, code=killed, status=9/KILL";
+
+  private static Exit exit(String... messages) {
+    String journal =
+        Stream.of(messages)
+            .map(each -> "1700000000.000001 m1 systemd[1]: " + each + "\n")
+            .collect(Collectors.joining());
+    return Systemd.unit(UNIT, "LoadState=loaded\nActiveState=failed\n", "", journal).exit();
+  }
+
+  private static String failed(String result) {
+    return "etcd.service: Failed with result '" + result + "'.";
+  }
+
+  @Test
+  void countsKillsButNotTheRefusedRestart() {
+    assertThat(exit(KILLED, failed("oom-kill"), KILLED, failed("oom-kill"), failed("oom-kill")))
+        .returns(How.OUT_OF_MEMORY, Exit::how)
+        .returns(2, Exit::times);
+  }
+
+  @Test
+  void aKillAloneIsNotALackOfMemory() {
+    assertThat(exit(KILLED, failed("signal")).how()).isEqualTo(How.KILLED);
+    assertThat(exit("Stopping etcd.service...", KILLED, failed("timeout")).how())
+        .isEqualTo(How.ON_REQUEST);
+  }
+
+  @Test
+  void anEarlierStopDoesNotExplainALaterError() {
+    assertThat(
+            exit(
+                    "Stopping etcd.service...",
+                    "etcd.service: Deactivated successfully.",
+                    "etcd.service: Main process exited, code=exited, status=1/FAILURE",
+                    failed("exit-code"))
+                .how())
+        .isEqualTo(How.ERROR);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"no-such-program", "false", "sleep 600", "echo LoadState=not-found"})
+  @Timeout(60)
+  void knowsNothingIfSystemctlIsMissingFailsOrHangs(String command) {
+    assertThat(Systemd.unit(UNIT, Query.start(List.of(command.split(" "))).join(), "", ""))
+        .isNull();
+  }
+
+  @Test
+  void editsOnlyTheDropInsThatWouldSetTheLimitAgain() {
+    String files =
+        """
+        # /lib/systemd/system/etcd.service
+        CPUQuota=30%
+        #MemoryMax=1G
+        # /etc/systemd/system.control/etcd.service.d/50-CPUQuota.conf
+        CPUQuota=20%
+        # /etc/systemd/system/etcd.service.d/override.conf
+        CPUQuota = 10%
+        # /etc/systemd/system/service.d/all.conf
+        MemoryHigh=1G
+        """;
+
+    assertThat(Systemd.owner(UNIT, "cpu", files).files())
+        .containsExactly("/etc/systemd/system/etcd.service.d/override.conf");
+    assertThat(Systemd.owner(UNIT, "memory", files)).isNull();
+    assertThat(Systemd.owner(UNIT, "high", files).settings()).isEmpty();
+  }
+}

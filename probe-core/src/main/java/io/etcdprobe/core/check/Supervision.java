@@ -1,0 +1,87 @@
+package io.etcdprobe.core.check;
+
+import io.etcdprobe.core.common.stall.WaitDetail;
+import io.etcdprobe.core.common.stall.WaitReason;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the node knows about its member's process (decision 0077).
+ *
+ * @param unit the unit that runs the member; null if there is none, or if systemd did not respond
+ * @param limits the limits that the running process has hit
+ */
+public record Supervision(@Nullable Unit unit, List<Hit> limits) {
+
+  /**
+   * A systemd unit, or the container of a static pod.
+   *
+   * @param name the name, such as {@code etcd.service}
+   * @param exit how its last process ended; null if none has since the boot, or if that is unknown
+   * @param memory its own limit on memory; null if it has none
+   */
+  public record Unit(String name, State state, @Nullable Exit exit, @Nullable WaitDetail memory) {
+
+    /** Returns whether it is not running because of a failure after the given time. */
+    public boolean failedSince(Instant from) {
+      return state == State.FAILED
+          || (state != State.RUNNING
+              && exit != null
+              && exit.how.failure()
+              && exit.time.isAfter(from));
+    }
+  }
+
+  /** The state of a unit. */
+  public enum State {
+    RUNNING,
+    /** Its process has not reported that it is ready. etcd does so once it has a quorum. */
+    STARTING,
+    /** It waits for an automatic restart. */
+    RESTARTING,
+    /** systemd has given up. */
+    FAILED,
+    STOPPED,
+    /** It is stopped, and does not start at boot. */
+    DISABLED,
+    /** It is stopped, and cannot be started. */
+    MASKED
+  }
+
+  /**
+   * The end of a unit's process.
+   *
+   * @param status systemd's exit status, such as {@code 217/USER}; empty if there is none
+   * @param times how many processes in a row ended in this way
+   */
+  public record Exit(How how, String status, int times, Instant time) {}
+
+  /** The ways in which a process ends. */
+  public enum How {
+    /** systemd was asked to stop it. */
+    ON_REQUEST,
+    /** It exited without an error, although systemd did not stop it. */
+    CLEANLY,
+    START_TIMEOUT,
+    /** systemd knows this only with cgroup v2. */
+    OUT_OF_MEMORY,
+    /** It got SIGKILL. */
+    KILLED,
+    /** systemd could not run the program. */
+    NOT_LAUNCHED,
+    ERROR;
+
+    /** Returns whether systemd counts this as a failure. */
+    public boolean failure() {
+      return this != ON_REQUEST && this != CLEANLY;
+    }
+  }
+
+  /**
+   * A limit that was hit at an unknown time.
+   *
+   * @param count how often the cgroup was throttled, or how many pages etcd had to read again
+   */
+  public record Hit(WaitReason kind, WaitDetail limit, long count) {}
+}
