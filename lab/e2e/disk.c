@@ -8,10 +8,11 @@
  * latency of each flush in milliseconds. The disk serves one request at a time. A write waits only when the cache is
  * full, and a flush waits until the cache is empty.
  *
- * Up to six more integers may follow, where 0 means none: the mean microseconds per write (each takes half to one and a
- * half times that), a cap in writes per second, a cap in kB/s, burst credits in writes, and a stall of so many
- * milliseconds every so many seconds.
+ * Up to eight more integers may follow, where 0 means none: the mean microseconds per write (each takes half to one and a
+ * half times that), a cap in writes per second, a cap in kB/s, burst credits in writes, a stall of so many
+ * milliseconds every so many seconds, and the milliseconds for each read and for each discard.
  */
+#define _GNU_SOURCE
 #define FUSE_USE_VERSION 34
 #include <err.h>
 #include <errno.h>
@@ -25,7 +26,7 @@
 #define CACHE_BYTES 32e6
 
 static int backing, settings;
-static unsigned megabytes_per_second, flush_millis;
+static unsigned megabytes_per_second, flush_millis, read_millis, discard_millis;
 static unsigned write_micros, capped_writes, capped_kilobytes, credits, stall_millis, stall_period;
 static double cached_bytes;
 /* The seconds of work that the caps have yet to allow, and the seconds since the last stall. */
@@ -41,8 +42,8 @@ static void drain(void) {
 
   char text[96] = "";
   if (pread(settings, text, sizeof text - 1, 0) > 0)
-    sscanf(text, "%u %u %u %u %u %u %u %u", &megabytes_per_second, &flush_millis, &write_micros, &capped_writes,
-           &capped_kilobytes, &credits, &stall_millis, &stall_period);
+    sscanf(text, "%u %u %u %u %u %u %u %u %u %u", &megabytes_per_second, &flush_millis, &write_micros, &capped_writes,
+           &capped_kilobytes, &credits, &stall_millis, &stall_period, &read_millis, &discard_millis);
   debt = debt > elapsed ? debt - elapsed : 0;
   since_stall = stall_period ? since_stall + elapsed : 0;
   cached_bytes -= elapsed * megabytes_per_second * 1e6;
@@ -81,6 +82,8 @@ static void on_open(fuse_req_t request, fuse_ino_t inode, struct fuse_file_info 
 }
 
 static void on_read(fuse_req_t request, fuse_ino_t inode, size_t size, off_t offset, struct fuse_file_info *file) {
+  drain();
+  if (read_millis) usleep(read_millis * 1000);
   struct fuse_bufvec range = FUSE_BUFVEC_INIT(size);
   range.buf[0] = (struct fuse_buf){.size = size, .flags = FUSE_BUF_IS_FD | FUSE_BUF_FD_SEEK, .fd = backing, .pos = offset};
   fuse_reply_data(request, &range, FUSE_BUF_NO_SPLICE);
@@ -106,12 +109,20 @@ static void on_fsync(fuse_req_t request, fuse_ino_t inode, int data_only, struct
   fuse_reply_err(request, 0);
 }
 
+/* A loop device turns a discard into a hole. */
+static void on_fallocate(fuse_req_t request, fuse_ino_t inode, int mode, off_t offset, off_t size, struct fuse_file_info *file) {
+  drain();
+  usleep(discard_millis * 1000);
+  fuse_reply_err(request, fallocate(backing, mode, offset, size) == 0 ? 0 : errno);
+}
+
 int main(int argc, char **argv) {
   if (argc != 4) errx(2, "usage: disk BACKING_FILE SETTINGS_FILE MOUNT_FILE");
   if ((backing = open(argv[1], O_RDWR)) < 0) err(1, "%s", argv[1]);
   if ((settings = open(argv[2], O_RDONLY)) < 0) err(1, "%s", argv[2]);
   const struct fuse_lowlevel_ops handlers = {
-      .getattr = on_getattr, .open = on_open, .read = on_read, .write = on_write, .fsync = on_fsync};
+      .getattr = on_getattr, .open = on_open, .read = on_read, .write = on_write, .fsync = on_fsync,
+      .fallocate = on_fallocate};
   struct fuse_args args = FUSE_ARGS_INIT(1, argv);
   struct fuse_session *session = fuse_session_new(&args, &handlers, sizeof handlers, NULL);
   if (session == NULL || fuse_session_mount(session, argv[3]) != 0) return 1;

@@ -32,9 +32,10 @@ start_member() {
 
 start_neighbor() { spawn "$@"; }
 
-throttle() { echo "$(<"/sys/block/${device##*/}/dev") $2" >"${cgroup[blkio]}/blkio.throttle.write_$1_device"; }
-limit_iops() { throttle iops "$1"; }
-limit_bandwidth() { throttle bps "$1"; }
+throttle() { echo "$(<"/sys/block/${device##*/}/dev") $2" >"${cgroup[blkio]}/blkio.throttle.$1_device"; }
+limit_iops() { throttle write_iops "$1"; }
+limit_reads() { throttle read_iops "$1"; }
+limit_bandwidth() { throttle write_bps "$1"; }
 limit_cpu_weight() { echo 2 >"${cgroup[cpu]}/cpu.shares"; }
 freeze_member() { echo FROZEN >"${cgroup[freezer]}/freezer.state"; }
 
@@ -57,6 +58,7 @@ remove_member() {
   echo -1 >"${cgroup[cpu]}/cpu.cfs_quota_us"
   echo 1024 >"${cgroup[cpu]}/cpu.shares"
   echo -1 >"${cgroup[memory]}/memory.limit_in_bytes"
+  limit_reads 0
   limit_iops 0
   limit_bandwidth 0
   wait "$member"

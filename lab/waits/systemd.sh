@@ -20,6 +20,7 @@ start_neighbor() { spawn systemd-run --quiet --collect --scope --unit "${1##*/}"
 set_property() { systemctl set-property --runtime "$name" "$@"; }
 limit_iops() { set_property "IOWriteIOPSMax=$device $1"; }
 limit_bandwidth() { set_property "IOWriteBandwidthMax=$device $1"; }
+limit_reads() { set_property "IOReadIOPSMax=$device $1"; }
 limit_cpu() { set_property CPUQuota=1%; }
 limit_cpu_weight() { set_property CPUWeight=1; }
 limit_memory() { set_property MemoryHigh=6M; }
@@ -28,6 +29,6 @@ freeze_member() { systemctl freeze "$name"; }
 remove_member() {
   systemctl thaw "$name"
   systemctl kill --signal KILL "$name"
-  set_property IOWriteIOPSMax= IOWriteBandwidthMax= CPUQuota= CPUWeight= MemoryHigh=
+  set_property IOReadIOPSMax= IOWriteIOPSMax= IOWriteBandwidthMax= CPUQuota= CPUWeight= MemoryHigh=
   systemctl stop "$name"
 }

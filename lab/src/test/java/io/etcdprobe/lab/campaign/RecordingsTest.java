@@ -104,7 +104,9 @@ class RecordingsTest {
 
   private static void compare(RecordedCase recorded, Replay replay) throws Exception {
     Run run = replay.screen().get();
-    assertThat(run.err()).as("the recording must hold all that the command reads").doesNotContain(recorded.trace(replay.live().command()).toString());
+    assertThat(run.err())
+        .as("the recording must hold all that the command reads")
+        .doesNotContain(recorded.trace(replay.live().command()).toString());
     Generated.assertFile(
         recorded.goldenFile(replay.live().command()), RecordedCase.golden(run.out(), run.exit()));
   }

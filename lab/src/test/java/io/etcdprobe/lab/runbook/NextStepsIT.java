@@ -12,7 +12,6 @@ import io.etcdprobe.testing.Programs;
 import io.etcdprobe.testing.Require;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.awaitility.core.ThrowingRunnable;
@@ -189,7 +188,7 @@ class NextStepsIT extends ThreeNodes {
   void startsAMemberWithABadFlag() throws Exception {
     start();
     m1.configure("ETCD_QUOTA_BACKEND_BYTES=8Gi");
-    m1.run("systemctl restart etcd");
+    m1.run("! systemctl restart etcd");
     m1.eventually("journalctl | grep 8Gi");
 
     follow("should run", _ -> {}, this::assertHealthy);
@@ -302,12 +301,8 @@ class NextStepsIT extends ThreeNodes {
     assertThatThrownBy(fixed::run, "the fault has no effect").isInstanceOf(AssertionError.class);
     StringBuilder seen = new StringBuilder();
     for (int i = 0; i < screens; i++) {
-      String screen =
-          Programs.run(
-              new ProcessBuilder(SCRIPTS + "/follow", directory + "/logins", "m1", facts),
-              Duration.ofMinutes(10));
+      String screen = m1.follow(facts);
       seen.append(screen);
-      System.out.print(screen);
       assertThat(screen).as("every program exists").doesNotContainPattern("(?m)^! exit 12[67]");
       response.to(new Screen(screen));
     }
@@ -342,11 +337,7 @@ class NextStepsIT extends ThreeNodes {
     await("the disk is there")
         .until(() ->
             Files.size(Path.of("/proc/" + disk.pid() + "/root" + directory, "disk.fuse")) > 0);
-    String device = host(attach).strip();
-    // A device that is detached while it is mounted goes away with the node.
-    m1.run(
-        "mount %1$s /var/lib/etcd; losetup --detach %1$s && chown 111 /var/lib/etcd/lost+found /var/lib/etcd"
-            .formatted(device));
+    m1.mountData(host(attach).strip());
     start();
   }
 

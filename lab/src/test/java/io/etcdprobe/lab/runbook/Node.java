@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.lab.deploy.Tool;
 import io.etcdprobe.lab.path.Namespaces;
+import io.etcdprobe.testing.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,53 +20,34 @@ import java.util.stream.IntStream;
 /**
  * A host with a real etcd member, and a root shell to paste the runbook's blocks into.
  *
- * <p>It has its own network, processes, {@code /var}, {@code /run} and {@code /etc/default}. The
- * data directory is a mount point, belongs to an ordinary user, and contains a sidecar's directory.
- * Shell scripts stand in for systemd, systemctl and journalctl.
+ * <p>It has its own network, processes, files and systemd. The data directory is a mount point,
+ * belongs to an ordinary user, and contains a sidecar's directory.
  */
-final class Node {
+final class Node implements AutoCloseable {
 
-  /** Mounts the node's directories, then restarts etcd whenever it exits, like Restart=always. */
-  private static final String INIT =
+  private static final Path SCRIPTS = Path.of("e2e").toAbsolutePath();
+
+  private static final String INSTALL =
       """
-      mount --bind "$1" /var
-      mkdir -p /var/bin /var/default /var/lib/etcd/etcd-probe /var/lib/fast
-      mount --bind "$2" /var/bin
+      mkdir -p /var/bin /var/lib/etcd/etcd-probe /var/lib/fast
+      mount --bind "$0" /var/bin
       mount --bind /var/default /etc/default
-      echo 'hosts: files' >/var/nsswitch.conf
-      mount --bind /var/nsswitch.conf /etc/nsswitch.conf
       mount --bind /var/lib/etcd /var/lib/etcd
-      mount -t tmpfs run /run
-      mkdir -p /run/systemd/system
       chmod 755 /var /var/lib
       chown 111:111 /var/lib/etcd /var/lib/fast
-      touch /var/booted
-      while sleep 0.2; do
-        flock /var/running sh -ac 'test -e /var/enabled && . /etc/default/etcd && echo $$ >/var/pid &&
-          exec setpriv --reuid=111 --regid=111 --clear-groups /var/bin/etcd' || rm -f /var/pid
-      done 2>&1 | while read -r line; do
-        TZ=UTC printf '%(%FT%T)T.000000+0000 node etcd[2]: %s\\n' -1 "$line"
-      done >>/var/journal
-      """;
-
-  private static final String SYSTEMCTL =
-      """
-      #!/bin/sh
-      stop() { rm -f /var/enabled; until flock -w 0.5 /var/running true; do kill $(cat /var/pid) || true; done; }
-      case $1 in
-        enable | start) touch /var/enabled ;;
-        disable | stop) stop ;;
-        restart) stop; touch /var/enabled ;;
-        is-active) test -e /var/enabled && echo active || { echo inactive; exit 3; } ;;
-        daemon-reload | show) ;;
-        *) echo "this stand-in does not know: systemctl $*" >&2; exit 1 ;;
-      esac
-      """;
-
-  private static final String JOURNALCTL =
-      """
-      #!/bin/sh
-      tail -n "$(echo "$*" | grep -oP -- '-n \\K\\d+' || echo +1)" /var/journal
+      sed -i '/^etcd:/d; /:x:111:/d' /etc/passwd /etc/group
+      echo etcd:x:111:111::/:/bin/false >>/etc/passwd
+      echo etcd:x:111: >>/etc/group
+      cat >/lib/systemd/system/etcd.service <<END
+      [Service]
+      Type=notify
+      User=etcd
+      EnvironmentFile=-/etc/default/%p
+      ExecStart=/var/bin/etcd
+      Restart=on-abnormal
+      [Install]
+      WantedBy=node.target
+      END
       """;
 
   private static final String SETTINGS =
@@ -82,7 +65,7 @@ final class Node {
   private static final String LOGIN =
       """
       #!/bin/sh
-      exec nsenter --target=%d --mount --net --pid env -i PATH=/var/sbin:/var/bin:%s/bin:%s \\
+      exec nsenter --target=%d --mount --net --pid --uts --cgroup env -i PATH=/var/bin:%s/bin:%s \\
         ETCDCTL_API=3 ETCDCTL_ENDPOINTS=%s://127.0.0.1:2379 %s "$@"
       """;
 
@@ -91,6 +74,8 @@ final class Node {
           + " ETCDCTL_KEY=/var/pki/etcd/healthcheck-client.key";
 
   private final Map<String, String> placeholders = new HashMap<>();
+  private final String cgroup;
+  private final Process process;
   private final Path files;
   private final Path login;
   private final String scheme;
@@ -105,30 +90,36 @@ final class Node {
       throws Exception {
     files = Files.createDirectories(directory.resolve("m" + number));
     scheme = tls ? "https" : "http";
-    Process process =
+    cgroup = directory.getFileName() + "-m" + number;
+    String etcd = programs.toRealPath().toString();
+    process =
         network.start(
             "abc".substring(number - 1, number),
             files.resolve("init.log"),
             List.of(
-                "unshare",
-                "--pid",
-                "--mount-proc",
-                "--kill-child",
-                "bash",
-                "-ec",
-                INIT,
-                "init",
+                SCRIPTS + "/systemd",
+                "boot",
+                cgroup,
                 files.toString(),
-                programs.toString()));
-    await("the node has booted").until(() -> Files.exists(files.resolve("booted")));
+                etcd,
+                Tool.distribution().toString()));
+    await("the node has booted")
+        .until(() ->
+            process
+                .children()
+                .anyMatch(child ->
+                    Files.exists(
+                            Path.of("/proc/" + child.pid(), "root/etc/systemd/system/node.target"))
+                        && Files.exists(
+                            Path.of("/proc/" + child.pid(), "root/run/systemd/journal/stdout"))));
     long init = process.children().findFirst().orElseThrow().pid();
     login = directory.resolve("logins/m" + number);
     install(
         login,
         LOGIN.formatted(
             init, Tool.distribution(), System.getenv("PATH"), scheme, tls ? CERTIFICATES : ""));
-    install(files.resolve("sbin/systemctl"), SYSTEMCTL);
-    install(files.resolve("sbin/journalctl"), JOURNALCTL);
+    Files.createDirectory(files.resolve("default"));
+    Programs.run(new ProcessBuilder(login.toString(), "sh", "-ec", INSTALL, etcd));
     Files.writeString(files.resolve("default/etcd"), SETTINGS.formatted(number, scheme));
     fill("=MEMBER", "=m" + number);
     fill("https://ADDRESS:", "%s://10.99.%d.2:".formatted(scheme, number));
@@ -213,6 +204,42 @@ final class Node {
 
   /** Kills etcd, and keeps it down. */
   void crash() throws Exception {
-    run("rm /var/enabled; kill -KILL $(cat /var/pid); flock /var/running true");
+    run(
+        """
+        drop_in=/run/systemd/system/etcd.service.d/crash.conf
+        { echo [Service]; echo KillSignal=SIGKILL; } | install -Dm 644 /dev/stdin $drop_in &&
+          stop_etcd && rm $drop_in && systemctl daemon-reload\
+        """);
+  }
+
+  /** Mounts a loop device as the data directory. The device goes away with the node. */
+  void mountData(String device) throws Exception {
+    run(
+        """
+        mknod %1$s b $(tr : ' ' </sys/block/$(basename %1$s)/dev) && mount %1$s /var/lib/etcd
+        losetup --detach %1$s && chown 111 /var/lib/etcd/lost+found /var/lib/etcd\
+        """
+            .formatted(device));
+  }
+
+  /** Runs check, pastes its steps, and returns the screens. See lab/e2e/follow. */
+  String follow(String facts) throws Exception {
+    String screens =
+        Programs.run(
+            new ProcessBuilder(
+                SCRIPTS + "/follow",
+                String.valueOf(login.getParent()),
+                String.valueOf(login.getFileName()),
+                facts),
+            Duration.ofMinutes(10));
+    System.out.print(screens);
+    return screens;
+  }
+
+  @Override
+  public void close() {
+    process.destroyForcibly();
+    await("the node's cgroups are gone")
+        .until(() -> Tool.run(SCRIPTS + "/systemd", "remove", cgroup).status() == 0);
   }
 }

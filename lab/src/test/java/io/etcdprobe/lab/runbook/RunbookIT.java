@@ -192,7 +192,9 @@ class RunbookIT extends ThreeNodes {
     m3.run("start_etcd");
     m3.eventually("etcdctl get meanwhile");
     m1.eventually(fill);
-    m1.run(defrag);
+    assertThat(m1.attempt(defrag).output()).contains("disk space unknown");
+    m2.attempt(defrag);
+    m3.run(defrag);
     m1.eventually("etcdctl put again 1");
     assertClusterHas("first", "big", "meanwhile", "again");
   }

@@ -9,13 +9,15 @@ import io.etcdprobe.testing.Require;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AutoClose;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 
 /** Gives each test a cluster of three {@link Node}s. */
 abstract class ThreeNodes {
 
-  @AutoClose Namespaces network;
+  Namespaces network;
   Node m1;
   Node m2;
   Node m3;
@@ -23,7 +25,8 @@ abstract class ThreeNodes {
   @BeforeAll
   static void requireTools() {
     Require.root();
-    Require.programs("ip", "ss", "nft", "unshare", "nsenter", "setpriv", "flock", "curl");
+    Require.programs(
+        "ip", "ss", "nft", "unshare", "nsenter", "setpriv", "systemctl", "curl", "script", "jq");
     EtcdBuild.all().getLast().require();
     Require.that(Files.exists(programs().resolve("etcdutl")), "etcdutl (see build/newer-peers)");
   }
@@ -37,6 +40,13 @@ abstract class ThreeNodes {
     m1 = new Node(network, directory, programs(), 1, tls);
     m2 = new Node(network, directory, programs(), 2, tls);
     m3 = new Node(network, directory, programs(), 3, tls);
+  }
+
+  @AfterEach
+  void shutDown() {
+    // This also ends a simulated disk, for which a node may be waiting.
+    network.close();
+    Stream.of(m1, m2, m3).filter(Objects::nonNull).forEach(Node::close);
   }
 
   /** Starts the members, and stores the key {@code first}. */
