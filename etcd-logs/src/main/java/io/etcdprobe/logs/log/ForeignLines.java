@@ -263,7 +263,7 @@ final class ForeignLines {
     }
     int process = line.indexOf("(etcd)");
     boolean service = line.contains(SERVICE);
-    if ((process >= 0 && line.lastIndexOf("ill", process) >= 0)
+    if ((process >= 0 && killsProcess(line))
         || line.contains("task=etcd,")
         || (service
             && (line.contains("OOM killer") || line.contains("Failed with result 'oom-kill'")))) {

@@ -160,6 +160,15 @@ class StatedCausesTest {
     assertThat(Answer.of(zap("info", 0, "traceutil/trace.go:171", fields))).startsWith("OPEN");
   }
 
+  @Test
+  void doesNotTakeASignalFromSystemdForAnOomKill() {
+    String line =
+        "Dec 31 11:10:06 m1 systemd[1]: etcd.service: Killing process 53 (etcd) with signal"
+            + " SIGABRT.\n";
+
+    assertThat(Answer.of(line)).doesNotContain("out-of-memory");
+  }
+
   /** Any Go program can panic, so a panic alone does not show that the log is from etcd. */
   @ParameterizedTest
   @CsvSource({"etcdserver/server.go:1,EXPLAINED m1: data-damaged", "cmd/main.go:1,UNKNOWN"})

@@ -7,6 +7,7 @@ import io.etcdprobe.core.common.installation.Shell;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.fsync.host.EtcdProcess;
+import io.etcdprobe.fsync.host.supervisor.Systemd;
 import io.etcdprobe.watch.client.start.StartSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -59,34 +61,51 @@ public final class Installations {
     StartSettings flags = running == null ? finder.flags(etcd) : running;
     String name = flags.value("name");
 
+    String unit =
+        etcd.running()
+            ? Optional.ofNullable(process).map(EtcdProcess::unit).orElse(null)
+            : stoppedUnit(layout);
     LogSource log = etcd.running() ? finder.log(etcd) : etcd.log();
     return of(
-            layout, process, Objects.requireNonNullElse(name, "default"), log, etcd.dataDirectory())
+            layout,
+            process,
+            unit,
+            Objects.requireNonNullElse(name, "default"),
+            log,
+            etcd.dataDirectory())
         .with(Installation.Trait.AUTO_COMPACTS, flags.autoCompacts());
   }
 
   /** Returns the installation of a member that has never stored anything, if there is one. */
   public Installation withoutData() {
     Layout layout = finder.installedLayout();
+    String unit = stoppedUnit(Objects.requireNonNullElse(layout, Layout.OTHER));
+    if (unit != null && (layout == null || !unit.equals("etcd"))) {
+      return of(Layout.OTHER, null, unit, "default", new LogSource.Journal("-u " + unit), null);
+    }
     if (layout == null) {
-      return unitText("etcd").isEmpty()
-          ? Installation.without(shell)
-          : of(Layout.OTHER, null, "default", new LogSource.Journal("-u etcd"), null);
+      return Installation.without(shell);
     }
     String name = Objects.requireNonNullElse(finder.settings(layout).value("name"), "default");
     // A sidecar in a pod does not see the node's logs.
     LogSource log = shell.user() == Shell.User.SERVICE ? null : finder.installedLog();
-    return of(layout, null, name, log, finder.futureDataDirectory());
+    return of(layout, null, unit, name, log, finder.futureDataDirectory());
+  }
+
+  /** Asks systemd for the unit of a member that has no process. Returns null if it is unknown. */
+  private @Nullable String stoppedUnit(Layout layout) {
+    boolean possible = layout.kind() == InstallationKind.SYSTEMD || layout.equals(Layout.OTHER);
+    return possible && finder.isSystem() ? Systemd.etcdUnit().orElse(null) : null;
   }
 
   private Installation of(
       Layout layout,
       @Nullable EtcdProcess process,
+      @Nullable String unit,
       String member,
       @Nullable LogSource log,
       @Nullable Path data) {
     InstallationKind kind = layout.kind();
-    String unit = process == null ? null : process.unit();
     String service = Objects.requireNonNullElse(unit, "etcd");
     if (log instanceof LogSource.Docker docker && kind == InstallationKind.OTHER) {
       kind = InstallationKind.DOCKER;

@@ -98,7 +98,7 @@ public record DiskChapter(DiskReport report) implements Chapter {
         + (burst == null || load.ratePerSecond() == null
             ? ""
             : " At the end it wrote back to back for "
-                + LatencyText.span(Duration.ofNanos(burst.nanos()))
+                + LatencyText.of(burst.nanos())
                 + ".")
         + (load.decided() ? " It ended when the verdict was certain." : "")
         + (load.interrupted() ? " It was interrupted." : "");

@@ -138,6 +138,15 @@ class SupervisorIT extends ThreeNodes {
   }
 
   @Test
+  void findsAUnitOfAnotherNameAndTheLineInIt() throws Exception {
+    m1.run(
+        "printf '[Service]\\nType=notify\\nExecStart=/var/bin/etcd --max-wal=3\\n'"
+            + " >/etc/systemd/system/kv.service; ! systemctl start kv");
+
+    assertThat(follow("")).contains("CRITICAL", "kv.service, line 3 (--max-wal)");
+  }
+
+  @Test
   void sidecarLogsTextWithPrioritiesAndItsHistoryIsTrusted() throws Exception {
     start();
     for (String file : List.of("etcd-probe.service", "probe.yaml")) {

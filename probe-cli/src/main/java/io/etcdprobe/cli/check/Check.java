@@ -13,6 +13,7 @@ import io.etcdprobe.cli.watch.ClusterArguments;
 import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.check.Supervision;
 import io.etcdprobe.core.common.installation.Installation;
+import io.etcdprobe.core.common.installation.InstallationKind;
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.text.Step;
@@ -81,6 +82,7 @@ final class Check {
   private final CountDownLatch stop;
   private final Interrupt interrupt;
   private volatile @Nullable ClusterProbe running;
+  private @Nullable Installation withoutEngine;
 
   /**
    * Prepares a check.
@@ -293,7 +295,11 @@ final class Check {
 
   /** Returns the result for an installed etcd that fails before it has stored anything. */
   private Optional<CheckReport> neverStarted(Target target) throws InterruptedException {
-    LogSource installed = machine.installedLog();
+    Installation installation = installation(target);
+    LogSource installed =
+        installation.kind() == InstallationKind.SYSTEMD
+            ? new LogSource.Journal("-u " + installation.service())
+            : machine.installedLog();
     MemberLog log =
         installed == null
             ? new MemberLog("", null, "not found", "")
@@ -355,9 +361,13 @@ final class Check {
     if (probe != null) {
       return probe.installation();
     }
-    return target.local() == null
-        ? machine.installationWithoutData(environment.shell())
-        : target.installation(environment);
+    if (withoutEngine == null) {
+      withoutEngine =
+          target.local() == null
+              ? machine.installationWithoutData(environment.shell())
+              : target.installation(environment);
+    }
+    return withoutEngine;
   }
 
   private SupervisionText supervised(

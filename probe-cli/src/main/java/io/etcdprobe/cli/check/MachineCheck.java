@@ -18,6 +18,7 @@ import io.etcdprobe.core.disk.DiskObserver;
 import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
+import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.RecordedFinding;
 import io.etcdprobe.core.watch.history.RecordedIncident;
@@ -34,6 +35,7 @@ import io.etcdprobe.fsync.host.HostStateReader;
 import io.etcdprobe.fsync.host.facts.TargetInspector;
 import io.etcdprobe.fsync.posix.Posix;
 import io.etcdprobe.fsync.posix.Terminal;
+import io.etcdprobe.watch.client.start.StoredMembers;
 import io.etcdprobe.watch.discovery.LocalEtcd;
 import io.etcdprobe.watch.trace.Input;
 import io.etcdprobe.watch.trace.Inputs;
@@ -123,7 +125,7 @@ final class MachineCheck {
    */
   CheckReport stopped(LocalEtcd etcd, String others, List<String> majority, Tool tool) {
     Instant now = environment.now();
-    boolean alone = environment.machine().storedMembers(etcd).size() == 1;
+    boolean alone = isAlone(etcd);
     List<CheckReport.Item> items = new ArrayList<>();
     items.add(
         new CheckReport.Item(
@@ -158,6 +160,16 @@ final class MachineCheck {
         null);
   }
 
+  /** A member that was removed from a cluster of two lists only the other one. */
+  private boolean isAlone(LocalEtcd etcd) {
+    List<MemberInfo> members = environment.machine().storedMembers(etcd);
+    if (members.size() != 1) {
+      return false;
+    }
+    StoredMembers.Owner owner = environment.machine().storedOwner(etcd);
+    return owner == null || owner.id().equals(members.getFirst().id());
+  }
+
   /** Returns the report for a node on which etcd exits before it has stored anything. */
   static CheckReport neverStarted(Tool tool, Instant now) {
     return new CheckReport(
@@ -165,7 +177,7 @@ final class MachineCheck {
         now,
         Status.CRITICAL,
         "etcd does not start on this node",
-        "Found an installed etcd that is not running and has no data",
+        "Found an installed etcd that is not running, but no data",
         List.of(),
         "This node is not a working member of any cluster.",
         List.of(),

@@ -5,6 +5,7 @@ import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.discovery.EtcdFinder;
 import io.etcdprobe.watch.discovery.LocalEtcd;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -35,7 +36,8 @@ public record DefaultDirectory(
       // Another etcd does not decide where we write, but it may be using the same disk.
       Path future = finder.futureDataDirectory();
       DefaultDirectory parent = holding(future, found != null);
-      return Files.isWritable(parent.path)
+      // The test of a read-only volume says what is wrong with it.
+      return Files.isWritable(parent.path) || isReadOnly(future)
           ? parent
           : current(
               "etcd would use "
@@ -66,6 +68,14 @@ public record DefaultDirectory(
             && (path.equals(Path.of("/var/lib/etcd")) || path.equals(finder.futureDataDirectory()))
         ? holding(path, false)
         : null;
+  }
+
+  private static boolean isReadOnly(Path directory) {
+    try {
+      return Files.getFileStore(directory).isReadOnly();
+    } catch (IOException missing) {
+      return false;
+    }
   }
 
   private static DefaultDirectory holding(Path future, boolean live) {

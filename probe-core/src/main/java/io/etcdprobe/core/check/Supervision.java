@@ -1,5 +1,6 @@
 package io.etcdprobe.core.check;
 
+import io.etcdprobe.core.common.installation.FlagFile;
 import io.etcdprobe.core.common.stall.WaitDetail;
 import io.etcdprobe.core.common.stall.WaitReason;
 import java.time.Instant;
@@ -20,8 +21,15 @@ public record Supervision(@Nullable Unit unit, List<Hit> limits) {
    * @param name the name, such as {@code etcd.service}
    * @param exit how its last process ended; null if none has since the boot, or if that is unknown
    * @param memory its own limit on memory; null if it has none
+   * @param files the files that can set etcd's flags, if it exited with an error. The first one
+   *     wins
    */
-  public record Unit(String name, State state, @Nullable Exit exit, @Nullable WaitDetail memory) {
+  public record Unit(
+      String name,
+      State state,
+      @Nullable Exit exit,
+      @Nullable WaitDetail memory,
+      List<FlagFile> files) {
 
     /** Returns whether it is not running because of a failure after the given time. */
     public boolean failedSince(Instant from) {
@@ -52,7 +60,8 @@ public record Supervision(@Nullable Unit unit, List<Hit> limits) {
   /**
    * The end of a unit's process.
    *
-   * @param status systemd's exit status, such as {@code 217/USER}; empty if there is none
+   * @param status the exit status, such as {@code 1/FAILURE}, or what prevented the launch; empty
+   *     if there is none
    * @param times how many processes in a row ended in this way
    */
   public record Exit(How how, String status, int times, Instant time) {}
@@ -61,9 +70,11 @@ public record Supervision(@Nullable Unit unit, List<Hit> limits) {
   public enum How {
     /** systemd was asked to stop it. */
     ON_REQUEST,
-    /** It exited without an error, although systemd did not stop it. */
+    /** It exited without an error, as after SIGTERM. */
     CLEANLY,
     START_TIMEOUT,
+    /** The unit has WatchdogSec, but etcd sends no keep-alive messages. */
+    WATCHDOG,
     /** systemd knows this only with cgroup v2. */
     OUT_OF_MEMORY,
     /** It got SIGKILL. */

@@ -152,8 +152,9 @@ public record SupervisionText(CheckReport present, Supervision node, Installatio
     String limit = memory == null ? "" : " with a memory limit of " + memory.limit();
     return switch (exit.how()) {
       case ON_REQUEST -> "was stopped on request";
-      case CLEANLY -> "shut down, but not through systemd";
+      case CLEANLY -> "shut down without an error";
       case START_TIMEOUT -> "hit systemd's start timeout" + times;
+      case WATCHDOG -> "was killed by systemd's watchdog" + times;
       case OUT_OF_MEMORY -> "ran out of memory" + times + limit;
       case KILLED -> "was killed" + times + limit;
       case NOT_LAUNCHED ->
@@ -195,11 +196,22 @@ public record SupervisionText(CheckReport present, Supervision node, Installatio
               .skip(exit.how() == How.OUT_OF_MEMORY && unit.memory() != null ? 1 : 0)
               .flatMap(List::stream)
               .toList();
-      case NOT_LAUNCHED, ERROR ->
-          List.of(
-              Step.readLog("See which user, file or directory of the unit is missing", null),
-              start("If you have fixed that, start it", unit));
+      case WATCHDOG -> correct("etcd does not support WatchdogSec, so remove it", unit);
+      case NOT_LAUNCHED, ERROR -> correct("Provide what the unit needs, or correct the unit", unit);
     };
+  }
+
+  private static List<Step> correct(String text, Unit unit) {
+    return List.of(
+        Step.run(text + ". To see its files", "systemctl --no-pager cat").value(unit.name()),
+        afterEdit(unit));
+  }
+
+  private static Step afterEdit(Unit unit) {
+    return Step.run(
+            "If you have fixed that, start it",
+            "sudo systemctl daemon-reload && sudo systemctl restart")
+        .value(unit.name());
   }
 
   private static List<Step> moreMemory(Unit unit) {
@@ -218,11 +230,14 @@ public record SupervisionText(CheckReport present, Supervision node, Installatio
   /** Without --no-block, systemctl would wait for a quorum, and fail after 90s. */
   private static Step start(String text, Unit unit) {
     Step step = Step.of(text);
-    if (unit.state() == State.MASKED || unit.state() == State.FAILED) {
-      step =
-          step.words("sudo systemctl " + (unit.state() == State.MASKED ? "unmask" : "reset-failed"))
-              .value(unit.name())
-              .words("&&");
+    List<String> first =
+        switch (unit.state()) {
+          case MASKED -> List.of("unmask", "unmask --runtime");
+          case FAILED -> List.of("reset-failed");
+          default -> List.of();
+        };
+    for (String verb : first) {
+      step = step.words("sudo systemctl " + verb).value(unit.name()).words("&&");
     }
     return step.words(
             "sudo systemctl " + (unit.state() == State.DISABLED ? "enable --now" : "start"))
@@ -259,9 +274,25 @@ public record SupervisionText(CheckReport present, Supervision node, Installatio
         reason.advice().stream()
             .map(step -> reason.member().equals(step.node()) ? step.on(null) : step)
             .toList();
-    FlagFile file = installation.flags();
-    if (reason.cause() == Cause.CONFIGURATION && file != null) {
-      steps = FlagError.inFile(reason.evidence().getFirst().quote(), file, steps);
+    String error =
+        reason.cause() == Cause.CONFIGURATION ? reason.evidence().getFirst().quote() : "";
+    Unit unit = node.unit();
+    FlagFile usual = installation.flags();
+    FlagFile file =
+        Stream.concat(
+                Stream.ofNullable(unit).flatMap(each -> each.files().stream()),
+                Stream.ofNullable(usual))
+            .filter(each -> !FlagError.flags(error, each).isEmpty())
+            .findFirst()
+            .orElse(null);
+    if (file != null) {
+      steps = FlagError.inFile(error, file, steps);
+      // Our commands edit only the usual file.
+      if (unit != null && (usual == null || !usual.path().equals(file.path()))) {
+        return Step.concat(
+            steps.stream().filter(step -> step.action() != Step.Action.CHANGE_FLAGS).toList(),
+            List.of(afterEdit(unit)));
+      }
     }
     boolean starts =
         steps.stream()

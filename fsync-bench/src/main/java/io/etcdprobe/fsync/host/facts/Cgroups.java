@@ -161,13 +161,23 @@ public record Cgroups(Path process, Path mount) {
 
   /** Returns the innermost cgroup below another that has the most memory in use, or null. */
   public static @Nullable Path largestBelow(Path group) {
+    return tree(group).stream()
+        .skip(1)
+        .filter(each -> !text(each, "cgroup.procs").isEmpty())
+        .max(Comparator.comparingLong(each -> heldBytes(text(each, "memory.stat"))))
+        .orElse(null);
+  }
+
+  /** Returns how many processes are visible in a cgroup and below it. */
+  public static long processesIn(Path group) {
+    return tree(group).stream().flatMap(each -> text(each, "cgroup.procs").lines()).count();
+  }
+
+  private static List<Path> tree(Path group) {
     try (Stream<Path> tree = Files.find(group, 6, (_, file) -> file.isDirectory())) {
-      return tree.skip(1)
-          .filter(each -> !text(each, "cgroup.procs").isEmpty())
-          .max(Comparator.comparingLong(each -> heldBytes(text(each, "memory.stat"))))
-          .orElse(null);
+      return tree.toList();
     } catch (IOException | UncheckedIOException unreadable) {
-      return null;
+      return List.of();
     }
   }
 

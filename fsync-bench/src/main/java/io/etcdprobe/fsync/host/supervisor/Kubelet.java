@@ -45,7 +45,7 @@ public final class Kubelet {
     CompletableFuture<String> records = Query.start(List.of("sh", "-c", RECORDS));
     Unit kubelet = running ? null : Systemd.unit("kubelet.service");
     return kubelet != null && kubelet.state() != State.RUNNING
-        ? new Unit(kubelet.name(), kubelet.state(), null, null)
+        ? new Unit(kubelet.name(), kubelet.state(), null, null, List.of())
         : container(records.join(), running);
   }
 
@@ -63,7 +63,8 @@ public final class Kubelet {
         bytes == 0
             ? null
             : new WaitDetail("", ValueText.bytes(bytes), "")
-                .with(LimitOwner.of(LimitOwner.Kind.POD, "")));
+                .with(LimitOwner.of(LimitOwner.Kind.POD, "")),
+        List.of());
   }
 
   private static long number(Pattern field, String record) {

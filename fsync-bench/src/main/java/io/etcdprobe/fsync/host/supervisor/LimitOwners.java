@@ -22,6 +22,11 @@ public record LimitOwners(Cgroups cgroups) {
 
   private static final Pattern SYSTEM_UNIT =
       Pattern.compile("(?:[^/]+\\.slice/)*(?!user@)(\\w[\\w@.:-]*\\.(?:service|scope))");
+
+  /** Matches a slice that someone made, which may be for etcd alone. */
+  private static final Pattern OWN_SLICE =
+      Pattern.compile("(?!system\\.slice$|user\\.|machine\\.|kube)([\\w-]+\\.slice/?)+");
+
   private static final Pattern DOCKER =
       Pattern.compile("docker[-/]([0-9a-f]{12})[0-9a-f]{52}(\\.scope)?$");
 
@@ -59,10 +64,18 @@ public record LimitOwners(Cgroups cgroups) {
     }
     String path = lineage.getLast().relativize(group).toString();
     Place place = Place.of(path);
+    String resource =
+        Stream.of("high", "iops", "bps")
+            .filter((name + limit.reset())::contains)
+            .findFirst()
+            .orElse(controller);
     boolean io = controller.equals("blkio");
     if (place.pod() != null) {
       // Kubernetes has no limits on I/O.
       return io ? null : LimitOwner.of(Kind.POD, "");
+    }
+    if (OWN_SLICE.matcher(path).matches() && Cgroups.processesIn(group) == 1) {
+      return Systemd.owner(String.valueOf(group.getFileName()), resource);
     }
     // With cgroup v1, a process is in its slice's cgroup unless its unit uses that controller.
     if (path.endsWith(".slice") || !group.equals(lineage.getFirst())) {
@@ -75,11 +88,6 @@ public record LimitOwners(Cgroups cgroups) {
     }
     Matcher unit = SYSTEM_UNIT.matcher(path);
     if (unit.matches() && place.container() == null) {
-      String resource =
-          Stream.of("high", "iops", "bps")
-              .filter((name + limit.reset())::contains)
-              .findFirst()
-              .orElse(controller);
       return Systemd.owner(unit.group(1), resource);
     }
     return place.equals(Place.UNKNOWN) ? null : LimitOwner.of(Kind.OTHER, "");

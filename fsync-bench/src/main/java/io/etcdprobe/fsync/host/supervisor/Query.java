@@ -21,13 +21,20 @@ final class Query {
     return output.completeOnTimeout("", 1, TimeUnit.SECONDS);
   }
 
+  private static void kill(Process process) {
+    if (process.isAlive()) {
+      process.descendants().forEach(ProcessHandle::destroyForcibly);
+    }
+    process.destroyForcibly();
+  }
+
   private static void run(List<String> command, CompletableFuture<String> output) {
     ProcessBuilder builder =
         new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD);
     builder.environment().put("SYSTEMD_COLORS", "0");
     try {
       Process process = builder.start();
-      var _ = output.thenRun(process::destroyForcibly);
+      var _ = output.thenRun(() -> kill(process));
       byte[] bytes = process.getInputStream().readNBytes(MAX_BYTES);
       output.complete(process.waitFor() == 0 ? new String(bytes, StandardCharsets.UTF_8) : "");
     } catch (IOException | InterruptedException failed) {

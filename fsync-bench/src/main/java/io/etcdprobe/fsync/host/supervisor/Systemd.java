@@ -7,18 +7,20 @@ import io.etcdprobe.core.check.Supervision.Unit;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.stall.LimitOwner;
 import io.etcdprobe.core.common.stall.WaitDetail;
+import io.etcdprobe.core.common.text.OneLine;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +48,75 @@ public final class Systemd {
           "iops", List.of("IOWriteIOPSMax="),
           "bps", List.of("IOWriteBandwidthMax=", "BlockIOWriteBandwidth="));
 
+  private static final Pattern ENVIRONMENT_FILE =
+      Pattern.compile("(?m)^EnvironmentFiles?=(/[\\w./@-]+) ");
+
+  /**
+   * Something that keeps systemd from running the program.
+   *
+   * @param message matches systemd's message
+   * @param keys matches the settings that can be at fault
+   */
+  private record Obstacle(String message, String text, String keys) {
+
+    String describe(UnitFiles files) {
+      List<String> settings =
+          files.assignments(keys).stream().filter(each -> !each.contains("=-")).toList();
+      return settings.isEmpty()
+          ? text
+          : text + ": " + OneLine.cut(OneLine.of(String.join(", ", settings)), 100);
+    }
+  }
+
+  private static final List<Obstacle> OBSTACLES =
+      List.of(
+          new Obstacle(".*status=200/CHDIR", "200/CHDIR", "WorkingDirectory"),
+          new Obstacle(".*Main process .*status=203/EXEC", "203/EXEC", "ExecStart"),
+          new Obstacle(".*status=216/GROUP", "216/GROUP", "Group"),
+          new Obstacle(".*status=217/USER", "217/USER", "User"),
+          new Obstacle(
+              ".*Failed to load environment files.*", "a file is missing", "EnvironmentFile"),
+          new Obstacle(
+              ".*Control process exited.*", "a command failed", "ExecStartPre|ExecStartPost"),
+          new Obstacle("Dependency failed for .*", "a dependency failed", "Require\\w+|BindsTo"),
+          new Obstacle(
+              "(?i).*(condition check|assertion failed for).*",
+              "a condition is false",
+              "Condition\\w+|Assert\\w+"));
+
   private Systemd() {}
+
+  /**
+   * Returns the name, without its suffix, of the unit that has run etcd or has tried to. If there
+   * are several, it returns none.
+   */
+  public static Optional<String> etcdUnit() {
+    String all =
+        Query.start(
+                List.of(
+                    "systemctl",
+                    "show",
+                    "--all",
+                    "-pId,ExecStart,InactiveExitTimestampMonotonic",
+                    "*.service"))
+            .join();
+    List<String> units =
+        Stream.of(all.split("\n\n"))
+            .map(Systemd::properties)
+            .filter(unit -> unit.getOrDefault("ExecStart", "").matches("\\{ path=\\S*/etcd .*"))
+            .filter(unit -> !"0".equals(unit.get("InactiveExitTimestampMonotonic")))
+            .map(unit -> unit.getOrDefault("Id", "").replaceFirst("\\.service$", ""))
+            .filter(name -> name.matches("\\w[\\w@.-]*"))
+            .toList();
+    return units.stream().filter(_ -> units.size() == 1).findFirst();
+  }
+
+  private static Map<String, String> properties(String shown) {
+    return PROPERTY
+        .matcher(shown)
+        .results()
+        .collect(Collectors.toMap(each -> each.group(1), each -> each.group(2), (_, last) -> last));
+  }
 
   /** Returns the state of a unit, or null if it does not exist or systemd does not respond. */
   public static @Nullable Unit unit(String name) {
@@ -59,9 +129,9 @@ public final class Systemd {
     return unit(name, properties.join(), files.join(), journal.join());
   }
 
-  static @Nullable Unit unit(String name, String shown, String files, String journal) {
-    Map<String, String> properties = new HashMap<>();
-    PROPERTY.matcher(shown).results().forEach(each -> properties.put(each.group(1), each.group(2)));
+  static @Nullable Unit unit(String name, String shown, String cat, String journal) {
+    UnitFiles files = UnitFiles.parse(cat);
+    Map<String, String> properties = properties(shown);
     if (properties.getOrDefault("LoadState", "not-found").equals("not-found")) {
       return null;
     }
@@ -75,7 +145,19 @@ public final class Systemd {
                     .with(owner(name, "memory", files)))
             .filter(limit -> limit.owner() != null)
             .orElse(null);
-    return new Unit(name, state(properties), lastExit(journal), memory);
+    boolean failed = "failed".equals(properties.get("ActiveState"));
+    // A failure that the messages do not explain must not get the reason of an earlier stop.
+    Exit exit =
+        Optional.ofNullable(lastExit(journal, files))
+            .filter(last -> !failed || last.how().failure() || !last.status().isEmpty())
+            .orElse(null);
+    Stream<String> variables = ENVIRONMENT_FILE.matcher(shown).results().map(each -> each.group(1));
+    return new Unit(
+        name,
+        state(properties),
+        exit,
+        memory,
+        exit != null && exit.how() == How.ERROR ? files.withFlags(variables) : List.of());
   }
 
   private static State state(Map<String, String> properties) {
@@ -88,7 +170,7 @@ public final class Systemd {
       case "failed" -> masked ? State.MASKED : State.FAILED;
       case "inactive" ->
           switch (properties.getOrDefault("UnitFileState", "")) {
-            case "masked" -> State.MASKED;
+            case "masked", "masked-runtime" -> State.MASKED;
             case "disabled" -> State.DISABLED;
             default -> State.STOPPED;
           };
@@ -96,40 +178,43 @@ public final class Systemd {
     };
   }
 
-  private static @Nullable Exit lastExit(String journal) {
+  private static @Nullable Exit lastExit(String journal, UnitFiles files) {
     Exit last = null;
+    // The first cause of an exit, which the later messages about it must not replace.
     How announced = null;
     String status = "";
     for (MatchResult line : MESSAGE.matcher(journal).results().toList()) {
+      Instant time = Instant.ofEpochSecond(Long.parseLong(line.group(1)));
       String message = line.group(2);
       Matcher exited = STATUS.matcher(message);
       Matcher end = END.matcher(message);
+      Optional<Obstacle> obstacle =
+          OBSTACLES.stream().filter(each -> message.matches(each.message)).findFirst();
       if (message.startsWith("Stopping ")) {
         announced = How.ON_REQUEST;
       } else if (message.contains("tart operation timed out")) {
         announced = How.START_TIMEOUT;
+      } else if (message.contains("Watchdog timeout")) {
+        announced = How.WATCHDOG;
+      } else if (obstacle.isPresent() && announced == null && status.isEmpty()) {
+        last = new Exit(How.NOT_LAUNCHED, obstacle.get().describe(files), 1, time);
       } else if (exited.find()) {
         status = exited.group(1);
-      } else if (message.startsWith("Stopped ") && last != null && last.how() == How.CLEANLY) {
-        // A unit that is stopped during its start gets no "Stopping".
-        last = new Exit(How.ON_REQUEST, "", 1, last.time());
       } else if (end.find()) {
         How how = announced == null ? how(end.group(1), status) : announced;
-        Instant time = Instant.ofEpochSecond(Long.parseLong(line.group(1)));
         last = how == null ? last : next(last, new Exit(how, status, 1, time));
         announced = null;
         status = "";
-      } else if (message.contains("Scheduled restart job")
-          && last != null
-          && last.how() == How.CLEANLY) {
-        last = null; // The "Stopped" that follows is no request.
       }
     }
     return last;
   }
 
   private static Exit next(@Nullable Exit last, Exit exit) {
-    return last != null && last.how() == exit.how() && last.time().plus(SERIES).isAfter(exit.time())
+    return last != null
+            && last.how() == exit.how()
+            && last.status().equals(exit.status())
+            && last.time().plus(SERIES).isAfter(exit.time())
         ? new Exit(exit.how(), exit.status(), last.times() + 1, exit.time())
         : exit;
   }
@@ -140,7 +225,7 @@ public final class Systemd {
       return How.CLEANLY;
     }
     // systemd.exec(5) lists the statuses from 200 on.
-    if (result.equals("resources") || status.matches("2\\d\\d/(?!EXCEPTION)[A-Z_]+")) {
+    if (status.matches("2\\d\\d/(?!EXCEPTION)[A-Z_]+")) {
       return How.NOT_LAUNCHED;
     }
     if (status.equals("9/KILL")) {
@@ -151,25 +236,22 @@ public final class Systemd {
 
   /** Returns the unit as the owner of a limit, or null if it is known not to set that limit. */
   static @Nullable LimitOwner owner(String unit, String resource) {
-    return owner(unit, resource, cat(unit).join());
+    return owner(unit, resource, UnitFiles.parse(cat(unit).join()));
   }
 
-  static @Nullable LimitOwner owner(String unit, String resource, String files) {
+  static @Nullable LimitOwner owner(String unit, String resource, UnitFiles files) {
     List<String> candidates = Objects.requireNonNull(SETTINGS.get(resource));
-    Set<String> settings = new TreeSet<>(files.isEmpty() ? candidates.subList(0, 1) : List.of());
+    Set<String> settings =
+        new TreeSet<>(files.files().isEmpty() ? candidates.subList(0, 1) : List.of());
     Set<String> dropIns = new TreeSet<>();
-    String file = "";
-    for (String line : files.lines().toList()) {
-      file = line.matches("# /\\S*/systemd/\\S+") ? line.substring(2) : file;
-      for (String setting : candidates) {
-        if (line.matches("\\s*" + setting.replaceFirst("=.*", "") + "\\s*=\\s*\\S.*")) {
-          settings.add(setting);
-          // set-property writes 50-NAME.conf, which loses against override.conf at the next reload.
-          if (file.endsWith(".conf")
-              && !file.contains("/system.control/")
-              && !file.contains("/transient/")) {
-            dropIns.add(file);
-          }
+    for (String setting : candidates) {
+      for (String file : files.setting(setting.replaceFirst("=.*", ""))) {
+        settings.add(setting);
+        // set-property writes 50-NAME.conf, which loses against override.conf at the next reload.
+        if (file.endsWith(".conf")
+            && !file.contains("/system.control/")
+            && !file.contains("/transient/")) {
+          dropIns.add(file);
         }
       }
     }

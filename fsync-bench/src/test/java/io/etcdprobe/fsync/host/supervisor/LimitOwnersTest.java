@@ -41,6 +41,8 @@ class LimitOwnersTest {
     "kubepods/podUID/ID, ../memory.max, POD",
     "kubepods/podUID/ID, ../../memory.max, SHARED",
     "kubepods/podUID/ID, io.max,",
+    "etcd.slice/etcd.service, ../cpu.max, UNIT",
+    "kubepods.slice/etcd.scope, ../cpu.max, SHARED",
     "system.slice, cpu.max, SHARED",
     "system.slice/docker-ID.scope, cpu.max, DOCKER",
     "machine.slice/libpod-ID.scope, cpu.max, OTHER",

@@ -58,6 +58,30 @@ class SystemdTest {
   }
 
   @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "etcd.service: Control process exited, code=exited, status=32/n/a",
+        "Dependency failed for etcd.service.",
+        "etcd.service was skipped because of an unmet condition check (ConditionPathExists=/x)."
+      })
+  void anEarlierStopDoesNotExplainAFailedStart(String message) {
+    assertThat(
+            exit("Stopping etcd.service...", "etcd.service: Deactivated successfully.", message)
+                .how())
+        .isEqualTo(How.NOT_LAUNCHED);
+  }
+
+  @Test
+  void aFailureThatIsNotUnderstoodHasNoReason() {
+    assertThat(
+            exit(
+                "Stopping etcd.service...",
+                "etcd.service: Deactivated successfully.",
+                failed("protocol")))
+        .isNull();
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"no-such-program", "false", "sleep 600", "echo LoadState=not-found"})
   @Timeout(60)
   void knowsNothingIfSystemctlIsMissingFailsOrHangs(String command) {
@@ -67,18 +91,19 @@ class SystemdTest {
 
   @Test
   void editsOnlyTheDropInsThatWouldSetTheLimitAgain() {
-    String files =
-        """
-        # /lib/systemd/system/etcd.service
-        CPUQuota=30%
-        #MemoryMax=1G
-        # /etc/systemd/system.control/etcd.service.d/50-CPUQuota.conf
-        CPUQuota=20%
-        # /etc/systemd/system/etcd.service.d/override.conf
-        CPUQuota = 10%
-        # /etc/systemd/system/service.d/all.conf
-        MemoryHigh=1G
-        """;
+    UnitFiles files =
+        UnitFiles.parse(
+            """
+            # /lib/systemd/system/etcd.service
+            CPUQuota=30%
+            #MemoryMax=1G
+            # /etc/systemd/system.control/etcd.service.d/50-CPUQuota.conf
+            CPUQuota=20%
+            # /etc/systemd/system/etcd.service.d/override.conf
+            CPUQuota = 10%
+            # /etc/systemd/system/service.d/all.conf
+            MemoryHigh=1G
+            """);
 
     assertThat(Systemd.owner(UNIT, "cpu", files).files())
         .containsExactly("/etc/systemd/system/etcd.service.d/override.conf");

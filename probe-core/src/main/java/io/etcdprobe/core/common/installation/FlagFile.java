@@ -24,7 +24,7 @@ public record FlagFile(String path, Syntax syntax, String text, Set<String> else
   private static final Pattern NAME_OR_VALUE =
       Pattern.compile(
           "(?m)^ *- (?:etcd$)?|^[ #]*[a-z][a-z0-9-]*:(?!\\S)|--[a-z][a-z0-9-]*(?:=|(?![^\\s\"]))"
-              + "|ETCD_[A-Z_]+=|#|(?<value>[^\\s\"]+)");
+              + "|[A-Z_]+ARGS=|Environment=|ETCD_[A-Z_]+=|#|(?<value>[^\\s\"]+)");
 
   /** How the file is written. */
   public enum Syntax {

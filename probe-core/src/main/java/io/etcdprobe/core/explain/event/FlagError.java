@@ -30,11 +30,22 @@ public final class FlagError {
   private static final Pattern ESSENTIAL =
       Pattern.compile(".*(url|cluster|name|dir|cert|tls|auth|cipher|key|ca-file).*");
 
-  private static final Pattern NAME = Pattern.compile("(?<![\\w-])(?:--?|ETCD_)([a-zA-Z][\\w-]*)");
+  private static final Pattern NAME =
+      Pattern.compile("(?<![\\w-])(?:--?|ETCD_|configYAML\\.(?:Config\\.)?)([a-zA-Z][\\w-]*)");
 
   private static final Set<String> TIMING = Set.of("heartbeat-interval", "election-timeout");
 
   private FlagError() {}
+
+  /** Returns the flags that an error names and that a file sets. */
+  public static List<String> flags(String error, FlagFile file) {
+    return NAME.matcher(error)
+        .results()
+        .map(name -> name.group(1).toLowerCase(Locale.ROOT).replace('_', '-'))
+        .distinct()
+        .filter(flag -> file.line(flag).isPresent())
+        .toList();
+  }
 
   /**
    * Adds the lines of a file that set the flags in an error.
@@ -42,16 +53,7 @@ public final class FlagError {
    * @param advice the meaning of the error, followed by its fix
    */
   public static List<Step> inFile(String error, FlagFile file, List<Step> advice) {
-    List<String> flags =
-        NAME.matcher(error)
-            .results()
-            .map(name -> name.group(1).toLowerCase(Locale.ROOT).replace('_', '-'))
-            .distinct()
-            .filter(flag -> file.line(flag).isPresent())
-            .toList();
-    if (flags.isEmpty()) {
-      return advice;
-    }
+    List<String> flags = flags(error, file);
     String lines = WordList.of(flags.stream().flatMap(flag -> file.line(flag).stream()).toList());
     // The two defaults fit each other.
     boolean oneTiming = flags.size() == 1 && TIMING.contains(flags.getFirst());
