@@ -7,6 +7,7 @@ import io.etcdprobe.core.common.installation.Shell;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.fsync.host.EtcdProcess;
+import io.etcdprobe.fsync.host.supervisor.Docker;
 import io.etcdprobe.fsync.host.supervisor.Systemd;
 import io.etcdprobe.watch.client.start.StartSettings;
 import java.nio.file.Files;
@@ -79,9 +80,14 @@ public final class Installations {
   /** Returns the installation of a member that has never stored anything, if there is one. */
   public Installation withoutData() {
     Layout layout = finder.installedLayout();
-    String unit = stoppedUnit(Objects.requireNonNullElse(layout, Layout.OTHER));
+    String unit = stoppedUnit(layout);
     if (unit != null && (layout == null || !unit.equals("etcd"))) {
       return of(Layout.OTHER, null, unit, "default", new LogSource.Journal("-u " + unit), null);
+    }
+    Optional<String> container =
+        unit == null && mayAsk(layout) ? Docker.exited() : Optional.empty();
+    if (container.isPresent()) {
+      return of(Layout.OTHER, null, null, "default", new LogSource.Docker(container.get()), null);
     }
     if (layout == null) {
       return Installation.without(shell);
@@ -93,9 +99,16 @@ public final class Installations {
   }
 
   /** Asks systemd for the unit of a member that has no process. Returns null if it is unknown. */
-  private @Nullable String stoppedUnit(Layout layout) {
-    boolean possible = layout.kind() == InstallationKind.SYSTEMD || layout.equals(Layout.OTHER);
-    return possible && finder.isSystem() ? Systemd.etcdUnit().orElse(null) : null;
+  private @Nullable String stoppedUnit(@Nullable Layout layout) {
+    return mayAsk(layout) ? Systemd.etcdUnit().orElse(null) : null;
+  }
+
+  /** Returns whether a layout leaves open what runs etcd. */
+  private boolean mayAsk(@Nullable Layout layout) {
+    return finder.isSystem()
+        && (layout == null
+            || layout.kind() == InstallationKind.SYSTEMD
+            || layout.equals(Layout.OTHER));
   }
 
   private Installation of(

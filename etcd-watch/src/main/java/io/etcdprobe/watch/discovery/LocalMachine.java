@@ -8,6 +8,7 @@ import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.fsync.host.EtcdProcess;
 import io.etcdprobe.fsync.host.facts.Cgroups;
+import io.etcdprobe.fsync.host.supervisor.Docker;
 import io.etcdprobe.fsync.host.supervisor.Kubelet;
 import io.etcdprobe.fsync.host.supervisor.LimitOwners;
 import io.etcdprobe.fsync.host.supervisor.Systemd;
@@ -184,7 +185,8 @@ public final class LocalMachine {
       case SYSTEMD -> Systemd.unit(installation.service() + ".service");
       case K3S -> Systemd.unit("k3s.service");
       case KUBEADM -> Kubelet.unit(running);
-      case RKE2, DOCKER, POD, OTHER -> null;
+      case DOCKER -> Docker.unit(installation.service());
+      case RKE2, POD, OTHER -> null;
     };
   }
 

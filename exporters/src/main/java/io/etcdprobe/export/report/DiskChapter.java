@@ -97,9 +97,7 @@ public record DiskChapter(DiskReport report) implements Chapter {
                 + " writes per second were scheduled, whether or not the disk kept up.")
         + (burst == null || load.ratePerSecond() == null
             ? ""
-            : " At the end it wrote back to back for "
-                + LatencyText.of(burst.nanos())
-                + ".")
+            : " At the end it wrote back to back for " + LatencyText.of(burst.nanos()) + ".")
         + (load.decided() ? " It ended when the verdict was certain." : "")
         + (load.interrupted() ? " It was interrupted." : "");
   }

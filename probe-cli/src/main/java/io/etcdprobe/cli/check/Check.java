@@ -13,7 +13,6 @@ import io.etcdprobe.cli.watch.ClusterArguments;
 import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.check.Supervision;
 import io.etcdprobe.core.common.installation.Installation;
-import io.etcdprobe.core.common.installation.InstallationKind;
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.text.Step;
@@ -297,9 +296,11 @@ final class Check {
   private Optional<CheckReport> neverStarted(Target target) throws InterruptedException {
     Installation installation = installation(target);
     LogSource installed =
-        installation.kind() == InstallationKind.SYSTEMD
-            ? new LogSource.Journal("-u " + installation.service())
-            : machine.installedLog();
+        switch (installation.kind()) {
+          case SYSTEMD -> new LogSource.Journal("-u " + installation.service());
+          case DOCKER -> new LogSource.Docker(installation.service());
+          default -> machine.installedLog();
+        };
     MemberLog log =
         installed == null
             ? new MemberLog("", null, "not found", "")

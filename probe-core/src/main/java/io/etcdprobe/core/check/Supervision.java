@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public record Supervision(@Nullable Unit unit, List<Hit> limits) {
 
   /**
-   * A systemd unit, or the container of a static pod.
+   * A systemd unit, or a container.
    *
    * @param name the name, such as {@code etcd.service}
    * @param exit how its last process ended; null if none has since the boot, or if that is unknown

@@ -10,6 +10,7 @@ import io.etcdprobe.core.check.Supervision.Unit;
 import io.etcdprobe.core.check.Topic;
 import io.etcdprobe.core.common.installation.FlagFile;
 import io.etcdprobe.core.common.installation.Installation;
+import io.etcdprobe.core.common.installation.InstallationKind;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.stall.WaitDetail;
 import io.etcdprobe.core.common.stall.WaitReason;
@@ -228,7 +229,10 @@ public record SupervisionText(CheckReport present, Supervision node, Installatio
   }
 
   /** Without --no-block, systemctl would wait for a quorum, and fail after 90s. */
-  private static Step start(String text, Unit unit) {
+  private Step start(String text, Unit unit) {
+    if (installation.kind() == InstallationKind.DOCKER) {
+      return Step.start(text + ".", null);
+    }
     Step step = Step.of(text);
     List<String> first =
         switch (unit.state()) {

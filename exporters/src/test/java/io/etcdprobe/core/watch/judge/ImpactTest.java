@@ -4,9 +4,11 @@ import static io.etcdprobe.core.watch.judge.Samples.MS;
 import static io.etcdprobe.core.watch.judge.Samples.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Impact;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.watch.fact.Facts;
@@ -22,6 +24,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Follows readings through the judge to the sentences, which only this module can make. */
 class ImpactTest {
@@ -77,6 +80,39 @@ class ImpactTest {
 
     assertThat(impactOfStall(RecordBuilder.from(allHang(4)).with("kubernetes", served).build()))
         .endsWith("Kubernetes controllers lose their leases after waiting for 10s.");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void advisesStoppingACutOffMemberOnlyForKubernetes(boolean kubernetes) {
+    ClusterWindow cluster =
+        Samples.cluster(
+            Samples.leader().healthy(40),
+            Samples.follower("m2").healthy(30).state("StatePreCandidate", "0").healthy(10),
+            Samples.follower("m3").healthy(40));
+    KubernetesReadings served = new KubernetesReadings(kubernetes, null, null, Map.of());
+
+    Finding cutOff = only(RecordBuilder.from(cluster).with("kubernetes", served).build());
+
+    assertThat(cutOff.advice().stream().anyMatch(step -> step.action() == Step.Action.STOP))
+        .isEqualTo(kubernetes);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"300, true", "50, false"})
+  void mentionsTheReadinessCheckForSlowWrites(long millis, boolean mentioned) {
+    Finding slow =
+        new Finding(
+                "m1", Cause.DISK_SLOW, Severity.WARNING, Instant.EPOCH, "", List.of(), List.of())
+            .withImpact(
+                new Impact(
+                    Impact.Effect.LEADER_DELAYS,
+                    millis * Samples.MS,
+                    Impact.LocalApiServer.ALIVE,
+                    true,
+                    0));
+
+    assertThat(FindingImpactText.of(slow).contains("/readyz")).isEqualTo(mentioned);
   }
 
   @Test

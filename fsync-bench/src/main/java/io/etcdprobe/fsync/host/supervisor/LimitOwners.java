@@ -35,8 +35,6 @@ public record LimitOwners(Cgroups cgroups) {
 
   private static final long LEAST_PAGES = 1000;
 
-  private static final long LEAST_MEMORY = 512 << 20;
-
   /** Returns the limits that the process has hit, without their owners. */
   public List<Supervision.Hit> hits() {
     long pages = cgroups.reloadedPages();
@@ -83,24 +81,16 @@ public record LimitOwners(Cgroups cgroups) {
     }
     Matcher docker = DOCKER.matcher(path);
     if (docker.find() && !io) {
-      return new LimitOwner(
-          Kind.DOCKER, docker.group(1), dockerOptions(controller, file), List.of());
+      return controller.equals("cpu")
+          ? Docker.moreCpu(docker.group(1))
+          : Docker.moreMemory(
+              docker.group(1), Cgroups.number(String.valueOf(SmallFile.text(file))));
     }
     Matcher unit = SYSTEM_UNIT.matcher(path);
     if (unit.matches() && place.container() == null) {
       return Systemd.owner(unit.group(1), resource);
     }
     return place.equals(Place.UNKNOWN) ? null : LimitOwner.of(Kind.OTHER, "");
-  }
-
-  /** Docker can raise a limit, but it ignores a request to remove one. */
-  private static List<String> dockerOptions(String controller, Path file) {
-    if (controller.equals("cpu")) {
-      return List.of("cpus=" + Runtime.getRuntime().availableProcessors());
-    }
-    long bytes = Cgroups.number(Objects.requireNonNullElse(SmallFile.text(file), ""));
-    long mebibytes = Math.max(LEAST_MEMORY, 2 * bytes) >> 20;
-    return List.of("memory=" + mebibytes + "m", "memory-swap=" + 2 * mebibytes + "m");
   }
 
   /** Returns the pod, container, unit or cgroup below a cgroup that holds the most memory. */

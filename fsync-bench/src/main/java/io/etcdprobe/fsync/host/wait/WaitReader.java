@@ -154,7 +154,7 @@ public final class WaitReader {
         .anyMatch(thread -> thread.mapped() >= 0 && dataFile.test(threads.file(thread.mapped())))) {
       return new Found(WaitReason.DATABASE_READ, null);
     }
-    if (all.stream().anyMatch(thread -> thread.inFault() && (!thread.ran() || thread.faulted()))) {
+    if (all.stream().anyMatch(Activity::inFault)) {
       return new Found(WaitReason.PAGE_FAULT, null);
     }
     if (all.stream().anyMatch(thread -> thread.delayNanos() >= DELAYED * (toNanos - fromNanos))) {

@@ -40,6 +40,32 @@ public final class LaggingMembers {
         .anyMatch(member -> latest(member, EtcdMetric.ACTIVE_PEERS, id, cluster) > 0);
   }
 
+  /**
+   * Returns how far a voter lags behind the leader, in nanoseconds. The method looks at the oldest
+   * committed entry that the voter has not confirmed. That entry is at least as old as the result.
+   * The lag is measured in time because a number of entries would depend on the write rate.
+   *
+   * <p>Returns 0 if the voter does not respond or has no leader. Other rules report those cases.
+   */
+  public static long lateNanos(MemberWindow leader, MemberWindow member, ClusterWindow cluster) {
+    RaftReading own = Lookback.fresh(member.raft(), cluster.nowNanos());
+    ReadResult<RaftReading> latest = leader.raft().getLast();
+    RaftReading now = latest.answer();
+    Long match = now == null ? null : now.match().get(member.id());
+    if (own == null || !own.hasLeader() || member.learner() || match == null) {
+      return 0;
+    }
+    long since = latest.startNanos();
+    for (ReadResult<RaftReading> earlier : leader.raft().reversed()) {
+      RaftReading raft = earlier.answer();
+      if (raft == null || !raft.leads() || raft.commit() <= match) {
+        break;
+      }
+      since = Math.min(since, earlier.endNanos());
+    }
+    return latest.startNanos() - since;
+  }
+
   private static double latest(
       MemberWindow member, String family, String id, ClusterWindow cluster) {
     ReadResult<MetricsReading> last =

@@ -103,7 +103,11 @@ public final class SuppressionTable {
           row(BLOCKED, union(BACKLOG, ANY_SLOW))
               .lingering()
               .because("requests and entries wait behind a blocked link"),
-          row(with(WAITING, MEMBER_DOWN), union(BACKLOG, ANY_SLOW))
+          row(with(WAITING, MEMBER_DOWN), Set.of(NETWORK_SLOW))
+              .when(CAUSE_IS_WARNING, EFFECT_IS_INFERRED)
+              .lingering()
+              .because("a member that is slow looks far away, but not to the kernel"),
+          row(with(WAITING, MEMBER_DOWN), union(BACKLOG, SOME_SLOW))
               .when(CAUSE_IS_WARNING)
               .lingering()
               .because("requests and entries wait for a member that is slow or down"),

@@ -53,6 +53,20 @@ class InstallationTest {
   }
 
   @Test
+  void leavesOutAFailoverIfTheNodeHasNoFirewallProgram() {
+    Step block = ClientPort.block("Block", "m1", "http://m1:2379");
+
+    assertThat(fit(shell(User.ROOT, "iptables", "nft"), Step.of("Wait."), block))
+        .isEqualTo("Wait.");
+  }
+
+  @Test
+  void stopsAMemberThroughItsUnit() {
+    assertThat(fit(shell(User.ROOT), Step.of("Stop it.").as(Step.Action.STOP).on("m1")))
+        .isEqualTo("Stop it: `systemctl stop etcd`");
+  }
+
+  @Test
   void neverAsksForTheCheckThatJustRanAsRoot() {
     Step[] steps = {
       Step.check("Look", "m1"), Step.check("Look", "m2"), Step.check("Look", EACH_MEMBER)

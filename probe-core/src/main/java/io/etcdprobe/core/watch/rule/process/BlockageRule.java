@@ -1,10 +1,13 @@
 package io.etcdprobe.core.watch.rule.process;
 
 import io.etcdprobe.core.common.latency.ValueText;
+import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.Wait;
 import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Measure;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.Blockage;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.fact.StallRole;
@@ -27,7 +30,7 @@ public final class BlockageRule implements MemberRule {
     Wait wait = Blockage.latest(member, cluster);
     WaitReason reason = wait == null ? null : wait.reason();
     if (wait == null || reason == null) {
-      return null;
+      return paging(member, cluster);
     }
     double seconds = (wait.toNanos() - wait.fromNanos()) / 1e9;
     boolean led = cluster.leads(member) || member.ledBetween(wait.fromNanos(), wait.toNanos());
@@ -41,5 +44,22 @@ public final class BlockageRule implements MemberRule {
         .evidence(Measure.BLOCKED_SECONDS, seconds, "threads")
         .asMeasured()
         .asUnrelatedToDisk();
+  }
+
+  /** A request that needs evicted pages waits for them, while our small test requests may not. */
+  private static @Nullable Suspicion paging(MemberWindow member, ClusterWindow cluster) {
+    long now = cluster.nowNanos();
+    StallReason reason =
+        StallReason.of(member.local().waits(), now - Thresholds.FRESH_NANOS, now, 1);
+    long nanos = reason == null ? 0 : reason.waitedNanos().getOrDefault(WaitReason.PAGE_FAULT, 0L);
+    return 2 * nanos < Thresholds.FRESH_NANOS
+        ? null
+        : Suspicion.of(member, Cause.CPU_STARVED, Severity.WARNING)
+            .text(
+                "etcd waited for pages for %s of the last %s"
+                    .formatted(ValueText.nanos(nanos), ValueText.nanos(Thresholds.FRESH_NANOS)))
+            .evidence("page_fault_seconds", nanos / 1e9, "threads")
+            .asMeasured()
+            .asUnrelatedToDisk();
   }
 }

@@ -8,8 +8,10 @@ import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.member.RaftReading;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.fact.LaggingMembers;
 import io.etcdprobe.core.watch.fact.Lateness;
 import io.etcdprobe.core.watch.fact.MemberFacts;
+import io.etcdprobe.core.watch.fact.PathState;
 import io.etcdprobe.core.watch.rule.Failover;
 import io.etcdprobe.core.watch.rule.MemberRule;
 import io.etcdprobe.core.watch.rule.Suspicion;
@@ -36,7 +38,24 @@ public final class ResponseRule implements MemberRule {
       return hangs(member, facts);
     }
     Lateness lateness = state.lateness();
-    return lateness.always() ? late(member, lateness.medianNanos()).under(state.ownLoad()) : null;
+    return lateness.always() && !behindFullLink(member, facts)
+        ? late(member, lateness.medianNanos()).under(state.ownLoad())
+        : null;
+  }
+
+  /** Returns whether our requests share a link with entries that wait, in either direction. */
+  private static boolean behindFullLink(MemberWindow member, Facts facts) {
+    ClusterWindow cluster = facts.window();
+    for (MemberFacts local : facts.members()) {
+      for (PathState state : local.paths()) {
+        if (state.path().peer().equals(member.id())) {
+          return state.path().backlog() != null
+              || (cluster.leads(member)
+                  && LaggingMembers.lateNanos(member, local.member(), cluster) >= Lookback.SECOND);
+        }
+      }
+    }
+    return false;
   }
 
   private static Suspicion hangs(MemberWindow member, Facts facts) {

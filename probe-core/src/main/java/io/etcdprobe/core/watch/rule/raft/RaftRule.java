@@ -14,6 +14,7 @@ import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.ApplyHang;
 import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.fact.LaggingMembers;
 import io.etcdprobe.core.watch.rule.Failover;
 import io.etcdprobe.core.watch.rule.Rule;
 import io.etcdprobe.core.watch.rule.Suspicion;
@@ -161,7 +162,7 @@ public final class RaftRule implements Rule {
     for (MemberWindow member : cluster.members()) {
       Long match = raft.match().get(member.id());
       long behind = match == null ? 0 : raft.commit() - match;
-      long late = lateNanos(leader, member, cluster);
+      long late = LaggingMembers.lateNanos(leader, member, cluster);
       boolean tooLate = late >= Thresholds.WRITES_WITHIN_NANOS;
       boolean many = behind >= Thresholds.LAGGING_ENTRIES && keepsLagging(leader, member);
       if (!member.is(leader) && (many || tooLate)) {
@@ -186,32 +187,6 @@ public final class RaftRule implements Rule {
                 .after(Thresholds.LASTING_NANOS));
       }
     }
-  }
-
-  /**
-   * Returns how far a voter lags behind the leader, in nanoseconds. The method looks at the oldest
-   * committed entry that the voter has not confirmed. That entry is at least as old as the result.
-   * The lag is measured in time because a number of entries would depend on the write rate.
-   *
-   * <p>Returns 0 if the voter does not respond or has no leader. Other rules report those cases.
-   */
-  private static long lateNanos(MemberWindow leader, MemberWindow member, ClusterWindow cluster) {
-    RaftReading own = Lookback.fresh(member.raft(), cluster.nowNanos());
-    ReadResult<RaftReading> latest = leader.raft().getLast();
-    RaftReading now = latest.answer();
-    Long match = now == null ? null : now.match().get(member.id());
-    if (own == null || !own.hasLeader() || member.learner() || match == null) {
-      return 0;
-    }
-    long since = latest.startNanos();
-    for (ReadResult<RaftReading> earlier : leader.raft().reversed()) {
-      RaftReading raft = earlier.answer();
-      if (raft == null || !raft.leads() || raft.commit() <= match) {
-        break;
-      }
-      since = Math.min(since, earlier.endNanos());
-    }
-    return latest.startNanos() - since;
   }
 
   /**

@@ -1,0 +1,87 @@
+package io.etcdprobe.fsync.host.supervisor;
+
+import io.etcdprobe.core.check.Supervision.Exit;
+import io.etcdprobe.core.check.Supervision.How;
+import io.etcdprobe.core.check.Supervision.State;
+import io.etcdprobe.core.check.Supervision.Unit;
+import io.etcdprobe.core.common.latency.ValueText;
+import io.etcdprobe.core.common.stall.LimitOwner;
+import io.etcdprobe.core.common.stall.WaitDetail;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Asks Docker about etcd's container. Each method returns within a second. */
+public final class Docker {
+
+  private static final Pattern ETCD =
+      Pattern.compile("(?m)^(?!k8s_)(\\w[\\w.-]*) \"(?:\\S*/)?etcd[ \"]");
+  private static final String FORMAT =
+      "{{.State.OOMKilled}} {{.State.Status}} {{.State.FinishedAt}} {{.HostConfig.Memory}}";
+  private static final Pattern OUT_OF_MEMORY =
+      Pattern.compile("true (exited|restarting) (\\d{4}-[\\dT:.-]+Z) (\\d{1,18})\n");
+  private static final long LEAST_MEMORY = 512 << 20;
+
+  private Docker() {}
+
+  /** Returns the name of the newest container in which etcd has exited. */
+  public static Optional<String> exited() {
+    if (!Files.exists(Path.of("/run/docker.sock"))) {
+      return Optional.empty();
+    }
+    String all =
+        Query.start(
+                List.of(
+                    "docker",
+                    "ps",
+                    "--no-trunc",
+                    "--filter=status=exited",
+                    "--filter=status=restarting",
+                    "--format={{.Names}} {{.Command}}"))
+            .join();
+    return ETCD.matcher(all).results().map(each -> each.group(1)).findFirst();
+  }
+
+  /** Returns a container that was killed for lack of memory, which its log cannot show, or null. */
+  public static @Nullable Unit unit(String container) {
+    return unit(
+        container,
+        Query.start(List.of("docker", "inspect", "--format=" + FORMAT, container)).join());
+  }
+
+  static @Nullable Unit unit(String container, String inspected) {
+    Matcher state = OUT_OF_MEMORY.matcher(inspected);
+    if (!state.matches()) {
+      return null;
+    }
+    long bytes = Long.parseLong(state.group(3));
+    return new Unit(
+        "etcd's container",
+        state.group(1).equals("exited") ? State.STOPPED : State.RESTARTING,
+        new Exit(How.OUT_OF_MEMORY, "", 1, Instant.parse(state.group(2))),
+        bytes == 0
+            ? null
+            : new WaitDetail("", ValueText.bytes((double) bytes), "")
+                .with(moreMemory(container, bytes)),
+        List.of());
+  }
+
+  /** Docker can raise a limit, but it ignores a request to remove one. */
+  static LimitOwner moreCpu(String container) {
+    return owner(container, "cpus=" + Runtime.getRuntime().availableProcessors());
+  }
+
+  static LimitOwner moreMemory(String container, long bytes) {
+    long mebibytes = Math.max(LEAST_MEMORY, 2 * bytes) >> 20;
+    return owner(container, "memory=" + mebibytes + "m", "memory-swap=" + 2 * mebibytes + "m");
+  }
+
+  private static LimitOwner owner(String container, String... options) {
+    return new LimitOwner(LimitOwner.Kind.DOCKER, container, List.of(options), List.of());
+  }
+}
