@@ -61,6 +61,8 @@ args:
   {{- with $settings }}{{ include "etcd-probe.options" . | trim | nindent 2 }}{{ end }}
 env:
   # For `kubectl exec POD -- etcd-probe check`.
+  - {name: SIDECAR_NAMESPACE, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}
+  - {name: SIDECAR_POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
   {{- range $name, $value := $access }}
   - {name: ETCDCTL_{{ upper $name }}, value: {{ quote $value }}}
   {{- end }}

@@ -87,6 +87,8 @@ spec:
             - --listen=:9579
           env:
             # For `kubectl exec POD -- etcd-probe check`.
+            - {name: SIDECAR_NAMESPACE, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}
+            - {name: SIDECAR_POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
             - {name: ETCDCTL_CACERT, value: "/etc/kubernetes/pki/etcd/ca.crt"}
             - {name: ETCDCTL_CERT, value: "/etc/kubernetes/pki/etcd/healthcheck-client.crt"}
             - {name: ETCDCTL_ENDPOINTS, value: "https://127.0.0.1:2379"}

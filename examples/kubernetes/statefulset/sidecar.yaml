@@ -12,6 +12,8 @@ spec:
           args: [sidecar, --probe-dir=/var/lib/etcd-probe, "--listen=:9579"]
           env:
             - {name: ETCDCTL_ENDPOINTS, value: "http://127.0.0.1:2379"}
+            - {name: SIDECAR_NAMESPACE, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}
+            - {name: SIDECAR_POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
           ports:
             - {name: metrics, containerPort: 9579}
           # There is no readiness or liveness probe, because they could make etcd's pod unready.

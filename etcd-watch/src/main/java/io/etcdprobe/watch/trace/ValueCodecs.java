@@ -198,15 +198,21 @@ final class ValueCodecs {
       String program,
       String runbook,
       List<String> options,
-      Map<String, String> etcdctl) {
+      Map<String, String> etcdctl,
+      List<String> enter) {
 
     static StoredShell of(Shell shell) {
       return new StoredShell(
-          shell.user(), shell.program(), shell.runbook(), shell.options(), shell.etcdctl());
+          shell.user(),
+          shell.program(),
+          shell.runbook(),
+          shell.options(),
+          shell.etcdctl(),
+          shell.enter());
     }
 
     Shell restore() {
-      return new Shell(user, Shell.UNKNOWN.has(), program, runbook, options, etcdctl);
+      return new Shell(user, Shell.UNKNOWN.has(), program, runbook, options, etcdctl, enter);
     }
   }
 

@@ -35,7 +35,17 @@ final class UserShell {
             : variables.getOrDefault("ETCD_PROBE_COMMAND", launcher.toString()),
         runbook != null && Files.exists(runbook) ? runbook.toString() : Shell.RUNBOOK,
         List.of(),
-        Map.of());
+        Map.of(),
+        enter(variables));
+  }
+
+  /** The chart and the examples name the sidecar's pod, which has no shell of its own. */
+  private static List<String> enter(Map<String, String> variables) {
+    String namespace = variables.get("SIDECAR_NAMESPACE");
+    String pod = variables.get("SIDECAR_POD");
+    return namespace == null || pod == null
+        ? List.of()
+        : List.of("kubectl", "exec", "-it", "-n", namespace, pod, "-c", Shell.PROGRAM, "--");
   }
 
   /** Returns the directory of the unpacked archive, or null if the program runs without one. */

@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
  * @param options the connection options that the user gave, which the next command needs too
  * @param etcdctl the variables with which etcdctl connects as etcd-probe did, such as {@code
  *     ETCDCTL_CACERT}
+ * @param enter the words with which the user reaches the container that etcd-probe runs in, if any
  */
 public record Shell(
     User user,
@@ -27,7 +28,8 @@ public record Shell(
     String program,
     String runbook,
     List<String> options,
-    Map<String, String> etcdctl) {
+    Map<String, String> etcdctl,
+    List<String> enter) {
 
   /** Who ran etcd-probe. */
   public enum User {
@@ -63,16 +65,28 @@ public record Shell(
   public Shell {
     options = List.copyOf(options);
     etcdctl = Map.copyOf(etcdctl);
+    enter = List.copyOf(enter);
+  }
+
+  /** Creates a shell on the machine where etcd-probe runs. */
+  public Shell(
+      User user,
+      Predicate<String> has,
+      String program,
+      String runbook,
+      List<String> options,
+      Map<String, String> etcdctl) {
+    this(user, has, program, runbook, options, etcdctl, List.of());
   }
 
   /** Returns a copy that knows how etcd-probe connected. */
   public Shell connected(List<String> given, Map<String, String> variables) {
-    return new Shell(user, has, program, runbook, given, variables);
+    return new Shell(user, has, program, runbook, given, variables, enter);
   }
 
   /** Returns a copy with another test for installed programs. */
   public Shell withPrograms(Predicate<String> installed) {
-    return new Shell(user, installed, program, runbook, options, etcdctl);
+    return new Shell(user, installed, program, runbook, options, etcdctl, enter);
   }
 
   /** Returns whether the user reads the steps on the machine where etcd-probe ran. */
@@ -100,7 +114,12 @@ public record Shell(
         if (addOptions(rest) && user == User.ORDINARY) {
           sudo = false;
         }
-      } else if (here && !name.equals(program) && !name.startsWith("-") && !has.test(name)) {
+        rest.addAll(0, enter);
+      } else if (here
+          && !name.equals(program)
+          && !enter.contains(name)
+          && !name.startsWith("-")
+          && !has.test(name)) {
         return withoutCommand(linked);
       }
       if (sudo && user != User.ROOT && (!here || has.test(SUDO))) {

@@ -67,6 +67,23 @@ class InstallationTest {
   }
 
   @Test
+  void entersTheSidecarsPodOnce() {
+    Shell pod =
+        new Shell(
+            User.ROOT,
+            _ -> false,
+            "etcd-probe",
+            "",
+            List.of(),
+            Map.of(),
+            List.of("kubectl", "exec", "p", "--"));
+    Installation here = Installation.without(pod);
+
+    assertThat(Steps.flat(here.fit(here.fit(List.of(Step.run("Look", "sudo etcd-probe top"))))))
+        .isEqualTo("Look: `kubectl exec p -- etcd-probe top`");
+  }
+
+  @Test
   void neverAsksForTheCheckThatJustRanAsRoot() {
     Step[] steps = {
       Step.check("Look", "m1"), Step.check("Look", "m2"), Step.check("Look", EACH_MEMBER)
