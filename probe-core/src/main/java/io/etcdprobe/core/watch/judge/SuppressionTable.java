@@ -111,8 +111,10 @@ public final class SuppressionTable {
               .when(CAUSE_IS_WARNING)
               .lingering()
               .because("requests and entries wait for a member that is slow or down"),
-          row(WAITING, with(BACKLOG, NETWORK_LOSS))
-              .because("even one short stall delays some requests"),
+          row(WAITING, BACKLOG)
+              .when(NO_WARNING_IS_LOST)
+              .because("one short stall delays some entries, but not for seconds"),
+          row(WAITING, Set.of(NETWORK_LOSS)).because("even one short stall delays some requests"),
           row(WAITING, Set.of(SLOW_REQUESTS))
               .when(EFFECT_IS_INFERRED)
               .because("one short stall delays some requests, but not all"),

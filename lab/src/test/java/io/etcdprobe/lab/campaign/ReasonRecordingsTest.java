@@ -1,0 +1,65 @@
+package io.etcdprobe.lab.campaign;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.etcdprobe.cli.Main;
+import io.etcdprobe.testing.Generated;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Replays real runs of {@code check} for the reasons that the campaign does not cause. */
+class ReasonRecordingsTest {
+
+  private static final Path RECORDINGS = Path.of("waits/recordings");
+
+  @ParameterizedTest
+  @CsvSource({
+    "discards, warning, m1 disk-slow discards",
+    "page-fault, warning, m1 cpu-starved page-fault",
+    "database-read, critical, m1 unresponsive database-read",
+    "compaction, warning, m1 compaction",
+    "narrow-link, critical, m3 network-slow",
+    "narrow-link-follower, warning, m3 follower-lagging",
+    "snapshot, ok, m4 not-serving",
+    "distance, ok,",
+    "unit-cpu-quota, warning, default cpu-starved cpu-limit",
+    "unit-memory-max, critical,"
+  })
+  void findsTheReason(String name, String status, @Nullable String finding) throws IOException {
+    JsonNode result = new ObjectMapper().readTree(replay(name, "json"));
+
+    Generated.assertFile(RECORDINGS.resolve(name + ".out"), replay(name, "text"));
+    assertThat(result.path("status").asText()).isEqualTo(status);
+    if (finding != null) {
+      assertThat(result.at("/watch/findings").valueStream().map(ReasonRecordingsTest::claim))
+          .contains(finding);
+    }
+  }
+
+  private static String claim(JsonNode finding) {
+    return Stream.of("/member", "/cause", "/reason/kind")
+        .map(key -> finding.at(key).asText())
+        .collect(Collectors.joining(" "))
+        .strip();
+  }
+
+  private static String replay(String name, String format) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    PrintStream out = new PrintStream(bytes, true, UTF_8);
+    String[] words = {
+      "check", "--replay=" + RECORDINGS.resolve(name + ".trace.xz"), "--format=" + format
+    };
+    Main.run(words, out, out);
+    return bytes.toString(UTF_8);
+  }
+}
