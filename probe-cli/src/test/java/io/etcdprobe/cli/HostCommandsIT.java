@@ -261,8 +261,9 @@ class HostCommandsIT {
             "probe-cli")) {
       try (Stream<Path> files = Files.walk(Path.of("..", module, "src/main/java"))) {
         for (Path file : files.filter(Files::isRegularFile).toList()) {
-          // These need a kubelet. steps.md says which ones lab/e2e/pods runs.
-          if (file.endsWith("PodAdvice.java") || file.endsWith("KubectlCall.java")) {
+          // These need a kubelet, systemd or Docker. steps.md says what runs them.
+          if (Stream.of("PodAdvice", "KubectlCall", "SupervisionText", "Remedies")
+              .anyMatch(name -> file.endsWith(name + ".java"))) {
             continue;
           }
           INLINE

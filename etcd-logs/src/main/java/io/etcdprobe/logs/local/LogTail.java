@@ -251,7 +251,11 @@ public final class LogTail {
 
   private static String lastLine(Block block) {
     String text = new String(block.bytes, StandardCharsets.UTF_8).stripTrailing();
-    String line = text.substring(text.lastIndexOf('\n') + 1);
+    // systemd's report of an exit follows the error.
+    String line =
+        text.lines()
+            .reduce((earlier, later) -> later.contains(" systemd[1]: ") ? earlier : later)
+            .orElse("");
     Matcher message = MESSAGE.matcher(line);
     return OneLine.of(
         OneLine.cut(SecretNames.hideInText(message.find() ? message.group(1) : line), MAX_QUOTE));

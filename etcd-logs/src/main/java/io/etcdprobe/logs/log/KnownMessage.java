@@ -120,6 +120,7 @@ enum KnownMessage {
       "open wal error: ",
       "read wal error",
       "create wal error: ",
+      "create snapshot directory error",
       "recovering backend from snapshot error",
       "recovered store from snapshot error",
       "raft save state and entries error",

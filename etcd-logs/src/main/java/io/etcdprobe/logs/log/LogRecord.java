@@ -185,7 +185,7 @@ record LogRecord(
 
   /** Returns the line's message and its error field, shortened for quoting. */
   String quote() {
-    String error = field("error");
+    String error = field("error") + field("environment-variable");
     if (error.isEmpty()) {
       return plain(message);
     }

@@ -215,10 +215,13 @@ final class Check {
     if (past != null && present.status().compareTo(Status.WARNING) >= 0) {
       present = past.lookBack(present, "");
     }
+    LogSource log =
+        supervisedLog(target)
+            .filter(_ -> !installation(target).service().equals("etcd"))
+            .orElse(target.local().log());
     return request.monitors()
         ? present
-        : supervised(present, target, null)
-            .down(PastCheck.log(environment, target.local().log(), request.bundle()));
+        : supervised(present, target, null).down(PastCheck.log(environment, log, request.bundle()));
   }
 
   /**
@@ -294,13 +297,7 @@ final class Check {
 
   /** Returns the result for an installed etcd that fails before it has stored anything. */
   private Optional<CheckReport> neverStarted(Target target) throws InterruptedException {
-    Installation installation = installation(target);
-    LogSource installed =
-        switch (installation.kind()) {
-          case SYSTEMD -> new LogSource.Journal("-u " + installation.service());
-          case DOCKER -> new LogSource.Docker(installation.service());
-          default -> machine.installedLog();
-        };
+    LogSource installed = supervisedLog(target).orElse(machine.installedLog());
     MemberLog log =
         installed == null
             ? new MemberLog("", null, "not found", "")
@@ -369,6 +366,16 @@ final class Check {
               : target.installation(environment);
     }
     return withoutEngine;
+  }
+
+  /** Returns the log of the unit or container in which etcd ran last. */
+  private Optional<LogSource> supervisedLog(Target target) {
+    Installation installation = installation(target);
+    return switch (installation.kind()) {
+      case SYSTEMD -> Optional.of(new LogSource.Journal("-u " + installation.service()));
+      case DOCKER -> Optional.of(new LogSource.Docker(installation.service()));
+      default -> Optional.empty();
+    };
   }
 
   private SupervisionText supervised(

@@ -177,7 +177,7 @@ final class MachineCheck {
         now,
         Status.CRITICAL,
         "etcd does not start on this node",
-        "Found an installed etcd that is not running, but no data",
+        "Found an installed etcd that is not running. Its data, if any, is not in the usual place",
         List.of(),
         "This node is not a working member of any cluster.",
         List.of(),

@@ -70,7 +70,6 @@ public sealed interface Target {
    * node, ETCDCTL_ENDPOINTS is often set to that member for every shell.
    */
   default boolean endpointsChosen() {
-    SettingValue value = settings().get(ClusterOptions.ENDPOINTS);
     LocalEtcd local = local();
     boolean onlyTheNode = endpointFromShell() && local != null && local.ofNode();
     return settings().endpointsGiven() && !onlyTheNode;

@@ -115,7 +115,7 @@ class SharedNodeIT {
                 await etcdctl --endpoints 127.0.0.2:2379 member remove $id
                 mv /var/lib/etcd/member aside; own
                 await says 'a cluster of its own'
-                await says 'Stop etcd on m1'
+                await grep 'Stop etcd on m1' sidecar.log
             ask_sidecar
             """);
 

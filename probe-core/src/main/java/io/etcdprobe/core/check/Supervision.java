@@ -75,6 +75,10 @@ public record Supervision(@Nullable Unit unit, List<Hit> limits) {
     START_TIMEOUT,
     /** The unit has WatchdogSec, but etcd sends no keep-alive messages. */
     WATCHDOG,
+    /** It reached RuntimeMaxSec. */
+    RUNTIME_LIMIT,
+    /** It had not failed, but was started more often than StartLimitBurst allows. */
+    START_LIMIT,
     /** systemd knows this only with cgroup v2. */
     OUT_OF_MEMORY,
     /** It got SIGKILL. */

@@ -2,6 +2,7 @@ package io.etcdprobe.export.text.check;
 
 import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.check.CheckReport.Item;
+import io.etcdprobe.core.check.PastReport;
 import io.etcdprobe.core.check.Supervision;
 import io.etcdprobe.core.check.Supervision.Exit;
 import io.etcdprobe.core.check.Supervision.How;
@@ -12,6 +13,7 @@ import io.etcdprobe.core.common.installation.FlagFile;
 import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.installation.InstallationKind;
 import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stall.WaitDetail;
 import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.common.text.HostCommand;
@@ -29,8 +31,10 @@ import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.export.text.WaitText;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -55,14 +59,23 @@ public record SupervisionText(CheckReport present, Supervision node, Installatio
     boolean failed = exit != null && exit.how().failure() && exit.time().isAfter(from);
     if (unit != null && (failed || unit.state() == State.STARTING)) {
       report = report.withRows(List.of(row(unit, failed ? exit : null)));
-      report = failed ? report.withNext(Step.concat(moreMemory(unit), report.next())) : report;
     }
-    WatchReport watch = present.watch();
-    boolean measured =
-        watch != null && watch.findings().stream().anyMatch(each -> each.reason() != null);
-    return measured
-        ? report
-        : report.withRows(node.limits().stream().limit(2).map(SupervisionText::row).toList());
+    WatchReport watch = Objects.requireNonNull(present.watch());
+    // A problem of the present keeps its steps.
+    if (unit != null && failed && watch.status() == Status.OK) {
+      report = report.withNext(Step.concat(moreMemory(unit), report.next()));
+    }
+    return lacksReason(watch)
+        ? report.withRows(node.limits().stream().limit(2).map(SupervisionText::row).toList())
+        : report;
+  }
+
+  /** Returns whether there is or was trouble that a limit can cause, and no reason was measured. */
+  private boolean lacksReason(WatchReport watch) {
+    PastReport earlier = present.earlier();
+    return watch.findings().stream().allMatch(each -> each.reason() == null)
+        && (watch.findings().stream().anyMatch(each -> each.cause().affectsAllMembers())
+            || (earlier != null && earlier.status() == Status.WARNING));
   }
 
   /** Returns the result with the reason why the member is down. */
@@ -73,11 +86,11 @@ public record SupervisionText(CheckReport present, Supervision node, Installatio
       return fromLog(log, logged);
     }
     Exit exit = unit.exit();
-    // A member that was removed, or whose data is damaged, must not simply be started.
     boolean byItself =
         exit == null
-            ? unit.state() != State.DISABLED && unit.state() != State.MASKED
+            ? logged != null || (unit.state() != State.DISABLED && unit.state() != State.MASKED)
             : exit.how() == How.ERROR || (exit.how() == How.CLEANLY && logged == null);
+    // A member that was removed, or whose data is damaged, must not simply be started.
     if (byItself || (logged != null && logged.cause().needsRecovery())) {
       return fromLog(log, logged).withRows(List.of(row(unit, exit)));
     }
@@ -107,7 +120,9 @@ public record SupervisionText(CheckReport present, Supervision node, Installatio
   private Item row(Unit unit, @Nullable Exit exit) {
     return new Item(
         Topic.SERVICE,
-        present.status(),
+        unit.state() == State.RUNNING && present.status() == Status.CRITICAL
+            ? Status.WARNING
+            : present.status(),
         unit.name()
             + " "
             + state(unit)
@@ -122,7 +137,7 @@ public record SupervisionText(CheckReport present, Supervision node, Installatio
   private static Item row(Supervision.Hit hit) {
     String text =
         hit.kind() == WaitReason.CPU_LIMIT
-            ? "a CPU limit of %s paused etcd %d times".formatted(hit.limit().limit(), hit.count())
+            ? "a CPU limit of %s was reached %d times".formatted(hit.limit().limit(), hit.count())
             : "a memory limit of %s was reached, and etcd read %d pages again"
                 .formatted(hit.limit().limit(), hit.count());
     return new Item(
@@ -156,6 +171,8 @@ public record SupervisionText(CheckReport present, Supervision node, Installatio
       case CLEANLY -> "shut down without an error";
       case START_TIMEOUT -> "hit systemd's start timeout" + times;
       case WATCHDOG -> "was killed by systemd's watchdog" + times;
+      case RUNTIME_LIMIT -> "reached its RuntimeMaxSec" + times;
+      case START_LIMIT -> "was started too often";
       case OUT_OF_MEMORY -> "ran out of memory" + times + limit;
       case KILLED -> "was killed" + times + limit;
       case NOT_LAUNCHED ->
@@ -180,26 +197,35 @@ public record SupervisionText(CheckReport present, Supervision node, Installatio
               start("If it should run, start it", unit));
       case START_TIMEOUT ->
           List.of(
-              start(
-                  "etcd is ready only once it has a quorum, so start it on all members. On this"
-                      + " one",
-                  unit));
-      case OUT_OF_MEMORY, KILLED ->
-          Stream.of(
-                  List.of(
-                      Step.run(
-                          "See whether the kernel killed it for lack of memory",
-                          HostCommand.OOM_KILLS)),
-                  moreMemory(unit),
-                  unit.state() == State.RESTARTING
-                      ? List.<Step>of()
-                      : List.of(start("Start it again", unit)))
-              .skip(exit.how() == How.OUT_OF_MEMORY && unit.memory() != null ? 1 : 0)
-              .flatMap(List::stream)
-              .toList();
+              Step.of(
+                  "etcd reports that it is ready once it has read its data and has a quorum. Start"
+                      + " any members that are down, and check Type=notify and TimeoutStartSec in"
+                      + " the unit."),
+              start("Then start it", unit));
+      case START_LIMIT -> List.of(start("Stop what keeps restarting it. Then start it", unit));
+      case RUNTIME_LIMIT -> correct("Remove RuntimeMaxSec from the unit", unit);
+      case OUT_OF_MEMORY, KILLED -> afterKill(unit, exit);
       case WATCHDOG -> correct("etcd does not support WatchdogSec, so remove it", unit);
       case NOT_LAUNCHED, ERROR -> correct("Provide what the unit needs, or correct the unit", unit);
     };
+  }
+
+  private List<Step> afterKill(Unit unit, Exit exit) {
+    List<Step> steps = new ArrayList<>();
+    if (exit.how() == How.KILLED) {
+      steps.add(
+          Step.run("See whether the kernel killed it for lack of memory", HostCommand.OOM_KILLS));
+    } else if (unit.memory() == null) {
+      steps.add(
+          Step.run(
+              "It has no limit of its own, so see what holds the memory",
+              HostCommand.MEMORY_USERS));
+    }
+    steps.addAll(moreMemory(unit));
+    if (unit.state() != State.RESTARTING) {
+      steps.add(start("Start it again", unit));
+    }
+    return steps;
   }
 
   private static List<Step> correct(String text, Unit unit) {

@@ -8,8 +8,10 @@ import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.stall.LimitOwner;
 import io.etcdprobe.core.common.stall.WaitDetail;
 import io.etcdprobe.core.common.text.OneLine;
+import io.etcdprobe.fsync.host.facts.Cgroups;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -88,7 +90,7 @@ public final class Systemd {
 
   /**
    * Returns the name, without its suffix, of the unit that has run etcd or has tried to. If there
-   * are several, it returns none.
+   * are several, it prefers an enabled one, and then the one that started last.
    */
   public static Optional<String> etcdUnit() {
     String all =
@@ -97,18 +99,26 @@ public final class Systemd {
                     "systemctl",
                     "show",
                     "--all",
-                    "-pId,ExecStart,InactiveExitTimestampMonotonic",
+                    "-pId,ExecStart,UnitFileState,InactiveExitTimestampMonotonic",
                     "*.service"))
             .join();
-    List<String> units =
-        Stream.of(all.split("\n\n"))
-            .map(Systemd::properties)
-            .filter(unit -> unit.getOrDefault("ExecStart", "").matches("\\{ path=\\S*/etcd .*"))
-            .filter(unit -> !"0".equals(unit.get("InactiveExitTimestampMonotonic")))
-            .map(unit -> unit.getOrDefault("Id", "").replaceFirst("\\.service$", ""))
-            .filter(name -> name.matches("\\w[\\w@.-]*"))
-            .toList();
-    return units.stream().filter(_ -> units.size() == 1).findFirst();
+    return Stream.of(all.split("\n\n"))
+        .map(Systemd::properties)
+        .filter(unit -> unit.getOrDefault("ExecStart", "").matches("\\{ path=\\S*/etcd .*"))
+        .filter(unit -> started(unit) > 0)
+        .sorted(
+            Comparator.comparing(
+                    (Map<String, String> unit) -> "enabled".equals(unit.get("UnitFileState")))
+                .thenComparingLong(Systemd::started)
+                .reversed())
+        .map(unit -> unit.getOrDefault("Id", "").replaceFirst("\\.service$", ""))
+        .filter(name -> name.matches("\\w[\\w@.-]*"))
+        .findFirst();
+  }
+
+  /** Returns the monotonic time of a unit's last start, or a value below 1 if it has none. */
+  private static long started(Map<String, String> unit) {
+    return Cgroups.number(unit.getOrDefault("InactiveExitTimestampMonotonic", ""));
   }
 
   private static Map<String, String> properties(String shown) {
@@ -196,11 +206,14 @@ public final class Systemd {
         announced = How.START_TIMEOUT;
       } else if (message.contains("Watchdog timeout")) {
         announced = How.WATCHDOG;
+      } else if (message.contains("reached runtime time limit")) {
+        announced = How.RUNTIME_LIMIT;
       } else if (obstacle.isPresent() && announced == null && status.isEmpty()) {
         last = new Exit(How.NOT_LAUNCHED, obstacle.get().describe(files), 1, time);
       } else if (exited.find()) {
         status = exited.group(1);
-      } else if (end.find()) {
+      } else if (end.find() || (announced != null && message.startsWith("Stopped "))) {
+        // Old versions of systemd log no result after a clean stop.
         How how = announced == null ? how(end.group(1), status) : announced;
         last = how == null ? last : next(last, new Exit(how, status, 1, time));
         announced = null;
@@ -223,6 +236,9 @@ public final class Systemd {
   private static @Nullable How how(@Nullable String result, String status) {
     if (result == null) {
       return How.CLEANLY;
+    }
+    if (result.equals("start-limit-hit")) {
+      return How.START_LIMIT;
     }
     // systemd.exec(5) lists the statuses from 200 on.
     if (status.matches("2\\d\\d/(?!EXCEPTION)[A-Z_]+")) {

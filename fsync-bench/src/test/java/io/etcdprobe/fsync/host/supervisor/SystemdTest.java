@@ -72,6 +72,21 @@ class SystemdTest {
   }
 
   @Test
+  void aStopEndsEvenIfNoResultIsLogged() {
+    assertThat(exit("Stopping etcd...", "Stopped etcd.", KILLED, failed("signal")).how())
+        .isEqualTo(How.KILLED);
+  }
+
+  @Test
+  void namesTheLimitsOnStartsAndOnTheRuntime() {
+    assertThat(exit(failed("start-limit-hit")).how()).isEqualTo(How.START_LIMIT);
+    assertThat(
+            exit("etcd.service: Service reached runtime time limit. Stopping.", failed("timeout"))
+                .how())
+        .isEqualTo(How.RUNTIME_LIMIT);
+  }
+
+  @Test
   void aFailureThatIsNotUnderstoodHasNoReason() {
     assertThat(
             exit(

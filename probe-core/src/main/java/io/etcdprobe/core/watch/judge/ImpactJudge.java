@@ -82,9 +82,9 @@ final class ImpactJudge {
       return List.of();
     }
     String text =
-        "If the API servers list all members, their requests to %s wait until you stop it.";
-    return List.of(
-        Step.of(text.formatted(Step.name(member.name()))).as(Step.Action.STOP).on(member.name()));
+        "If the API servers list all members, their requests to %s wait until you stop it."
+            .formatted(Step.name(member.name()));
+    return List.of(Step.of(text).as(Step.Action.STOP).on(member.name()));
   }
 
   private Severity damage() {
