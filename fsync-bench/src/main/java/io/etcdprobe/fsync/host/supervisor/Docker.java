@@ -31,7 +31,8 @@ public final class Docker {
 
   /** Returns the name of the newest container in which etcd has exited. */
   public static Optional<String> exited() {
-    if (!Files.exists(Path.of("/run/docker.sock"))) {
+    // A request to its socket would start a daemon that someone has stopped.
+    if (!Files.exists(Path.of("/run/docker.pid"))) {
       return Optional.empty();
     }
     String all =
