@@ -3,22 +3,40 @@ package io.etcdprobe.fsync.host.supervisor;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
-/** Runs a program in the background, and gives up on it after a second. */
+/**
+ * Runs a program in the background, and gives up on it after a second. The program is then not run
+ * again for a minute, so that a supervisor that hangs costs a command only that second.
+ */
 final class Query {
 
   private static final int MAX_BYTES = 1 << 20;
+
+  private static final Set<String> HANGING = ConcurrentHashMap.newKeySet();
 
   private Query() {}
 
   /** Returns the future output, which is empty if the program is missing, fails or is late. */
   static CompletableFuture<String> start(List<String> command) {
+    String program = command.getFirst();
+    if (HANGING.contains(program)) {
+      return CompletableFuture.completedFuture("");
+    }
     CompletableFuture<String> output = new CompletableFuture<>();
     // Even the start of a program blocks if its disk hangs.
     Thread.ofPlatform().daemon().name("supervisor").start(() -> run(command, output));
-    return output.completeOnTimeout("", 1, TimeUnit.SECONDS);
+    return output
+        .orTimeout(1, TimeUnit.SECONDS)
+        .exceptionally(_ -> {
+          HANGING.add(program);
+          CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES)
+              .execute(() -> HANGING.remove(program));
+          return "";
+        });
   }
 
   private static void kill(Process process) {
@@ -34,7 +52,7 @@ final class Query {
     builder.environment().put("SYSTEMD_COLORS", "0");
     try {
       Process process = builder.start();
-      var _ = output.thenRun(() -> kill(process));
+      var _ = output.whenComplete((_, _) -> kill(process));
       byte[] bytes = process.getInputStream().readNBytes(MAX_BYTES);
       output.complete(process.waitFor() == 0 ? new String(bytes, StandardCharsets.UTF_8) : "");
     } catch (IOException | InterruptedException failed) {

@@ -105,6 +105,14 @@ class SystemdTest {
   }
 
   @Test
+  @Timeout(60)
+  void doesNotWaitAgainForAProgramThatHung() {
+    Query.start(List.of("env", "sleep", "600")).join();
+
+    assertThat(Query.start(List.of("env", "echo", "output"))).isCompletedWithValue("");
+  }
+
+  @Test
   void editsOnlyTheDropInsThatWouldSetTheLimitAgain() {
     UnitFiles files =
         UnitFiles.parse(
