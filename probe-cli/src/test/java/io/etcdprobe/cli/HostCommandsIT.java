@@ -261,8 +261,8 @@ class HostCommandsIT {
             "probe-cli")) {
       try (Stream<Path> files = Files.walk(Path.of("..", module, "src/main/java"))) {
         for (Path file : files.filter(Files::isRegularFile).toList()) {
-          // These need a kubelet, systemd or Docker. steps.md says what runs them.
-          if (Stream.of("PodAdvice", "KubectlCall", "SupervisionText", "Remedies")
+          // These need a kubelet. steps.md says what runs them.
+          if (Stream.of("PodAdvice", "KubectlCall")
               .anyMatch(name -> file.endsWith(name + ".java"))) {
             continue;
           }
@@ -273,7 +273,11 @@ class HostCommandsIT {
         }
       }
     }
-    assertThat(programs).containsOnly("etcd-probe");
+    // SupervisorIT runs the steps for systemd. steps.md says how the one for Docker was checked.
+    assertThat(programs)
+        .contains("etcd-probe")
+        .filteredOn(program -> !program.equals("etcd-probe"))
+        .containsExactlyInAnyOrder("journalctl", "systemctl", "systemctl", "docker");
   }
 
   @Test

@@ -109,6 +109,30 @@ class SupervisorIT extends ThreeNodes {
   }
 
   @Test
+  void givesTheDataBackToTheUserOfTheUnit() throws Exception {
+    start();
+    m1.run("systemctl stop etcd && chown -R root: /var/lib/etcd && ! systemctl start etcd");
+
+    assertThat(follow("")).contains("chown -R etcd: /var/lib/etcd");
+    assertLasts("ActiveState", "active");
+  }
+
+  @Test
+  void changesAPeerUrlThroughAnotherMember() throws Exception {
+    start();
+    m1.configure("ETCD_LISTEN_CLIENT_URLS=http://10.99.1.9:2379");
+    m1.run("! systemctl restart etcd");
+
+    String update =
+        m1.attempt(
+                "env -u ETCDCTL_ENDPOINTS etcd-probe check --format json | jq -r '.next[].command |"
+                    + " join(\" \")' | grep 'member update'")
+            .output();
+    assertThat(m1.run(update.strip().replace("=URL", "=http://10.99.1.3:2380")))
+        .contains("updated");
+  }
+
+  @Test
   void countsTheTimeoutsOfAStartWithoutAQuorum() throws Exception {
     start();
     for (Node node : nodes()) {

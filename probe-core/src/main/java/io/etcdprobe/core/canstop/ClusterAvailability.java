@@ -167,7 +167,7 @@ public record ClusterAvailability(
   }
 
   /** Returns a step that runs etcdctl against a member that serves requests. */
-  Step etcdctl(String text, String arguments) {
+  public Step etcdctl(String text, String arguments) {
     return members.stream()
         .filter(MemberAvailability::serves)
         .findFirst()

@@ -23,13 +23,15 @@ public record Supervision(@Nullable Unit unit, List<Hit> limits) {
    * @param memory its own limit on memory; null if it has none
    * @param files the files that can set etcd's flags, if it exited with an error. The first one
    *     wins
+   * @param user the account that it runs as; null if it names none
    */
   public record Unit(
       String name,
       State state,
       @Nullable Exit exit,
       @Nullable WaitDetail memory,
-      List<FlagFile> files) {
+      List<FlagFile> files,
+      @Nullable String user) {
 
     /** Returns whether it is not running because of a failure after the given time. */
     public boolean failedSince(Instant from) {

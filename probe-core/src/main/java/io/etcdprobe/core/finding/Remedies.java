@@ -82,15 +82,14 @@ public final class Remedies {
       }
       case POD ->
           Step.of(
-              "Raise the limit in the pod's resources. A static pod has them in its manifest on the"
-                  + " node, and any other pod in its chart or workload.");
+                  "Raise the limit in the pod's resources. A static pod has them in its manifest on"
+                      + " the node, and any other pod in its chart or workload.")
+              .as(Step.Action.LIFT_POD_LIMITS);
       case OTHER ->
           Step.of("Raise the limit in the settings of that container or unit, and start it again.");
       case SHARED ->
           owner.name().isEmpty()
-              ? Step.of(
-                  "Keep that limit, because it covers other processes too. Reduce their load, or"
-                      + " move etcd out of that cgroup.")
+              ? shared(limit)
               : Step.run(
                       "Keep that limit, because it protects the node. Stop or limit "
                           + Step.name(owner.name())
@@ -98,6 +97,16 @@ public final class Remedies {
                       HostCommand.MEMORY_USERS)
                   .on("%");
     };
+  }
+
+  private static Step shared(WaitDetail limit) {
+    String text =
+        "Keep that limit, because it covers other processes too. Reduce their load, or move etcd"
+            + " out of that cgroup.";
+    // The finding itself names the processes that write.
+    return limit.place().contains("/cpu.")
+        ? Step.run(text + " To see the busiest processes", HostCommand.CPU_USERS).on("%")
+        : Step.of(text);
   }
 
   private static Step setProperty(Step empty, LimitOwner unit) {

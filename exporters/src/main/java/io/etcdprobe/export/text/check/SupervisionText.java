@@ -1,5 +1,7 @@
 package io.etcdprobe.export.text.check;
 
+import io.etcdprobe.core.canstop.ClusterAvailability;
+import io.etcdprobe.core.canstop.MemberAvailability;
 import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.check.CheckReport.Item;
 import io.etcdprobe.core.check.PastReport;
@@ -303,6 +305,8 @@ public record SupervisionText(CheckReport present, Supervision node, Installatio
     List<Step> steps =
         reason.advice().stream()
             .map(step -> reason.member().equals(step.node()) ? step.on(null) : step)
+            .map(this::withUser)
+            .map(this::throughOtherMember)
             .toList();
     String error =
         reason.cause() == Cause.CONFIGURATION ? reason.evidence().getFirst().quote() : "";
@@ -331,6 +335,31 @@ public record SupervisionText(CheckReport present, Supervision node, Installatio
     return starts || reason.cause().needsRecovery()
         ? steps
         : Step.concat(steps, List.of(Step.start("When that is fixed, start etcd.", null)));
+  }
+
+  private Step withUser(Step step) {
+    String user = node.unit() == null ? null : node.unit().user();
+    // With a colon, chown takes the user's login group, which a number does not have.
+    return user == null || !user.matches("\\w[\\w.-]*")
+        ? step
+        : step.withCommand(
+            step.command().stream()
+                .map(word -> word.equals("USER:") ? user + (user.matches("\\d+") ? "" : ":") : word)
+                .toList());
+  }
+
+  /** Sends etcdctl to a member that serves requests, because this one is down. */
+  private Step throughOtherMember(Step step) {
+    ClusterAvailability cluster = present.watch() == null ? null : present.watch().availability();
+    if (cluster == null || step.action() != Step.Action.ETCDCTL) {
+      return step;
+    }
+    List<MemberAvailability> self = cluster.find(installation.member());
+    String id = self.size() == 1 ? self.getFirst().id() : null;
+    List<String> words = step.command();
+    String arguments = String.join(" ", words.subList(words.indexOf("etcdctl") + 1, words.size()));
+    return cluster.etcdctl(
+        step.text(), id == null ? arguments : arguments.replace("update ID", "update " + id));
   }
 
   private String noReason(MemberLog log) {

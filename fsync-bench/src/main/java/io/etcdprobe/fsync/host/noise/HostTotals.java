@@ -24,14 +24,19 @@ public final class HostTotals {
     CpuTimes times = new ProcFs(proc).cpu();
     return new HostReading(
         volume,
-        times == null || times.each().isEmpty()
-            ? Runtime.getRuntime().availableProcessors()
-            : times.each().size(),
+        cpuCount(times),
         times == null ? null : times.all().busy() * ProcFs.TICK_NANOS,
         times == null ? null : times.all().steal() * ProcFs.TICK_NANOS,
         new HostReading.Pressure(
             pressure(proc, "cpu"), pressure(proc, "io"), pressure(proc, "memory")),
         device == null ? null : device(sys, device));
+  }
+
+  /** Returns the machine's CPUs. The JVM counts fewer if this process has a CPU limit. */
+  public static int cpuCount(@Nullable CpuTimes times) {
+    return times == null || times.each().isEmpty()
+        ? Runtime.getRuntime().availableProcessors()
+        : times.each().size();
   }
 
   private static @Nullable Long pressure(Path proc, String resource) {

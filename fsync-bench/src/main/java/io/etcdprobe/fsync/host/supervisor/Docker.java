@@ -7,6 +7,8 @@ import io.etcdprobe.core.check.Supervision.Unit;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.stall.LimitOwner;
 import io.etcdprobe.core.common.stall.WaitDetail;
+import io.etcdprobe.fsync.host.facts.ProcFs;
+import io.etcdprobe.fsync.host.noise.HostTotals;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -14,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Asks Docker about etcd's container. Each method returns within a second. */
@@ -31,28 +34,19 @@ public final class Docker {
 
   /** Returns the name of the newest container in which etcd has exited. */
   public static Optional<String> exited() {
-    // A request to its socket would start a daemon that someone has stopped.
-    if (!Files.exists(Path.of("/run/docker.pid"))) {
-      return Optional.empty();
-    }
     String all =
-        Query.start(
-                List.of(
-                    "docker",
-                    "ps",
-                    "--no-trunc",
-                    "--filter=status=exited",
-                    "--filter=status=restarting",
-                    "--format={{.Names}} {{.Command}}"))
-            .join();
+        ask(
+            "ps",
+            "--no-trunc",
+            "--filter=status=exited",
+            "--filter=status=restarting",
+            "--format={{.Names}} {{.Command}}");
     return ETCD.matcher(all).results().map(each -> each.group(1)).findFirst();
   }
 
   /** Returns a container that was killed for lack of memory, which its log cannot show, or null. */
   public static @Nullable Unit unit(String container) {
-    return unit(
-        container,
-        Query.start(List.of("docker", "inspect", "--format=" + FORMAT, container)).join());
+    return unit(container, ask("inspect", "--format=" + FORMAT, container));
   }
 
   static @Nullable Unit unit(String container, String inspected) {
@@ -69,12 +63,20 @@ public final class Docker {
             ? null
             : new WaitDetail("", ValueText.bytes((double) bytes), "")
                 .with(moreMemory(container, bytes)),
-        List.of());
+        List.of(),
+        null);
+  }
+
+  private static String ask(String... arguments) {
+    // A request to its socket would start a daemon that someone has stopped.
+    return Files.exists(Path.of("/run/docker.pid"))
+        ? Query.start(Stream.concat(Stream.of("docker"), Stream.of(arguments)).toList()).join()
+        : "";
   }
 
   /** Docker can raise a limit, but it ignores a request to remove one. */
   static LimitOwner moreCpu(String container) {
-    return owner(container, "cpus=" + Runtime.getRuntime().availableProcessors());
+    return owner(container, "cpus=" + HostTotals.cpuCount(ProcFs.SYSTEM.cpu()));
   }
 
   static LimitOwner moreMemory(String container, long bytes) {

@@ -45,7 +45,7 @@ public final class Kubelet {
     CompletableFuture<String> records = Query.start(List.of("sh", "-c", RECORDS));
     Unit kubelet = running ? null : Systemd.unit("kubelet.service");
     return kubelet != null && kubelet.state() != State.RUNNING
-        ? new Unit(kubelet.name(), kubelet.state(), null, null, List.of())
+        ? new Unit(kubelet.name(), kubelet.state(), null, null, List.of(), null)
         : container(records.join(), running);
   }
 
@@ -64,7 +64,8 @@ public final class Kubelet {
             ? null
             : new WaitDetail("", ValueText.bytes(bytes), "")
                 .with(LimitOwner.of(LimitOwner.Kind.POD, "")),
-        List.of());
+        List.of(),
+        null);
   }
 
   private static long number(Pattern field, String record) {

@@ -167,7 +167,9 @@ public final class Systemd {
         state(properties),
         exit,
         memory,
-        exit != null && exit.how() == How.ERROR ? files.withFlags(variables) : List.of());
+        exit != null && exit.how() == How.ERROR ? files.withFlags(variables) : List.of(),
+        // A dynamic user exists only while the unit runs.
+        "yes".equals(properties.get("DynamicUser")) ? null : properties.get("User"));
   }
 
   private static State state(Map<String, String> properties) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -112,6 +113,18 @@ public record FlagFile(String path, Syntax syntax, String text, Set<String> else
     scripts.forEach(script -> command.addAll(List.of("-e", script)));
     command.add(path);
     return Optional.of(command);
+  }
+
+  /** Returns the command that removes the limits from a manifest, if it has one container. */
+  Optional<List<String>> removeLimits() {
+    Matcher limits = Pattern.compile("(?m)^( +)limits:").matcher(text);
+    if (count("^ +resources:") != 1 || !limits.find()) {
+      return Optional.empty();
+    }
+    int indent = limits.group(1).length();
+    String script =
+        "/^ +limits:/,/^ {0,%d}[^ #]/{/^ +limits:|^ {%d}/d}".formatted(indent, indent + 1);
+    return Optional.of(List.of("sudo", "sed", "-i", "-E", script, path));
   }
 
   /** Returns whether the scripts match each line that has a setting, and one that is removed. */

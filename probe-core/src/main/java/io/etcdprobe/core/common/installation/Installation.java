@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -217,6 +218,7 @@ public record Installation(
           traits.contains(Trait.AUTO_COMPACTS)
               ? List.of(Step.of("If the history grows back, lower --auto-compaction-retention."))
               : new FlagChange(this, step).steps();
+      case LIFT_POD_LIMITS -> List.of(liftPodLimits(step));
       case START -> List.of(start(step));
       case STOP -> List.of(stop(step));
       case RENEW_CERTIFICATES -> renew(step);
@@ -278,6 +280,17 @@ public record Installation(
       return inPod(step, "kubectl logs --tail 50 --namespace NAMESPACE MEMBER");
     }
     return isHere(step) && !log.isEmpty() ? step.withCommand(log).as(null) : step;
+  }
+
+  private Step liftPodLimits(Step step) {
+    return Optional.ofNullable(kind == InstallationKind.KUBEADM && isHere(step) ? flags : null)
+        .flatMap(FlagFile::removeLimits)
+        .map(edit ->
+            new Step(
+                    "Remove the pod's limits, also from any kubeadm patch. This restarts etcd",
+                    edit)
+                .on(member))
+        .orElse(step);
   }
 
   private Step stop(Step step) {

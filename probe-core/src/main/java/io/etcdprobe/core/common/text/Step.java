@@ -41,6 +41,8 @@ public record Step(
     CHANGE_FLAGS,
     /** Works like {@link #CHANGE_FLAGS}, unless the member already has auto-compaction. */
     AUTO_COMPACT,
+    /** Removes the resource limits of a member's pod. */
+    LIFT_POD_LIMITS,
     /** Starts a member that is down. */
     START,
     /** Stops a member. */

@@ -2,10 +2,14 @@ package io.etcdprobe.core.common.installation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FlagFileTest {
 
@@ -29,5 +33,26 @@ class FlagFileTest {
 
     assertThat(file.withoutValues().text()).doesNotContain("hidden");
     assertThat(file.withoutValues().edit(change)).isEqualTo(file.edit(change));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "    limits: {memory: 20Mi}\n",
+        "    limits:\n      cpu: 200m\n      memory: 20Mi\n"
+      })
+  void removesOnlyTheLimitsEvenIfRunTwice(String limits, @TempDir Path directory) throws Exception {
+    String manifest = "  resources:\n%s    requests:\n      cpu: 100m\n  name: etcd\n";
+    Path path = Files.writeString(directory.resolve("etcd.yaml"), manifest.formatted(limits));
+    List<String> command =
+        new FlagFile(path.toString(), FlagFile.Syntax.MANIFEST, Files.readString(path), Set.of())
+            .withoutValues()
+            .removeLimits()
+            .orElseThrow();
+
+    for (int run = 0; run < 2; run++) {
+      assertThat(new ProcessBuilder(command.subList(1, command.size())).start().waitFor()).isZero();
+      assertThat(path).hasContent(manifest.formatted(""));
+    }
   }
 }
