@@ -165,6 +165,7 @@ final class Connection implements AutoCloseable {
               header(head, HttpHeaders.LOCATION),
               header(head, HttpHeaders.DATE),
               DefaultConnectionReuseStrategy.INSTANCE.keepAlive(null, head, null),
+              "gzip".equalsIgnoreCase(header(head, HttpHeaders.CONTENT_ENCODING)),
               body(head, framed));
       return response;
     } catch (HttpException | IllegalArgumentException invalid) {

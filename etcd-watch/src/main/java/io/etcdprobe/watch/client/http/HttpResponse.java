@@ -1,6 +1,9 @@
 package io.etcdprobe.watch.client.http;
 
+import java.io.IOException;
+import java.io.InputStream;
 import java.util.OptionalLong;
+import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param location the redirect target, or null
  * @param date the Date header, which comes from the member's clock, or null
  * @param keptAlive whether the connection stays open for the next request
+ * @param gzipped whether the body is compressed
  * @param body the response body
  */
 record HttpResponse(
@@ -17,6 +21,7 @@ record HttpResponse(
     @Nullable String location,
     @Nullable String date,
     boolean keptAlive,
+    boolean gzipped,
     ResponseBody body) {
 
   /**
@@ -25,5 +30,10 @@ record HttpResponse(
    */
   OptionalLong serverSeconds() {
     return date == null ? OptionalLong.empty() : HttpDate.seconds(date);
+  }
+
+  /** Returns the decoded body. The caller closes it, and limits how much it reads. */
+  InputStream content() throws IOException {
+    return gzipped ? new GZIPInputStream(body, 4 << 10) : body;
   }
 }

@@ -18,6 +18,7 @@ import io.etcdprobe.watch.client.parse.MetricsParser;
 import io.etcdprobe.watch.client.parse.MetricsReadings;
 import io.etcdprobe.watch.client.parse.SourceException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
 import java.net.URI;
@@ -130,7 +131,9 @@ public final class MemberHttp implements AutoCloseable {
         "/metrics",
         answer -> {
           requireOk(answer);
-          return MetricsReadings.of(parser.parse(answer.body()), answer.serverSeconds());
+          try (InputStream page = answer.content()) {
+            return MetricsReadings.of(parser.parse(page), answer.serverSeconds());
+          }
         });
   }
 
@@ -140,8 +143,10 @@ public final class MemberHttp implements AutoCloseable {
         "/metrics",
         answer -> {
           requireOk(answer);
-          String page =
-              new String(answer.body().readNBytes(MAX_PAGE_BYTES), StandardCharsets.UTF_8);
+          String page;
+          try (InputStream content = answer.content()) {
+            page = new String(content.readNBytes(MAX_PAGE_BYTES), StandardCharsets.UTF_8);
+          }
           Instant time =
               Instant.ofEpochSecond(answer.serverSeconds().orElse(Instant.now().getEpochSecond()));
           return "HTTP/1.1 200 OK\nDate: "
@@ -409,6 +414,8 @@ public final class MemberHttp implements AutoCloseable {
         + " HTTP/1.1\r\nHost: "
         + endpoint.authority()
         + "\r\nUser-Agent: etcd-probe\r\n"
+        // Decrypting the whole page costs this process far more than compressing it costs etcd.
+        + (endpoint.secure() && path.equals("/metrics") ? "Accept-Encoding: gzip\r\n" : "")
         + headers
         + "\r\n";
   }

@@ -15,6 +15,7 @@ import io.etcdprobe.watch.client.access.NameService;
 import io.etcdprobe.watch.client.parse.Golden;
 import io.etcdprobe.watch.client.parse.MetricsParser;
 import io.etcdprobe.watch.client.parse.SourceException;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -30,6 +31,7 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -103,6 +105,31 @@ class MemberHttpTest {
       for (int i = 0; i < 50; i++) {
         assertThat(fault(member)).isNotNull();
       }
+      assertThat(server.accepted()).isEqualTo(1);
+    }
+  }
+
+  @Test
+  void reusesConnectionAfterACompressedPage() throws Exception {
+    ByteArrayOutputStream body = new ByteArrayOutputStream();
+    try (GZIPOutputStream gzip = new GZIPOutputStream(body)) {
+      gzip.write(PAGE.getBytes(StandardCharsets.UTF_8));
+    }
+    try (RawServer server =
+        new RawServer(connection -> {
+          while (RawServer.request(connection)) {
+            RawServer.send(
+                connection,
+                "HTTP/1.1 200 OK\r\nContent-Encoding: gzip\r\nContent-Length: "
+                    + body.size()
+                    + "\r\n\r\n");
+            body.writeTo(connection.getOutputStream());
+          }
+        })) {
+      MemberHttp member = member(server, LONG);
+
+      assertThat(member.metrics(PARSER).value("etcd_server_has_leader")).isEqualTo(1);
+      assertThat(member.metricsPage()).endsWith(PAGE);
       assertThat(server.accepted()).isEqualTo(1);
     }
   }
