@@ -340,13 +340,13 @@
                   <description>etcd confirms no write before its log is on the disk. Where that takes too long, members
     hold elections and the API server stalls. This tool measures a disk the way etcd writes to it, and the network
     between future members. Beside a running cluster it names the member that endangers it, and why. It has its own
-    Java runtime.</description>
+    Java runtime. The installation adds a startup cache of 70 MB.</description>
                   <license>Apache-2.0 AND GPL-2.0-only WITH Classpath-exception-2.0</license>
                   <evalHostname>false</evalHostname>
                   <skipSigning>true</skipSigning>
                   <requires>
                     <require>libc.so.6(GLIBC_${package.glibc})(64bit)</require>
-                    <!-- For the launcher, and for make-caches after the installation. -->
+                    <!-- For the launcher, and for make-cache after the installation. -->
                     <require>coreutils</require>
                     <require>grep</require>
                     <require>sed</require>
@@ -393,7 +393,7 @@
                         </rule>
                         <rule>
                           <when>
-                            <suffix>/lib/make-caches</suffix>
+                            <suffix>/lib/make-cache</suffix>
                           </when>
                           <mode>0755</mode>
                         </rule>

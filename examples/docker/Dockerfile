@@ -18,14 +18,14 @@ RUN mkdir -p /opt/etcd-probe && \
 # The launcher needs a shell, so for `kubectl exec POD -- etcd-probe`, the jar itself becomes the command. Java ignores
 # a line in front of a jar. Older kernels read only 127 characters of that line.
 RUN cd /opt/etcd-probe && \
-  { cat lib/common.args lib/command.args && echo "-XX:AOTCache=$PWD/lib/command.aot -jar"; } >lib/exec.args && \
+  { cat lib/common.args lib/command.args && echo "-XX:AOTCache=$PWD/lib/classes.aot -jar"; } >lib/exec.args && \
   { echo "#!$PWD/bin/env -S -uJAVA_TOOL_OPTIONS -uJDK_JAVA_OPTIONS -u_JAVA_OPTIONS java @$PWD/lib/exec.args" && \
     cat lib/etcd-probe.jar; } >lib/new.jar && \
   chmod 755 lib/new.jar && mv lib/new.jar lib/etcd-probe.jar && mkdir /opt/commands && \
   ln -s "$PWD/runtime/bin/java" /opt/commands && ln -s "$PWD/lib/etcd-probe.jar" /opt/commands/etcd-probe
 # Other images copy this directory and use the launcher, which checks the sizes of these files.
 RUN cd /opt/etcd-probe && . lib/files && printf "names='%s'\nsizes='%s'\n" "$names" "$(stat -L -c %s $names)" >lib/files
-RUN TMPDIR=/tmp /opt/etcd-probe/lib/make-caches || echo "the images start without their caches, which takes longer"
+RUN TMPDIR=/tmp /opt/etcd-probe/lib/make-cache || echo "the images start without their cache, which takes longer"
 # Java variables that a pod or node sets for other programs must not affect this JVM. The launcher normally unsets them,
 # but it needs a shell. In these images, env does.
 RUN cp /usr/bin/env /opt/etcd-probe/bin/env
@@ -57,7 +57,7 @@ STOPSIGNAL SIGTERM
 FROM runtime AS tool
 ENTRYPOINT ["/opt/etcd-probe/bin/env", "-u", "JAVA_TOOL_OPTIONS", "-u", "JDK_JAVA_OPTIONS", "-u", "_JAVA_OPTIONS", \
   "/opt/etcd-probe/runtime/bin/java", "@/opt/etcd-probe/lib/common.args", "@/opt/etcd-probe/lib/command.args", \
-  "-XX:AOTCache=/opt/etcd-probe/lib/command.aot", "-jar", "/opt/etcd-probe/lib/etcd-probe.jar"]
+  "-XX:AOTCache=/opt/etcd-probe/lib/classes.aot", "-jar", "/opt/etcd-probe/lib/etcd-probe.jar"]
 CMD ["--help"]
 
 # There is no HEALTHCHECK, because the image has no HTTP client. Check /-/healthy from outside the container.
@@ -66,5 +66,5 @@ ENV MALLOC_ARENA_MAX=1
 EXPOSE 9579
 ENTRYPOINT ["/opt/etcd-probe/bin/env", "-u", "JAVA_TOOL_OPTIONS", "-u", "JDK_JAVA_OPTIONS", "-u", "_JAVA_OPTIONS", \
   "/opt/etcd-probe/runtime/bin/java", "@/opt/etcd-probe/lib/common.args", "@/opt/etcd-probe/lib/sidecar.args", \
-  "-XX:AOTCache=/opt/etcd-probe/lib/sidecar.aot", "-jar", "/opt/etcd-probe/lib/etcd-probe.jar"]
+  "-XX:AOTCache=/opt/etcd-probe/lib/classes.aot", "-jar", "/opt/etcd-probe/lib/etcd-probe.jar"]
 CMD ["sidecar"]

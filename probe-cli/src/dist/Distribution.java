@@ -18,8 +18,8 @@ import java.util.stream.Stream;
  * The runtime comes from the JDK that runs the build, or from a second JDK when building for
  * another architecture.
  *
- * <p>The archive omits the AOT caches, because they are larger than everything else and each
- * machine can create them. The unpacked copy in the build directory includes them.
+ * <p>The archive omits the AOT cache, because it is large and each machine can create it. The
+ * unpacked copy in the build directory includes it.
  */
 final class Distribution {
 
@@ -115,16 +115,16 @@ final class Distribution {
     }
     describe();
     listFiles();
-    emptyCaches();
-    // Sets the file times before the AOT caches are created. A cache is valid only while the jars
+    emptyCache();
+    // Sets the file times before the AOT cache is created. A cache is valid only while the jars
     // keep their modification times.
     setTimes();
     pack();
     if (foreign) {
       replace(target.resolve("dist").resolve(home.getFileName()));
     } else {
-      programs.run(target, home.resolve("lib/make-caches").toString());
-      checkCaches(publish());
+      programs.run(target, home.resolve("lib/make-cache").toString());
+      checkCache(publish());
     }
   }
 
@@ -202,7 +202,7 @@ final class Distribution {
    * Checks that the JVM can use each AOT cache with the flags that the launcher script passes. By
    * default, the JVM silently ignores a cache that does not match its flags.
    */
-  private void checkCaches(Path published) throws IOException, InterruptedException {
+  private void checkCache(Path published) throws IOException, InterruptedException {
     Path launcher = published.resolve("bin/etcd-probe");
     String text = Files.readString(launcher);
     String strict = text.replace(START, START + " -XX:AOTMode=on");
@@ -237,16 +237,14 @@ final class Distribution {
   }
 
   /**
-   * Adds empty AOT cache files to the archive. When a user unpacks it over an older installation,
-   * these files overwrite the old caches.
+   * Adds an empty AOT cache to the archive. When a user unpacks it over an older installation, it
+   * overwrites the old cache.
    *
    * <p>Otherwise the JVM could use an old cache. The JVM checks only the sizes and modification
    * times of the jars, and two builds of one version can have the same values.
    */
-  private void emptyCaches() throws IOException {
-    for (String cache : List.of("lib/command.aot", "lib/sidecar.aot")) {
-      Files.createFile(home.resolve(cache));
-    }
+  private void emptyCache() throws IOException {
+    Files.createFile(home.resolve("lib/classes.aot"));
   }
 
   private void pack() throws IOException, InterruptedException {

@@ -21,11 +21,8 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * Fills the JVM's ahead-of-time (AOT) caches that ship with etcd-probe. Only the build runs this
- * class.
- *
- * <p>It runs every command once, so that the caches contain all classes that the commands load and
- * link at startup. Each cache is filled by its own process.
+ * Fills the JVM's ahead-of-time (AOT) cache. Only {@code lib/make-cache} runs this class. It runs
+ * the usual commands once, so that the cache contains the classes that they load.
  */
 public final class Training {
 
@@ -34,25 +31,19 @@ public final class Training {
   /**
    * Runs typical commands, so that the JVM can store their classes in an ahead-of-time cache.
    *
-   * @param arguments the name of the cache ({@code command} or {@code sidecar}), followed by a
-   *     working directory. The build cleans up that directory afterward
+   * @param arguments a working directory, which the caller cleans up
    */
   public static void main(String[] arguments) throws Exception {
-    Path work = Path.of(arguments[1]);
+    Path work = Path.of(arguments[0]);
     run("--version");
     run("--help");
     int status;
     try (TrainingCluster cluster = new TrainingCluster(work)) {
       // Nothing listens at this address, which loads the code that handles errors.
-      status = run("check", "--duration=1s", "--timeout=200ms", "--endpoints=127.0.0.1:1");
-      switch (arguments[0]) {
-        case "command" -> {
-          diagnose(cluster, work);
-          status = disk(work);
-        }
-        case "sidecar" -> sidecar(cluster, work);
-        default -> throw new IllegalArgumentException(arguments[0]);
-      }
+      run("check", "--duration=1s", "--timeout=200ms", "--endpoints=127.0.0.1:1");
+      diagnose(cluster, work);
+      sidecar(cluster, work);
+      status = disk(work);
     }
     System.exit(status);
   }
@@ -68,13 +59,7 @@ public final class Training {
       }
     }
     disk.add(work.toString());
-    int status = run(disk.toArray(String[]::new));
-    String first = work.resolve("output").toString();
-    String second = work.resolve("second").toString();
-    run("disk", "--count=300", "--rate=max", "--warmup=0s", "--output=" + second, work.toString());
-    run("compare", first, second);
-    run("compare", "--format=json", first, second);
-    return status;
+    return run(disk.toArray(String[]::new));
   }
 
   private static void diagnose(TrainingCluster cluster, Path work) throws IOException {
@@ -85,7 +70,8 @@ public final class Training {
             "--cacert=" + cluster.credentials(),
             "--cert=" + cluster.credentials(),
             "--key=" + cluster.credentials());
-    for (String command : List.of("check --duration=4s", "can-stop m2", "top --duration=1s")) {
+    for (String command :
+        List.of("check --duration=4s", "can-stop m2 --duration=0s", "top --duration=1s")) {
       run(Stream.concat(Stream.of(command.split(" ", -1)), access.stream()).toArray(String[]::new));
     }
     explain(work);
@@ -118,6 +104,8 @@ public final class Training {
               .start(() -> {
                 LockSupport.parkNanos(3_000_000_000L);
                 scrape(sidecar.listening());
+                run("check", "--sidecar=http://" + sidecar.listening());
+                run("check", "--endpoints=127.0.0.1:1", "--history=" + work.resolve("history"));
                 sidecar.requestStop();
               });
       sidecar.run();

@@ -41,8 +41,8 @@ import javax.net.ssl.TrustManagerFactory;
 
 /**
  * Imitates three healthy members with TLS on the loopback interface, so that the JVM's startup
- * caches get the code that handles responses. The caches are made during installation, where no
- * etcd may be contacted. Nothing else uses this class.
+ * cache gets the code that handles responses. The cache is made during installation, where no etcd
+ * may be contacted. Nothing else uses this class.
  */
 public final class TrainingCluster implements AutoCloseable {
 

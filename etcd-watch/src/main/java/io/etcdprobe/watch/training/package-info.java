@@ -1,4 +1,4 @@
-/** Imitates a cluster while the JVM's startup caches are made. */
+/** Imitates a cluster while the JVM's startup cache is made. */
 @NullMarked
 package io.etcdprobe.watch.training;
 

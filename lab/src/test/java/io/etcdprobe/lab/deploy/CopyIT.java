@@ -32,8 +32,8 @@ class CopyIT {
     assertThat(output(careless, directory))
         .contains(
             "ended with 0",
-            COMPLAINT + careless.resolve("lib/sidecar.aot"),
-            "To rebuild it, run: " + careless.resolve("lib/make-caches"));
+            COMPLAINT + careless.resolve("lib/classes.aot"),
+            "To rebuild it, run: " + careless.resolve("lib/make-cache"));
   }
 
   @Test
@@ -46,7 +46,7 @@ class CopyIT {
             "-euc",
             """
             mkdir -p "$2/lib"
-            echo "from an older build" | tee "$2/lib/command.aot" >"$2/lib/sidecar.aot"
+            echo "from an older build" >"$2/lib/classes.aot"
             tar -xzf "$1" -C "${2%/*}"
             cat "$2"/lib/*.aot
             "$2/bin/etcd-probe" --version

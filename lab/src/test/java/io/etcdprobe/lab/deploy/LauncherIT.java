@@ -82,7 +82,7 @@ class LauncherIT {
   @Test
   void startsCanStopWithTheCacheOfTheCommands() throws Exception {
     assertThat(run(Map.of(), "sh", "-x", launcher(), "can-stop", "--help").err)
-        .contains("lib/command.aot");
+        .contains("lib/classes.aot");
   }
 
   @Test

@@ -73,7 +73,7 @@ class PackagesIT {
             dpkg-deb -R "$package" /tmp/old/files
             sed -i 's/^Version: .*/Version: 0.0.9/' /tmp/old/files/DEBIAN/control
             # The old version's caches are of no use here.
-            printf '#!/bin/sh\n' >/tmp/old/files/usr/lib/etcd-probe/lib/make-caches
+            printf '#!/bin/sh\n' >/tmp/old/files/usr/lib/etcd-probe/lib/make-cache
             echo "from the old version" >/tmp/old/files/usr/lib/etcd-probe/lib/old.jar
             dpkg-deb -Znone --build /tmp/old/files /tmp/old/old.deb >/dev/null
             dpkg -i /tmp/old/old.deb
@@ -86,7 +86,7 @@ class PackagesIT {
             dpkg -V etcd-probe | sed 's/^/changed: /'
             use
             # What an installation leaves that was ended by force.
-            touch /usr/lib/etcd-probe/lib/command.aot.config
+            touch /usr/lib/etcd-probe/lib/classes.aot.config
             id etcd || useradd --system etcd
             install -d -o etcd /var/lib/etcd-probe /var/lib/etcd-probe/history
             dpkg -r etcd-probe

@@ -50,6 +50,6 @@ final class StartCache {
         .map(cache ->
             ("using about 18 MB more memory because the startup cache %s is missing or outdated. To"
                     + " rebuild it, run: %s")
-                .formatted(cache, Path.of(cache).resolveSibling("make-caches")));
+                .formatted(cache, Path.of(cache).resolveSibling("make-cache")));
   }
 }

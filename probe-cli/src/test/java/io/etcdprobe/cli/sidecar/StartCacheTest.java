@@ -30,7 +30,7 @@ class StartCacheTest {
                 List.of(CODE, "7fff00000000-7fff00001000 r--p 00000000 fe:00 9 /x/lib/c.aot")))
         .hasValueSatisfying(line ->
             assertThat(line)
-                .contains("/opt/a b/lib/c.aot", "run: /opt/a b/lib/make-caches")
+                .contains("/opt/a b/lib/c.aot", "run: /opt/a b/lib/make-cache")
                 .doesNotContain("\n"));
   }
 
