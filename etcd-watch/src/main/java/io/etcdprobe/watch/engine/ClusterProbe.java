@@ -37,6 +37,7 @@ import io.etcdprobe.watch.live.loop.MemberSources;
 import io.etcdprobe.watch.live.loop.ProtectOptions;
 import io.etcdprobe.watch.live.loop.Watch;
 import io.etcdprobe.watch.live.loop.WatchOptions;
+import io.etcdprobe.watch.live.polling.QuietPeriod;
 import io.etcdprobe.watch.timer.SleepClock;
 import io.etcdprobe.watch.trace.Input;
 import io.etcdprobe.watch.trace.Inputs;
@@ -78,6 +79,7 @@ public final class ClusterProbe implements AutoCloseable {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
   private static final Duration EXPEDITED_INTERVAL = Duration.ofMillis(150);
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
+  private static final long EXPEDITED_CHECK_NANOS = Duration.ofMillis(50).toNanos();
   private static final long STOP_CHECK_NANOS = Duration.ofMillis(100).toNanos();
 
   /** How long a cluster is watched for a verdict if anything looks unusual. */
@@ -347,17 +349,23 @@ public final class ClusterProbe implements AutoCloseable {
   }
 
   /**
-   * Returns the next report, an {@linkplain #interval interval} after the previous one or as soon
-   * as {@code stop} is true.
+   * Returns the next report, a second after the previous one. It returns sooner if {@code stop} is
+   * true, or if that brings the first verdict closer.
    */
   public WatchReport next(BooleanSupplier stop) throws InterruptedException {
     SleepClock clock = setup.clock;
     inputs.unlessReplayed(() -> {
       while (due - clock.nanoTime() > 0 && !stop.getAsBoolean()) {
-        clock.sleep(Math.min(due - clock.nanoTime(), STOP_CHECK_NANOS));
+        clock.sleep(
+            Math.min(
+                due - clock.nanoTime(),
+                watch.expediting() ? EXPEDITED_CHECK_NANOS : STOP_CHECK_NANOS));
+        if (watch.expediting() && watch.worthJudging()) {
+          break;
+        }
       }
     });
-    due = clock.nanoTime() + interval().toNanos();
+    due = clock.nanoTime() + INTERVAL.toNanos();
     return evaluate();
   }
 
@@ -501,6 +509,21 @@ public final class ClusterProbe implements AutoCloseable {
   /** Returns whether the latest report is the first verdict or a later one. */
   public boolean conclusive() {
     return settled() || watch.age().compareTo(undecided() ? LONGEST : USUAL) >= 0;
+  }
+
+  /**
+   * Returns whether the latest report can stand for a command's own measurement: it is OK, it is
+   * based on all that the command would see, and nothing in the last 30s calls for a closer look.
+   */
+  public boolean vouches() {
+    return latest.status() == Status.OK
+        && latest.doubts().isEmpty()
+        && latest.unconfirmed().isEmpty()
+        && setup.options.discover()
+        && watch.age().compareTo(USUAL) >= 0
+        && watch.seesNode()
+        && watch.unsuspicious()
+        && watch.steady(Duration.ofNanos(QuietPeriod.AFTER_NANOS));
   }
 
   /** Returns whether all responses were normal, and are enough for every rule. */

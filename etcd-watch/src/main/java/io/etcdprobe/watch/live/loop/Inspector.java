@@ -96,8 +96,13 @@ final class Inspector implements AutoCloseable {
       }
     }
     if (onDemand) {
-      hold.refresh(HOLD_NANOS, HOLD_NANOS, sources.values().iterator().next()::hold);
+      readHold(sources, HOLD_NANOS);
     }
+  }
+
+  /** Starts to read the hold through any member, unless the last read is younger than this. */
+  void readHold(Map<String, MemberSource> sources, long nanos) {
+    sources.values().stream().findFirst().ifPresent(any -> hold.refresh(nanos, nanos, any::hold));
   }
 
   @Override

@@ -11,7 +11,10 @@ import io.etcdprobe.watch.live.polling.SchedulingDelay;
 import io.etcdprobe.watch.live.polling.SourceInterval;
 import io.etcdprobe.watch.timer.SleepClock;
 import java.net.URI;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,6 +48,17 @@ final class MemberSampler implements AutoCloseable {
 
   /** The delay before a member without a leader is polled again. */
   private static final long LEADERLESS_NANOS = 750_000_000;
+
+  /**
+   * The order in which all sources are polled on demand. Requests whose latency counts go alone,
+   * and the metrics follow the write, so that they include its fsync.
+   */
+  static final List<Predicate<String>> STAGES =
+      List.of(
+          "raft"::equals,
+          "linearizable"::equals,
+          "put"::equals,
+          Set.of("metrics", "alarms", "members", "host")::contains);
 
   final WatchedMember member;
   final PollingThreads threads;

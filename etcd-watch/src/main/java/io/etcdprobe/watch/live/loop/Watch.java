@@ -41,6 +41,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +61,14 @@ public final class Watch implements AutoCloseable {
 
   /** The least time to watch all members, so that a pause that recurs every 2s is seen. */
   private static final long LEAST_READY_NANOS = 2_000_000_000L;
+
+  /** Requests per second during the burst, which give the rules their five responses in time. */
+  private static final int BURST_RATE = 3;
+
+  /** The longest wait in {@link #pollNow}, and how often it looks for the responses. */
+  private static final long ROUND_NANOS = 400_000_000L;
+
+  private static final long ROUND_CHECK_NANOS = 2_000_000L;
 
   private static final Input<Boolean> READY = Input.of("ready", Boolean.class);
 
@@ -104,6 +113,7 @@ public final class Watch implements AutoCloseable {
   private final CertificateSampler certificates;
   private final DataSampler data;
   private final long startedAt;
+  private volatile long inspectedUntil;
   private volatile MemberTiming timing;
   private volatile String localMember = "";
 
@@ -151,6 +161,7 @@ public final class Watch implements AutoCloseable {
     this.inputs = inputs;
     this.clock = clock;
     this.startedAt = inputs.nanoTime(clock);
+    this.inspectedUntil = startedAt;
     this.options = options;
     this.inspector = new Inspector(clock);
     this.kubernetes = new KubernetesSampler(clock, NameService.SYSTEM);
@@ -320,7 +331,8 @@ public final class Watch implements AutoCloseable {
    * can-stop --hold}). Any thread may call this.
    */
   public void inspect() {
-    quiet.inspect();
+    inspectedUntil = clock.nanoTime() + QuietPeriod.HURRY_NANOS;
+    quiet.hurry();
   }
 
   /**
@@ -338,14 +350,74 @@ public final class Watch implements AutoCloseable {
     return expediting;
   }
 
+  /**
+   * Returns whether an evaluation before the usual time can bring the first verdict closer. It then
+   * discovers the members, starts the burst or the comparisons of the members, or ends the watch.
+   */
+  public boolean worthJudging() {
+    if (readyAt == null) {
+      return connected() || (members.list() == null && members.first().members.answers());
+    }
+    return ready ? clock.nanoTime() - readyAt >= LEAST_READY_NANOS : polled();
+  }
+
+  /** Returns whether all members are known and connected, so that a pause of one would be seen. */
+  private boolean connected() {
+    return polled()
+        || (members.list() != null
+            && members.samplers().stream().allMatch(each -> each.member.raft.answers()));
+  }
+
+  private boolean inspecting(long now) {
+    return inspectedUntil - now > 0;
+  }
+
+  /**
+   * Polls each member once, and returns whether all requests have finished within 400ms. Call this
+   * from the thread that calls {@link #judge}.
+   */
+  public boolean pollNow() throws InterruptedException {
+    long start = clock.nanoTime();
+
+    if (inspecting(start)) {
+      inspector.readHold(members.responding(), 0);
+    }
+    for (Predicate<String> sources : MemberSampler.STAGES) {
+      members.samplers().forEach(sampler -> sampler.threads.pollNow(sources));
+      while (!members.samplers().stream().allMatch(sampler -> sampler.threads.polled())) {
+        if (clock.nanoTime() - start > ROUND_NANOS) {
+          return false;
+        }
+        clock.sleep(ROUND_CHECK_NANOS);
+      }
+    }
+    return true;
+  }
+
+  /** Returns whether the last report has only normal responses in a period, with test writes. */
+  public boolean steady(Duration period) {
+    return lastEvaluation != null
+        && ready
+        && SettledVerdict.steady(lastEvaluation.facts(), period.toNanos());
+  }
+
+  /** Returns whether the rules suspect nothing, except in the setup. */
+  public boolean unsuspicious() {
+    return judge.tracker().causes().stream().allMatch(Cause::permanent);
+  }
+
+  /** Returns whether the local member's flags and volume are visible. */
+  public boolean seesNode() {
+    return members.first().start != null && !local.host().isEmpty() && local.host().getLast().ok();
+  }
+
   private void updateBurst(long now) {
-    if (readyAt == null && inputs.read(POLLED, this::polled)) {
+    if (readyAt == null && inputs.read(POLLED, this::connected)) {
       readyAt = now;
     }
     expediting &=
-        now - Objects.requireNonNullElse(readyAt, startedAt) < BURST_NANOS
-            && judge.tracker().causes().stream().allMatch(Cause::permanent);
-    quiet.burst(expediting && readyAt != null);
+        now - Objects.requireNonNullElse(readyAt, startedAt) < BURST_NANOS && unsuspicious();
+    quiet.burst(expediting && readyAt != null ? BURST_RATE : 0);
   }
 
   /**
@@ -416,7 +488,7 @@ public final class Watch implements AutoCloseable {
         && SettledVerdict.is(
             lastEvaluation.facts(),
             options.canary().written(),
-            options.interval().toNanos() / (expediting ? QuietPeriod.BURST_FACTOR : 1));
+            options.interval().toNanos() / (expediting ? BURST_RATE : 1));
   }
 
   /**
@@ -507,7 +579,7 @@ public final class Watch implements AutoCloseable {
   /** Starts the requests that an evaluation calls for, and returns the results so far. */
   private Details details(ClusterWindow window) {
     Map<String, MemberSource> responding = members.responding();
-    boolean onDemand = quiet.inspecting(window.nowNanos());
+    boolean onDemand = inspecting(window.nowNanos());
     data.refresh(
         window, responding, judge.tracker().causes().contains(Cause.DATA_DIVERGED), onDemand);
     return new Details(
@@ -570,7 +642,7 @@ public final class Watch implements AutoCloseable {
     Membership membership = members.membership(windows, machine != null, now);
     List<Alarm> alarms = members.alarms(now);
     KubernetesReadings apiServers =
-        kubernetes.update(members.listed(), members.anySource(), quiet.inspecting(now));
+        kubernetes.update(members.listed(), members.anySource(), inspecting(now));
     return new ClusterWindow(
         now,
         wall,
@@ -586,7 +658,7 @@ public final class Watch implements AutoCloseable {
         wallClock.look(now, 1_000_000 * wall.toEpochMilli()),
         apiServers,
         revisions.update(windows, membership, apiServers, !alarms.isEmpty(), now),
-        certificates.update(wall, quiet.inspecting(now)),
+        certificates.update(wall, inspecting(now)),
         data.latest());
   }
 

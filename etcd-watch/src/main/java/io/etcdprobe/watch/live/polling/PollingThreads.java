@@ -2,15 +2,16 @@ package io.etcdprobe.watch.live.polling;
 
 import io.etcdprobe.watch.timer.SleepClock;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 
 /**
  * Polls one member. Each kind of request has its own interval and its own virtual thread, so a slow
  * request does not delay the others.
  */
 public final class PollingThreads implements AutoCloseable {
-
-  private static final long SECOND = 1_000_000_000L;
 
   /** A single request to a member. */
   @FunctionalInterface
@@ -27,6 +28,11 @@ public final class PollingThreads implements AutoCloseable {
   private final List<Thread> threads = new CopyOnWriteArrayList<>();
   private final Runnable wakeUpTask = this::wake;
   private volatile boolean closed;
+
+  /** The requests that {@link #pollNow} has asked for and that have not finished, by source. */
+  private final Map<String, Object> asked = new ConcurrentHashMap<>();
+
+  private final List<String> sources = new CopyOnWriteArrayList<>();
 
   /**
    * Creates the poller of one member. No thread is started yet.
@@ -49,28 +55,30 @@ public final class PollingThreads implements AutoCloseable {
 
   /** Starts a thread that sends one kind of request repeatedly. */
   public void start(String source, SourceInterval interval, Request request) {
+    sources.add(source);
     threads.add(
         clock.start(
             Thread.ofVirtual().name(member + " " + source),
             () -> {
               try {
-                poll(interval, request);
+                poll(source, interval, request);
               } catch (InterruptedException ended) {
                 // The interrupt comes from close(), so the thread exits.
               }
             }));
   }
 
-  private void poll(SourceInterval interval, Request request) throws InterruptedException {
+  private void poll(String source, SourceInterval interval, Request request)
+      throws InterruptedException {
     PollingTimer timer = new PollingTimer(clock.nanoTime(), interval, clock::jitter);
     long sent = clock.nanoTime();
     while (!closed) {
-      await(
-          timer,
-          sent + interval.hurriedSeconds() * SECOND,
-          sent + interval.nanos() / QuietPeriod.BURST_FACTOR);
+      await(timer, interval, sent, source);
       sent = clock.nanoTime();
+      Object ticket = asked.get(source);
       request.send();
+      // A request that was already on its way does not count.
+      asked.remove(source, ticket);
       boolean eased = quiet.ease();
       timer.ended(clock.nanoTime(), eased);
       if (eased && quiet.nothingFound()) {
@@ -82,11 +90,9 @@ public final class PollingThreads implements AutoCloseable {
   /**
    * Sleeps until the next request is due.
    *
-   * @param dueIfHurrying the deadline for the next request. It applies only while all members are
-   *     polled every second (see {@link QuietPeriod#hurrying}).
-   * @param dueInBurst the deadline during a {@linkplain QuietPeriod#burst burst}
+   * @param sent when the previous request was sent
    */
-  private void await(PollingTimer timer, long dueIfHurrying, long dueInBurst)
+  private void await(PollingTimer timer, SourceInterval interval, long sent, String source)
       throws InterruptedException {
     while (true) {
       long now = clock.nanoTime();
@@ -94,13 +100,11 @@ public final class PollingThreads implements AutoCloseable {
       if (!quietly) {
         timer.hurry(now);
       }
-      boolean hurrying = quiet.hurrying(now);
-      if (hurrying) {
-        timer.dueBy(dueIfHurrying - now < 0 ? now : dueIfHurrying);
-      }
-      boolean bursting = quiet.bursting();
-      if (bursting) {
-        timer.dueBy(dueInBurst - now < 0 ? now : dueInBurst);
+      int rate = quiet.rate(now);
+      if (asked.containsKey(source)) {
+        timer.dueBy(now);
+      } else if (rate > 0) {
+        timer.dueBy(now + Math.max(0, sent + interval.at(rate) - now));
       }
       long left = timer.left(now);
       if (left <= 0) {
@@ -110,12 +114,23 @@ public final class PollingThreads implements AutoCloseable {
           left,
           () ->
               quiet.at(clock.nanoTime()) == quietly
-                  && quiet.hurrying(clock.nanoTime()) == hurrying
-                  && quiet.bursting() == bursting);
+                  && quiet.rate(clock.nanoTime()) == rate
+                  && !asked.containsKey(source));
       long woken = clock.nanoTime();
       ownDelay.woke(now + left, woken);
       timer.woke(woken);
     }
+  }
+
+  /** Makes one request of each of these sources due now. */
+  public void pollNow(Predicate<String> chosen) {
+    sources.stream().filter(chosen).forEach(source -> asked.put(source, new Object()));
+    wake();
+  }
+
+  /** Returns whether all requests of {@link #pollNow} have finished. */
+  public boolean polled() {
+    return asked.isEmpty();
   }
 
   /** Wakes the sleeping threads, so that they recompute the time of their next request. */

@@ -26,11 +26,8 @@ public final class QuietPeriod {
   /** The value for {@code afterNanos} that means polling never slows down. */
   public static final long NEVER = Long.MAX_VALUE;
 
-  /** How long faster polling lasts after the last call to {@code hurry} or {@code inspect}. */
-  private static final long INSPECTION_NANOS = 5_000_000_000L;
-
-  /** How many times faster than usual the members are polled during a {@linkplain #burst burst}. */
-  public static final int BURST_FACTOR = 4;
+  /** How long faster polling lasts after the last call to {@link #hurry}. */
+  public static final long HURRY_NANOS = 5_000_000_000L;
 
   private final Set<Runnable> sleepers = ConcurrentHashMap.newKeySet();
   private final AtomicReference<Set<String>> known = new AtomicReference<>(Set.of());
@@ -38,9 +35,8 @@ public final class QuietPeriod {
   private final long afterNanos;
   private final AtomicBoolean eased = new AtomicBoolean();
   private volatile long disturbedAt;
-  private volatile long inspectedAt;
   private volatile long hurriedAt;
-  private volatile boolean bursting;
+  private volatile int burst;
   private volatile boolean nothingFound;
 
   /**
@@ -53,8 +49,7 @@ public final class QuietPeriod {
     this.clock = clock;
     this.afterNanos = afterNanos;
     this.disturbedAt = clock.nanoTime();
-    this.inspectedAt = disturbedAt - INSPECTION_NANOS;
-    this.hurriedAt = inspectedAt;
+    this.hurriedAt = disturbedAt - HURRY_NANOS;
   }
 
   /**
@@ -85,7 +80,7 @@ public final class QuietPeriod {
   /** Switches to polling every second for the next 5s. This ends any period of slower polling. */
   public void hurry() {
     long now = clock.nanoTime();
-    boolean begins = !hurrying(now);
+    boolean begins = rate(now) == 0;
     hurriedAt = now;
     disturb();
     if (begins) {
@@ -93,40 +88,18 @@ public final class QuietPeriod {
     }
   }
 
-  /** Returns whether {@link #hurry} was called within the last 5s. */
-  public boolean hurrying(long now) {
-    return now - hurriedAt < INSPECTION_NANOS;
-  }
-
-  /**
-   * Starts or ends a burst, in which every request is sent {@link #BURST_FACTOR} times as often. It
-   * gets the responses that a verdict needs sooner.
-   */
-  public void burst(boolean on) {
-    boolean begins = on && !bursting;
-    bursting = on;
-    if (begins) {
+  /** Sets the least {@link #rate} until the next call. A burst ends with 0. */
+  public void burst(int rate) {
+    boolean faster = rate > burst;
+    burst = rate;
+    if (faster) {
       sleepers.forEach(Runnable::run);
     }
   }
 
-  /** Returns whether a {@linkplain #burst burst} is in progress. */
-  public boolean bursting() {
-    return bursting;
-  }
-
-  /**
-   * Calls {@link #hurry} to poll every second, and also requests the extra data that only the
-   * {@code can-stop} command needs.
-   */
-  public void inspect() {
-    inspectedAt = clock.nanoTime();
-    hurry();
-  }
-
-  /** Returns whether {@link #inspect} was called within the last 5s. */
-  public boolean inspecting(long now) {
-    return now - inspectedAt < INSPECTION_NANOS;
+  /** Returns how often per second the members are polled at least, or 0 if there is no hurry. */
+  public int rate(long now) {
+    return Math.max(burst, now - hurriedAt < HURRY_NANOS ? 1 : 0);
   }
 
   /** Records that something unusual was seen. This ends any period of slower polling. */

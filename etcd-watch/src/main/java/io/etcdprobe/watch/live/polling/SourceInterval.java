@@ -30,6 +30,15 @@ public record SourceInterval(long nanos, long quietNanos, int hurriedSeconds, lo
     return new SourceInterval(nanos, nanos);
   }
 
+  /**
+   * Returns the longest interval in nanoseconds at a positive {@linkplain QuietPeriod#rate rate}.
+   * Rare requests do not follow it, because a verdict needs only one response to them.
+   */
+  long at(int rate) {
+    long hurried = Math.min(nanos, Duration.ofSeconds(hurriedSeconds).toNanos());
+    return hurriedSeconds > 1 ? hurried : hurried / rate;
+  }
+
   /** Returns a copy with all intervals multiplied by a factor. */
   public SourceInterval times(int factor) {
     return new SourceInterval(

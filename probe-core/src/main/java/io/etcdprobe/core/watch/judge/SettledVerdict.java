@@ -15,6 +15,7 @@ import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Decides whether the verdict "no problems found" is final, so that watching longer would not help.
@@ -63,21 +64,81 @@ public final class SettledVerdict {
    */
   public static boolean is(Facts facts, boolean written, long intervalNanos) {
     ClusterWindow cluster = facts.window();
-    return !cluster.members().isEmpty()
-        && cluster.leader().isPresent()
+    return complete(cluster)
         && cluster.leaderChangesNanos().isEmpty()
-        && cluster.membership().unwatched().isEmpty()
-        && cluster.membership().neverStarted().isEmpty()
         && cluster.members().stream()
             .allMatch(member ->
                 answered(member, written)
                     && answersNow(member, written, cluster.nowNanos() - 3 * intervalNanos / 2)
                     && inTime(member, facts)
-                    && fastDisk(member, cluster)
-                    && !stallsOften(member, cluster)
-                    && !HostShortage.of(member, cluster.nowNanos()).serious()
-                    && !ServerErrors.any(member, cluster)
-                    && facts.of(member).paths().stream().allMatch(SettledVerdict::lossless));
+                    && fastDisk(member, cluster))
+        && noSymptoms(facts);
+  }
+
+  /**
+   * Returns whether every member has served reads and writes without a late heartbeat's delay in
+   * the last {@code nanos}, and the latest ones within half a heartbeat interval.
+   */
+  public static boolean steady(Facts facts, long nanos) {
+    ClusterWindow cluster = facts.window();
+    return complete(cluster)
+        && cluster.members().stream()
+            .allMatch(member ->
+                !member.metrics().isEmpty()
+                    && member.metrics().getLast().ok()
+                    && Stream.of(
+                            member.raft(), member.canary().linearizable(), member.canary().puts())
+                        .allMatch(results -> steady(results, member, cluster, nanos)))
+        && noSymptoms(facts);
+  }
+
+  private static boolean steady(
+      List<? extends ReadResult<?>> results,
+      MemberWindow member,
+      ClusterWindow cluster,
+      long nanos) {
+    ElectionTiming timing = cluster.timing(member);
+    long distance = member.distanceNanos();
+    return !results.isEmpty()
+        && results.getLast().ok()
+        && results.getLast().nanos() < distance + timing.heartbeatNanos() / 2
+        && results.stream()
+            .skip(1) // The first response includes the handshake.
+            .filter(each -> cluster.nowNanos() - each.endNanos() < nanos)
+            .allMatch(each -> each.ok() && each.nanos() < distance + timing.lateHeartbeatNanos());
+  }
+
+  /** Returns whether no disk, host, error counter or link shows the first sign of a problem. */
+  private static boolean noSymptoms(Facts facts) {
+    ClusterWindow cluster = facts.window();
+    return cluster.members().stream()
+        .allMatch(member ->
+            !oftenSlow(member, cluster)
+                && !stallsOften(member, cluster)
+                && !HostShortage.of(member, cluster.nowNanos()).serious()
+                && !ServerErrors.any(member, cluster)
+                && facts.of(member).paths().stream().allMatch(SettledVerdict::lossless));
+  }
+
+  /** Returns whether more than one recent fsync was slow, and more than 1% of those around it. */
+  private static boolean oftenSlow(MemberWindow member, ClusterWindow cluster) {
+    Buckets syncs =
+        Lookback.sum(
+            Lookback.slowSteps(
+                member,
+                EtcdMetric.WAL_FSYNC,
+                cluster.nowNanos(),
+                Thresholds.FRESH_NANOS,
+                WalSyncs.SLOW_SECONDS));
+    return syncs != null
+        && syncs.surelyOver(WalSyncs.SLOW_SECONDS) > Math.max(1, syncs.count() / 100);
+  }
+
+  private static boolean complete(ClusterWindow cluster) {
+    return !cluster.members().isEmpty()
+        && cluster.leader().isPresent()
+        && cluster.membership().unwatched().isEmpty()
+        && cluster.membership().neverStarted().isEmpty();
   }
 
   private static boolean answered(MemberWindow member, boolean written) {

@@ -86,6 +86,31 @@ class SettledVerdictTest {
             member -> member.byLabel(EtcdMetric.HANDLED, Map.of("Unavailable", 1.0)).healthy(1)));
   }
 
+  static Stream<Arguments> unsteady() {
+    return Stream.of(
+        sign("two slow fdatasyncs", member -> member.fsync(0.03).fsync(0.03).healthy(1)),
+        sign("a late write", member -> member.second(MS, 60 * MS, MS, MS)),
+        sign("a late read", member -> member.second(MS, MS, 60 * MS, MS)),
+        sign("an earlier pause", member -> member.second(300 * MS, MS, MS, MS).healthy(2)),
+        sign("an earlier timeout", member -> member.silent(ReadError.Kind.TIMEOUT, 1).healthy(2)),
+        sign(
+            "a failed proposal",
+            member -> member.value(EtcdMetric.PROPOSALS_FAILED, 1).healthy(1)));
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("unsteady")
+  void clusterIsNotSteadyAfterASymptom(String what, Consumer<Samples> happens) {
+    assertThat(SettledVerdict.steady(Facts.of(cluster(9, happens)), 30 * SECOND)).isFalse();
+  }
+
+  @Test
+  void clusterIsSteadyIfAPauseIsOlderThanThePeriod() {
+    ClusterWindow cluster = cluster(9, member -> member.second(300 * MS, MS, MS, MS).healthy(5));
+
+    assertThat(SettledVerdict.steady(Facts.of(cluster), 3 * SECOND)).isTrue();
+  }
+
   private static Arguments sign(String what, Consumer<Samples> happens) {
     return Arguments.of(what, happens);
   }
