@@ -131,7 +131,9 @@ public final class DefragCommand extends ProbeCommand {
       if (!yes && !confirmed()) {
         return print(plan.ended(Outcome.DECLINED, null, null), style);
       }
-      Reports reports = new Reports.OfProbe(probe, past.await(environment().now()).history());
+      Reports reports =
+          new TurnReports(
+              probe, new Reports.OfProbe(probe, past.await(environment().now()).history()));
       DefragReport result;
       PrintStream terminal = environment().err();
       try (Progress progress = new Progress(terminal, Terminal.STDERR.interactive(), style)) {
