@@ -28,11 +28,11 @@ import picocli.CommandLine.Option;
 
 /**
  * Compares two builds on a healthy cluster of three members with TLS: the wall time and CPU time of
- * {@code check} and {@code can-stop}, and the CPU time that quiet sidecars cost an idle etcd.
+ * {@code check} and {@code defrag}, and the CPU time that quiet sidecars cost an idle etcd.
  */
 @Command(
     name = "speed",
-    description = "Compares the cost of check, can-stop and sidecars with another build.")
+    description = "Compares the cost of check, defrag and sidecars with another build.")
 public final class Speed extends Benchmark {
 
   /** A sidecar polls less after 30s without anything unusual. */
@@ -52,7 +52,13 @@ public final class Speed extends Benchmark {
 
   private record Run(double seconds, double cpuSeconds, int status) {}
 
-  private record Cluster(List<String> endpoints, List<Process> members, List<String> access) {
+  private record Cluster(
+      Path directory, List<String> endpoints, List<Process> members, List<String> access) {
+
+    String history(int member) {
+      return "--history=" + directory.resolve("history" + member);
+    }
+
     List<String> command(String program, int member, String... words) {
       return Stream.of(
               List.of(program),
@@ -79,10 +85,29 @@ public final class Speed extends Benchmark {
               "ours",
               "theirs",
               "ratio",
+              "our slowest",
               "ours not 0",
               "theirs not 0");
-      compare(table, cluster, "check");
-      compare(table, cluster, "can-stop", "--duration=0s", follower(cluster));
+      compare(table, "check", () -> {}, cluster, "check", "--history=off");
+      try (Cleanup busy = new Cleanup("bench")) {
+        for (int i = 0; i < 4; i++) {
+          launch(busy, List.of("sh", "-c", "while :; do :; done"), Path.of("/dev/null"));
+        }
+        compare(table, "check, 4 busy loops", () -> {}, cluster, "check", "--history=off");
+      }
+      try (Cleanup own = new Cleanup("bench")) {
+        Cluster watched = withSidecars(own, directory, probe, "--listen=off");
+        Thread.sleep(UNTIL_QUIET);
+        compare(table, "check, sidecars", () -> {}, watched, "check", watched.history(0));
+        compare(
+            table,
+            "defrag, sidecars",
+            () -> fragment(watched),
+            watched,
+            "defrag",
+            "--yes",
+            watched.history(0));
+      }
       out.table(table);
       if (sidecarSeconds > 0) {
         out.table(sidecars(cleanup, directory, cluster));
@@ -131,10 +156,12 @@ public final class Speed extends Benchmark {
                 use + "trusted-ca-file=" + certificate,
                 use + "client-cert-auth"));
       }
+      command.add("--quota-backend-bytes=20000000");
       members.add(launch(cleanup, command, work.resolve(name + ".log")));
     }
     Cluster cluster =
         new Cluster(
+            work,
             urls.subList(0, 3),
             members,
             List.of("--cacert=" + certificate, "--cert=" + certificate, "--key=" + key));
@@ -149,12 +176,6 @@ public final class Speed extends Benchmark {
         cluster.command(EtcdBuild.onPath().ctl().toString(), member, words).toArray(String[]::new));
   }
 
-  private static String follower(Cluster cluster) throws IOException {
-    return etcdctl(cluster, 0, "endpoint", "status", "-w", "simple").contains(", true, ")
-        ? "m2"
-        : "m1";
-  }
-
   private static Process launch(Cleanup cleanup, List<String> command, Path log)
       throws IOException {
     Process process =
@@ -163,19 +184,44 @@ public final class Speed extends Benchmark {
     return process;
   }
 
-  private void compare(Table table, Cluster cluster, String... words)
+  /** Leaves enough free pages for defrag to take on each member. */
+  private static void fragment(Cluster cluster) throws IOException, InterruptedException {
+    for (int i = 0; i < 80; i++) {
+      etcdctl(cluster, 0, "put", "filler", "x".repeat(100_000));
+    }
+    String deleted = etcdctl(cluster, 0, "del", "filler", "-w", "json");
+    etcdctl(
+        cluster,
+        0,
+        "compact",
+        "--physical",
+        deleted.replaceAll("(?s).*\"revision\":(\\d+).*", "$1"));
+    // The freed pages show after a few commits.
+    for (int i = 0; i < 4; i++) {
+      etcdctl(cluster, 0, "put", "filler", "x");
+      Thread.sleep(200);
+    }
+  }
+
+  private interface Preparation {
+    void run() throws IOException, InterruptedException;
+  }
+
+  private void compare(
+      Table table, String name, Preparation before, Cluster cluster, String... words)
       throws IOException, InterruptedException {
     List<Run> ours = new ArrayList<>();
     List<Run> theirs = new ArrayList<>();
-    // In the first run, a program must read its files from disk.
-    measure(cluster.command(probe, 0, words));
-    measure(cluster.command(against, 0, words));
     for (int run = 0; run < 2 * rounds; run++) {
       boolean own = run % 4 == 0 || run % 4 == 3;
-      (own ? ours : theirs).add(measure(cluster.command(own ? probe : against, 0, words)));
+      List<String> command = new ArrayList<>(cluster.command(own ? probe : against, 0, words));
+      // As on a node, the command finds the certificates.
+      command.removeAll(cluster.access());
+      before.run();
+      (own ? ours : theirs).add(measure(command));
     }
-    row(table, words[0], "wall", ours, theirs, Run::seconds);
-    row(table, words[0], "CPU", ours, theirs, Run::cpuSeconds);
+    row(table, name, "wall", ours, theirs, Run::seconds);
+    row(table, name, "CPU", ours, theirs, Run::cpuSeconds);
   }
 
   private static void row(
@@ -193,6 +239,7 @@ public final class Speed extends Benchmark {
         own,
         other,
         own / other,
+        ours.stream().mapToDouble(value).max().orElseThrow(),
         ours.stream().filter(run -> run.status() != 0).count(),
         theirs.stream().filter(run -> run.status() != 0).count());
   }
@@ -258,10 +305,7 @@ public final class Speed extends Benchmark {
       List<String> command =
           new ArrayList<>(cluster.command(program, member, "sidecar", "--probe-dir=" + work));
       command.addAll(List.of(flags));
-      // An older build may have no history.
-      if (Shell.run(program, "sidecar", "--help-all").contains("--history")) {
-        command.add("--history=off");
-      }
+      command.add(cluster.history(member));
       Path log = work.resolve("log");
       if (launch(cleanup, command, log).waitFor(3, TimeUnit.SECONDS)) {
         throw new IOException("a sidecar exited: " + Files.readString(log));
