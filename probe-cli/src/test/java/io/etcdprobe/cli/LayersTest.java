@@ -154,6 +154,8 @@ class LayersTest {
               List.of("logs.scrub", "watch.history"),
               "a bundle has the log and the history, in a form that explain can read"),
           new Allowed(
+              Feature.WATCH, List.of("cli.check.HealthyReport"), "a sidecar measures for check"),
+          new Allowed(
               Feature.EXPLAIN,
               List.of("core.watch.history", "watch.history", "export.text.watch.HistoryText"),
               "explain reads a sidecar's history"),

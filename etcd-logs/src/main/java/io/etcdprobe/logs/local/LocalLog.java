@@ -10,6 +10,7 @@ import io.etcdprobe.logs.log.UnsupportedInputException;
 import io.etcdprobe.watch.discovery.LogSource;
 import io.etcdprobe.watch.trace.Inputs;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -42,11 +43,14 @@ public record LocalLog(
   /**
    * Reads the log. A log that is missing, unreadable or hangs causes no exception.
    *
+   * @param from the start of the period of interest. Much older lines may be skipped
    * @param zone the time zone of lines that state none
    * @param limit how long to wait for the log
    */
-  public MemberLog read(ZoneId zone, Duration limit) throws InterruptedException {
-    return explain(LogTail.read(inputs, source, limit, false, scrubbed), zone);
+  public MemberLog read(Instant from, ZoneId zone, Duration limit) throws InterruptedException {
+    LogTail tail = LogTail.read(inputs, source, limit, false, scrubbed);
+    tail.dropBefore(from);
+    return explain(tail, zone);
   }
 
   /** Reads only the lines of the last process, to find out why it exited. See {@link #read}. */

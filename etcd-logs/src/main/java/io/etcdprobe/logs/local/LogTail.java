@@ -22,6 +22,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
@@ -58,6 +59,10 @@ public final class LogTail {
               + " -");
 
   private static final Pattern MESSAGE = Pattern.compile("\"msg\":\"([^\"]+)\"");
+
+  /** Matches the date at the start of a line. A machine that boots without a clock logs 1970. */
+  private static final Pattern DATE =
+      Pattern.compile("\n(?:\\{\"level\":\"\\w+\",\"ts\":\")?(2\\d{3}-\\d\\d-\\d\\d)");
 
   /** Consecutive blocks of a file or of a program's output. */
   @SuppressWarnings("ArrayRecordComponent") // Blocks are never compared.
@@ -190,6 +195,22 @@ public final class LogTail {
     cut = match < 0 && text.length() > BLOCK_BYTES;
     String kept = text.substring(text.lastIndexOf('\n', match) + 1);
     blocks = List.of(new Block(name, kept.getBytes(StandardCharsets.ISO_8859_1)));
+  }
+
+  /** Drops the first blocks if they end days before a time, in whichever time zone. */
+  void dropBefore(Instant time) {
+    String limit = time.minus(Duration.ofDays(2)).toString();
+    int first = 0;
+    while (first + 2 < blocks.size() && startsBefore(blocks.get(first + 1), limit)) {
+      first++;
+    }
+    cut |= first > 0;
+    blocks = blocks.subList(first, blocks.size());
+  }
+
+  private static boolean startsBefore(Block block, String limit) {
+    Matcher date = DATE.matcher(new String(block.bytes, StandardCharsets.ISO_8859_1));
+    return date.find() && date.group(1).compareTo(limit) < 0;
   }
 
   /** Passes the lines to a reader, one file at a time. */

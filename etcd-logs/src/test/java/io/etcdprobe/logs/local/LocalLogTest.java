@@ -61,7 +61,7 @@ class LocalLogTest {
 
   private static MemberLog read(LogSource source) throws InterruptedException {
     return new LocalLog(Inputs.LIVE, source, ID, Map.of(ID, "m1"), null, false)
-        .read(ZoneOffset.UTC, Duration.ofMinutes(1));
+        .read(NOW.minus(Duration.ofDays(1)), ZoneOffset.UTC, Duration.ofMinutes(1));
   }
 
   private LogSource file(String content) throws IOException {
@@ -132,6 +132,21 @@ class LocalLogTest {
         .filteredOn(episode -> episode.cause() != null)
         .extracting(Episode::member, Episode::cause)
         .containsExactly(tuple("m1", Cause.DISK_STALL));
+  }
+
+  @Test
+  void skipsLinesThatAreDaysOlderThanThePeriod() throws Exception {
+    MemberLog log =
+        read(
+            file(
+                stall(Duration.ofDays(9))
+                    + compaction(Duration.ofDays(8)).repeat(5000)
+                    + stall(Duration.ofHours(23))
+                    + compaction(Duration.ZERO).repeat(5000)));
+
+    assertThat(problems(log, new LookbackPeriod(Duration.ofDays(10), true)))
+        .extracting(Episode::to)
+        .containsExactly(NOW.minus(Duration.ofHours(23)));
   }
 
   @Test

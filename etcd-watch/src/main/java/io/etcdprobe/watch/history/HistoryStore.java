@@ -33,6 +33,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,6 +66,7 @@ public final class HistoryStore implements AutoCloseable {
   private final @Nullable HistoryFiles files;
   private final InstantSource clock;
   private final Consumer<String> notices;
+  private final Supplier<byte[]> response;
   private final HistoryRecorder recorder = new HistoryRecorder(new Saver());
   private final Queue<HistoryInterval> intervals = new ArrayBlockingQueue<>(WAITING_INTERVALS);
   private final Map<String, RecordedIncident> incidents = new ConcurrentSkipListMap<>();
@@ -99,8 +101,14 @@ public final class HistoryStore implements AutoCloseable {
    *
    * @param directory the directory, which is created if needed; null to use only memory
    * @param notices receives one line about each problem, on any thread
+   * @param response gives the response to each client of the {@link SidecarSocket}
    */
-  public HistoryStore(@Nullable Path directory, InstantSource clock, Consumer<String> notices) {
+  public HistoryStore(
+      @Nullable Path directory,
+      InstantSource clock,
+      Consumer<String> notices,
+      Supplier<byte[]> response) {
+    this.response = response;
     this.files = directory == null ? null : new HistoryFiles(directory);
     this.clock = clock;
     this.notices = notices;
@@ -268,6 +276,9 @@ public final class HistoryStore implements AutoCloseable {
       boolean opened = writer == null;
       HistoryWriter open = writer == null ? new HistoryWriter(target) : writer;
       writer = open;
+      if (opened) {
+        open.serve(response);
+      }
       boolean wrote = saveRecords(open);
       boolean ended = saveTraces(open);
       if (loaded && (opened || wrote || ended)) {

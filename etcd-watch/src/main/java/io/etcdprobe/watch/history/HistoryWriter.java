@@ -31,6 +31,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +61,7 @@ final class HistoryWriter implements Closeable {
   private final HistoryFiles files;
   private final FileChannel lock;
   private @Nullable Trace trace;
+  private @Nullable SidecarSocket socket;
 
   /**
    * Creates and locks the directory.
@@ -87,6 +89,15 @@ final class HistoryWriter implements Closeable {
       throw taken instanceof IOException failed
           ? failed
           : new IOException("another sidecar uses it", taken);
+    }
+  }
+
+  /** Responds to the commands on this node for as long as the directory is locked. */
+  void serve(Supplier<byte[]> response) {
+    try {
+      socket = new SidecarSocket(files.directory(), response);
+    } catch (IOException unsupported) {
+      // Some file systems have no sockets. The commands then measure by themselves.
     }
   }
 
@@ -267,7 +278,8 @@ final class HistoryWriter implements Closeable {
 
   @Override
   public void close() throws IOException {
-    try (FileChannel _ = lock) {
+    try (FileChannel _ = lock;
+        SidecarSocket _ = socket) {
       endTrace();
     }
   }

@@ -24,7 +24,8 @@ class HistoryKillIT {
   public static void main(String[] arguments) {
     Instant start = WeekBuilder.at(Integer.parseInt(arguments[1]));
     try (HistoryStore store =
-        new HistoryStore(Path.of(arguments[0]), () -> start, System.out::println)) {
+        new HistoryStore(
+            Path.of(arguments[0]), () -> start, System.out::println, () -> new byte[0])) {
       WatchedCluster cluster = new WatchedCluster(start.plusSeconds(260), store::add);
       // The limit ends this process even if the test is killed.
       for (int stalls = 0; stalls < 100; stalls++) {

@@ -55,7 +55,7 @@ class HistoryStoreTest {
   }
 
   private HistoryStore open(Path directory) {
-    stores.add(new HistoryStore(directory, cluster::now, notices::add));
+    stores.add(new HistoryStore(directory, cluster::now, notices::add, () -> new byte[0]));
     return stores.getLast();
   }
 

@@ -4,7 +4,9 @@ import io.etcdprobe.fsync.posix.PinnedPath;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.UnixDomainSocketAddress;
 import java.nio.channels.FileChannel;
+import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
@@ -69,6 +71,22 @@ public final class ForeignFiles {
       try (InputStream in = Files.newInputStream(pinned.path())) {
         return in.readNBytes(maxBytes);
       }
+    }
+  }
+
+  /**
+   * Connects to a Unix socket whose server runs as the owner of the socket's directory. For root,
+   * that directory must be trusted as described at {@link #read}.
+   */
+  public static SocketChannel connect(Path socket) throws IOException {
+    try (PinnedPath directory = pin(socket.toAbsolutePath().resolveSibling(""), false);
+        PinnedPath pinned = new PinnedPath(directory.path().resolve(socket.getFileName()), false)) {
+      // A socket's file belongs to the user who created it.
+      Inode inode = Inode.of(pinned.path());
+      if (inode.link() || inode.shared() || inode.uid() != Inode.of(directory.path()).uid()) {
+        throw new IOException(socket + " is not a private socket of its directory's owner");
+      }
+      return SocketChannel.open(UnixDomainSocketAddress.of(pinned.path()));
     }
   }
 

@@ -83,6 +83,9 @@ final class Check {
   private volatile @Nullable ClusterProbe running;
   private @Nullable Installation withoutEngine;
 
+  /** The name of this node's member if its sidecar has measured it, or else null. */
+  private @Nullable String measuredMember;
+
   /**
    * Prepares a check.
    *
@@ -108,7 +111,8 @@ final class Check {
    *
    * @throws ProbeException if it cannot be reached, so that there is no result
    */
-  CheckReport run(Target target) throws UsageException, ProbeException, InterruptedException {
+  CheckReport run(Target target, NodeSidecar nodeSidecar)
+      throws UsageException, ProbeException, InterruptedException {
     if (request.localOnly() || request.monitors()) {
       target.requireNodeMember();
     }
@@ -118,7 +122,7 @@ final class Check {
           case Target.InPods pods -> inPods(pods);
           case Target.None _ -> withoutEtcd(target);
           case Target.Stopped stopped when !stopped.endpointsChosen() -> besideStopped(stopped);
-          case Target.Running member -> onNode(member);
+          case Target.Running member -> onNode(member, nodeSidecar);
           case Target.Remote remote -> remote(remote);
           case Target.Stopped _ -> watch(target, place(target), past(target));
         };
@@ -180,10 +184,15 @@ final class Check {
         watch(target, PodText.place(pods.readings()), past(target)), pods.readings());
   }
 
-  private CheckReport onNode(Target.Running target)
+  private CheckReport onNode(Target.Running target, NodeSidecar sidecar)
       throws UsageException, ProbeException, InterruptedException {
     try {
-      CheckReport report = watch(target, place(target), past(target));
+      PastCheck past = past(target);
+      Optional<HealthyReport> healthy = sidecar.about(target, environment);
+      CheckReport report =
+          healthy.isPresent()
+              ? from(healthy.get(), target, past)
+              : watch(target, place(target), past);
       if (Objects.requireNonNull(report.watch()).respondingCount() > 0 || !hasExited(target)) {
         return report.status() == Status.OK || request.monitors()
             ? report
@@ -199,6 +208,27 @@ final class Check {
       }
     }
     return besideStopped(new Target.Stopped(target.settings(), target.local()));
+  }
+
+  private CheckReport from(HealthyReport sidecar, Target.Running target, @Nullable PastCheck past)
+      throws InterruptedException {
+    WatchReport watch =
+        request.localOnly() ? sidecar.watch().of(sidecar.member()) : sidecar.watch();
+    CheckReport present =
+        new ClusterChecklist(watch)
+            .report(tool(), target.local().label() + " through this node's sidecar");
+    if (!watch.findings().isEmpty()) {
+      // No steps are taken from another process (decision 0075).
+      present =
+          present.withNext(
+              List.of(
+                  Step.run(
+                      "To get the steps for the notes", "sudo etcd-probe check --duration 10s")));
+    }
+    measuredMember = sidecar.member();
+    return past == null
+        ? present
+        : past.lookBack(present, sidecar.watch(), sidecar.totals(), sidecar.member(), true);
   }
 
   /** A member that exits at each start has a process for a moment, and may even open its port. */
@@ -351,7 +381,9 @@ final class Check {
 
   /** Fits the steps that were added after the engine's report, or without one. */
   private CheckReport fit(CheckReport report, Target target) {
-    return report.withNext(installation(target).fit(report.next()));
+    return report.next().isEmpty()
+        ? report
+        : report.withNext(installation(target).fit(report.next()));
   }
 
   private Installation installation(Target target) {
@@ -365,7 +397,9 @@ final class Check {
               ? machine.installationWithoutData(environment.shell())
               : target.installation(environment);
     }
-    return withoutEngine;
+    return measuredMember == null
+        ? withoutEngine
+        : withoutEngine.measuring(measuredMember, List.of());
   }
 
   /** Returns the log of the unit or container in which etcd ran last. */

@@ -82,6 +82,19 @@ public final class CheckCommand extends ProbeCommand {
               AccessOptions.CREDENTIALS.stream())
           .collect(Collectors.toUnmodifiableSet());
 
+  /** The options that do not change how the cluster is measured. */
+  private static final Set<String> WITH_NODE_SIDECAR =
+      Set.of(
+          "--endpoints",
+          "--local",
+          "--since",
+          "--history",
+          "--no-keys",
+          "--format",
+          "--output",
+          "--no-color",
+          "--verbose");
+
   @Mixin private final ClusterArguments cluster = new ClusterArguments();
 
   @Option(
@@ -90,7 +103,8 @@ public final class CheckCommand extends ProbeCommand {
       converter = DurationText.class,
       description = {
         "longest time to check (default: 10s, or 20s if in doubt)",
-        "Without etcd, the default is 100s."
+        "Without etcd, the default is 100s. With this option, check measures by itself even if this"
+            + " node's sidecar says that all is well."
       })
   private @Nullable Duration duration;
 
@@ -161,12 +175,14 @@ public final class CheckCommand extends ProbeCommand {
     try (Deadline deadline =
             Deadline.start(format.get(), stop::countDown, () -> knownSoFar(check));
         ResultOutput<CheckReport> file = output.open()) {
+      NodeSidecar nodeSidecar =
+          measuresAsUsual() ? NodeSidecar.ask(history, environment()) : NodeSidecar.NONE;
       Target target = cluster.access().target(sidecar);
       BundleOutput bundle =
           new BundleOutput(environment(), file, redact, target, cluster.access(), history);
       CheckReport report;
       try {
-        report = check.run(target);
+        report = check.run(target, nodeSidecar);
       } catch (ProbeException unreachable) {
         bundle.saveWithoutResult(unreachable);
         throw unreachable;
@@ -181,6 +197,12 @@ public final class CheckCommand extends ProbeCommand {
       FormatOption.requirePrinted(environment().out());
       return ExitStatus.of(report.status());
     }
+  }
+
+  private boolean measuresAsUsual() {
+    return !output.isBundle()
+        && command.commandLine().getParseResult().matchedOptions().stream()
+            .allMatch(given -> WITH_NODE_SIDECAR.contains(given.longestName()));
   }
 
   private Check.Request request() throws UsageException {

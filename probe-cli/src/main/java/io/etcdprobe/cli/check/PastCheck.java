@@ -93,14 +93,34 @@ record PastCheck(
   /** Adds the earlier problems and the members at risk to a result. */
   CheckReport lookBack(CheckReport present, ClusterProbe probe) throws InterruptedException {
     WatchReport all = probe.latest();
-    List<ProcessTotals> totals = PastJudge.totals(all, probe.pastMetrics());
+    return lookBack(
+        present,
+        all,
+        PastJudge.totals(all, probe.pastMetrics()),
+        probe.watch().localMember(),
+        probe.onNode());
+  }
+
+  /**
+   * Adds the earlier problems from a report on all members and from their counters.
+   *
+   * @param localName the name of the member at the first endpoint
+   * @param onNode whether that member runs on this machine
+   */
+  CheckReport lookBack(
+      CheckReport present,
+      WatchReport all,
+      List<ProcessTotals> totals,
+      String localName,
+      boolean onNode)
+      throws InterruptedException {
     Map<String, String> names = new HashMap<>();
     String localId = "";
     for (MemberReport member : all.members()) {
       if (!member.id().isEmpty()) {
         names.put(member.id(), member.name());
       }
-      localId = member.name().equals(probe.watch().localMember()) ? member.id() : localId;
+      localId = member.name().equals(localName) ? member.id() : localId;
     }
 
     if (!podLogs.isEmpty()) {
@@ -111,18 +131,13 @@ record PastCheck(
     MemberLog log =
         local == null || source == null
             ? null
-            : diskHangs(all, probe.watch().localMember())
+            : diskHangs(all, localName)
                 ? new MemberLog("", null, "not read, because the disk hangs", "")
                 : new LocalLog(
                         environment.inputs(), source, localId, names, local.timing(), scrubbed)
-                    .read(environment.zone(), LOG_LIMIT);
+                    .read(present.time().minus(period.length()), environment.zone(), LOG_LIMIT);
     // In a sidecar's pod, the member is on this node although its process is not visible.
-    return judge(
-        present,
-        all,
-        totals,
-        log,
-        local != null || probe.onNode() ? probe.watch().localMember() : "");
+    return judge(present, all, totals, log, local != null || onNode ? localName : "");
   }
 
   /**

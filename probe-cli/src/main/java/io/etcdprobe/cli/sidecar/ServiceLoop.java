@@ -14,7 +14,7 @@ final class ServiceLoop {
      * Runs one iteration. {@code reload} is true if a reload was requested since the previous
      * iteration.
      */
-    void take(boolean reload);
+    void take(boolean reload) throws InterruptedException;
   }
 
   final EvaluationTimer timer = new EvaluationTimer(System::nanoTime);

@@ -221,7 +221,7 @@ public final class Sidecar implements AutoCloseable {
                 .ifPresent(warning -> log.write("exposure " + secret.setting(), warning)));
   }
 
-  private void look(boolean reload) {
+  private void look(boolean reload) throws InterruptedException {
     if (reload) {
       reload(followed.found());
     } else {
@@ -231,7 +231,8 @@ public final class Sidecar implements AutoCloseable {
     ClusterProbe cluster = components.cluster();
     LocalHost host = components.host();
     cluster.portTaken(followed.portTaken());
-    WatchReport watched = followed.credible(cluster.evaluate());
+    WatchReport watched =
+        components.commands().around(cluster, () -> followed.credible(cluster.evaluate()));
     if (cluster.starting() && latest != null) {
       // After a reload, this report would wrongly say that a known problem has ended.
       return;

@@ -64,6 +64,7 @@ final class SidecarComponents implements AutoCloseable {
   private final SidecarMetrics metrics;
 
   private final EvaluationTimer timer;
+  private final CommandRequests commands;
   private final LocalHost host;
   private final HistoryStore history;
 
@@ -95,13 +96,15 @@ final class SidecarComponents implements AutoCloseable {
     this.metrics = metrics;
 
     this.timer = timer;
+    commands = new CommandRequests(timer);
     trace = OutputTargets.trace(options.output().trace(), log);
     events = OutputTargets.events(options.output().events(), log);
     history =
         new HistoryStore(
             options.output().history(),
             InstantSource.system(),
-            what -> log.write("history", "history: " + what));
+            what -> log.write("history", "history: " + what),
+            commands::request);
     host = new LocalHost(local(options));
     measure(options);
     try {
@@ -183,6 +186,10 @@ final class SidecarComponents implements AutoCloseable {
 
   SidecarOptions options() {
     return options;
+  }
+
+  CommandRequests commands() {
+    return commands;
   }
 
   LineSink events() {

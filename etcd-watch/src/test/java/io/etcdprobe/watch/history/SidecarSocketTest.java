@@ -1,0 +1,71 @@
+package io.etcdprobe.watch.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import io.etcdprobe.fsync.host.ForeignFiles;
+import io.etcdprobe.testing.Require;
+import io.etcdprobe.testing.Waits;
+import java.io.IOException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(120)
+class SidecarSocketTest {
+
+  private static final byte[] RESPONSE = {1, 2, 3};
+
+  @TempDir Path directory;
+
+  @Test
+  void respondsInADirectoryWithALongPathAndLeavesNoFile() throws IOException {
+    Path deep = Files.createDirectory(directory.resolve("d".repeat(200)));
+    try (var _ = new SidecarSocket(deep, () -> RESPONSE)) {
+      awaitResponse(deep);
+    }
+
+    assertThat(deep).isEmptyDirectory();
+    assertThat(SidecarSocket.ask(deep).join()).isEmpty();
+  }
+
+  @Test
+  void givesUpOnASidecarThatHangsAndReplacesItsSocketLater() throws IOException {
+    try (ServerSocketChannel hanging = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
+      hanging.bind(UnixDomainSocketAddress.of(directory.resolve("socket")));
+      assertThat(SidecarSocket.ask(directory).join()).isEmpty();
+    }
+    try (var _ = new SidecarSocket(directory, () -> RESPONSE)) {
+      awaitResponse(directory);
+    }
+  }
+
+  @Test
+  void refusesALinkASharedDirectoryAndAnotherUsersSocket() throws IOException {
+    Require.root();
+    Path socket = directory.resolve("socket");
+    try (var _ = new SidecarSocket(directory, () -> RESPONSE)) {
+      ForeignFiles.connect(socket).close();
+
+      Path link = Files.createSymbolicLink(directory.resolve("link"), socket);
+      assertThatIOException().isThrownBy(() -> ForeignFiles.connect(link));
+
+      Files.setAttribute(directory, "unix:mode", 0777);
+      assertThatIOException().isThrownBy(() -> ForeignFiles.connect(socket));
+
+      Files.setAttribute(directory, "unix:mode", 0700);
+      Files.setAttribute(socket, "unix:uid", 65534);
+      assertThatIOException().isThrownBy(() -> ForeignFiles.connect(socket));
+    }
+  }
+
+  private static void awaitResponse(Path directory) {
+    Waits.await("a response")
+        .untilAsserted(() -> assertThat(SidecarSocket.ask(directory).join()).isEqualTo(RESPONSE));
+  }
+}

@@ -1,0 +1,76 @@
+package io.etcdprobe.cli.check;
+
+import io.etcdprobe.cli.common.Version;
+import io.etcdprobe.core.check.PastJudge;
+import io.etcdprobe.core.common.json.Json;
+import io.etcdprobe.core.explain.evidence.ProcessTotals;
+import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.member.CertificateChain;
+import io.etcdprobe.fsync.host.EtcdProcess;
+import io.etcdprobe.watch.client.access.ClientUrl;
+import io.etcdprobe.watch.discovery.LocalEtcd;
+import io.etcdprobe.watch.discovery.LocalMachine;
+import io.etcdprobe.watch.discovery.LocalMembers;
+import io.etcdprobe.watch.engine.ClusterProbe;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * What a sidecar gives a command on its node, so that the command need not measure a healthy
+ * cluster again (decision 0078). Only the same build reads it.
+ *
+ * @param origin the sidecar's {@linkplain #origin(String) origin}
+ * @param endpoint the client URL of the sidecar's member
+ * @param member the name of that member
+ * @param watch a report that was made for this command
+ * @param totals the members' counters
+ */
+public record HealthyReport(
+    String origin, String endpoint, String member, WatchReport watch, List<ProcessTotals> totals) {
+
+  /** Returns the JSON for a probe's latest report, or no bytes if /proc is not readable. */
+  public static byte[] json(ClusterProbe cluster, WatchReport report) {
+    try {
+      return Json.mapper()
+          .writeValueAsBytes(
+              new HealthyReport(
+                  origin(Version.text()),
+                  cluster.endpoint().toString(),
+                  cluster.watch().localMember(),
+                  report,
+                  PastJudge.totals(report, cluster.pastMetrics())));
+    } catch (IOException noProc) {
+      return new byte[0];
+    }
+  }
+
+  /** Names a build and this process's network namespace, within which a URL identifies a member. */
+  static String origin(String build) throws IOException {
+    return build + " " + Files.readSymbolicLink(Path.of("/proc/self/ns/net"));
+  }
+
+  /** Returns whether this is about a local member, and that member's files add no problem. */
+  boolean covers(LocalEtcd local, LocalMachine machine, Instant now) {
+    // The sidecar reads the certificates only hourly, and may not see the API server's.
+    List<CertificateChain> files = machine.finder().certificates(local.endpoint());
+    return files != null
+        && files.stream()
+            .flatMap(chain -> chain.certificates().stream())
+            .allMatch(each -> now.isBefore(each.overdueAt()))
+        && isAt(local.endpoint());
+  }
+
+  private boolean isAt(URI local) {
+    if (endpoint.equals(local.toString())) {
+      return true;
+    }
+    EtcdProcess watched =
+        ClientUrl.unusable(endpoint) == null ? LocalMembers.serving(URI.create(endpoint)) : null;
+    EtcdProcess meant = LocalMembers.serving(local);
+    return watched != null && meant != null && watched.root().equals(meant.root());
+  }
+}
