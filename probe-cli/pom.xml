@@ -490,7 +490,7 @@
                   </beforeRemoval>
                   <afterRemoval>
                     <!-- Removes the files that after-install created. -->
-                    <script>[ "$1" -gt 0 ] || rm -rf /usr/lib/etcd-probe</script>
+                    <script>[ "$1" -gt 0 ] || { rm -rf /usr/lib/etcd-probe; [ ! -d /run/systemd/system ] || systemctl daemon-reload || :; }</script>
                   </afterRemoval>
                 </configuration>
               </execution>
