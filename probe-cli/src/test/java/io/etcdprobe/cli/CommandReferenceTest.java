@@ -7,8 +7,8 @@ import io.etcdprobe.cli.usage.Help;
 import io.etcdprobe.testing.Generated;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,13 +19,10 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/**
- * Generates the reference pages for the commands and their exit statuses from the picocli model.
- */
+/** Generates the reference page for the commands and their exit statuses from the picocli model. */
 class CommandReferenceTest {
 
   private static final Path COMMANDS = Path.of("../docs/reference/commands.md");
-  private static final Path STATUSES = Path.of("../docs/reference/exit-statuses.md");
   private static final int WIDTH = 120;
 
   private static final CommandSpec PROGRAM = EtcdProbe.parser().getCommandSpec();
@@ -37,25 +34,28 @@ class CommandReferenceTest {
   private static final Pattern CODE =
       Pattern.compile("(?<![\\w-])--[a-z][\\w-]*|\\b[A-Z]+_[\\w=]+|https?://\\S*\\w");
 
+  /** The rows of the options that are the same in three or more commands. */
+  private static final List<String> SHARED = shared();
+
+  private static List<String> shared() {
+    List<String> all = commands().flatMap(CommandReferenceTest::options).toList();
+    return all.stream().distinct().filter(row -> Collections.frequency(all, row) >= 3).toList();
+  }
+
+  private static Stream<String> options(CommandSpec command) {
+    return arguments(command).map(CommandReferenceTest::option);
+  }
+
   @Test
   void documentsEveryCommand() throws IOException {
     Generated.assertPart(
         COMMANDS,
         "commands, made by CommandReferenceTest",
         "| Command | Purpose |\n|---|---|\n"
-            + commands().map(command -> row(link(command, ""), purpose(command))).collect(joining())
-            + commands().map(CommandReferenceTest::section).collect(joining()));
-  }
-
-  @Test
-  void documentsEveryExitStatus() throws IOException {
-    Generated.assertPart(
-        STATUSES,
-        "statuses, made by CommandReferenceTest",
-        commands()
-            .filter(command -> !command.usageMessage().exitCodeList().isEmpty())
-            .map(CommandReferenceTest::statuses)
-            .collect(joining("\n")));
+            + commands().map(command -> row(link(command), purpose(command))).collect(joining())
+            + commands().map(CommandReferenceTest::section).collect(joining())
+            + "\n## Shared options\n\n| Option | Meaning |\n|---|---|\n"
+            + String.join("", SHARED));
   }
 
   private static String name(CommandSpec command) {
@@ -72,8 +72,8 @@ class CommandReferenceTest {
         .flatMap(command -> Stream.concat(Stream.of(command), below(command)));
   }
 
-  private static String link(CommandSpec command, String page) {
-    return "[`%s`](%s#%s)".formatted(name(command), page, name(command).replace(' ', '-'));
+  private static String link(CommandSpec command) {
+    return "[`%s`](#%s)".formatted(name(command), name(command).replace(' ', '-'));
   }
 
   private static String purpose(CommandSpec command) {
@@ -94,13 +94,26 @@ class CommandReferenceTest {
     text.append("```\n");
     if (command.subcommands().isEmpty()) {
       text.append("\n| Option | Meaning |\n|---|---|\n");
-      arguments(command).forEach(argument -> text.append(option(argument)));
+      options(command).filter(row -> !SHARED.contains(row)).forEach(text::append);
+      List<String> shared =
+          options(command)
+              .filter(SHARED::contains)
+              .map(row -> row.replaceFirst("(?s).*?(--[\\w-]+).*", "`$1`"))
+              .toList();
+      if (!shared.isEmpty()) {
+        text.append("\n[Shared options](#shared-options): " + String.join(", ", shared) + ".\n");
+      }
     }
     for (String note : command.usageMessage().footer()) {
       text.append('\n').append(paragraphs(note));
     }
     if (!command.usageMessage().exitCodeList().isEmpty()) {
-      text.append("\nExit statuses: ").append(link(command, "exit-statuses.md")).append(".\n");
+      text.append("\nExit statuses:\n\n");
+      command
+          .usageMessage()
+          .exitCodeList()
+          .forEach(
+              (status, meaning) -> text.append("- `" + status + "` " + markdown(meaning) + "\n"));
     }
     return text.toString();
   }
@@ -131,14 +144,6 @@ class CommandReferenceTest {
     String details = String.join(" ", lines.subList(1, lines.size()));
     return row(
         "`" + label + "`", markdown(lines.getFirst() + (details.isEmpty() ? "" : ". " + details)));
-  }
-
-  private static String statuses(CommandSpec command) {
-    Map<String, String> statuses = command.usageMessage().exitCodeList();
-    return "### %s\n\n| Status | Meaning |\n|---|---|\n".formatted(name(command))
-        + statuses.entrySet().stream()
-            .map(status -> row(status.getKey(), markdown(status.getValue())))
-            .collect(joining());
   }
 
   private static String row(String... cells) {

@@ -17,9 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Checks each entry of known-errors.txt, and generates docs/reference/errors.md from the entries.
- */
+/** Checks each entry of known-errors.txt. */
 class KnownErrorsTest {
 
   private static final String COMPACTED =

@@ -1,5 +1,7 @@
 package io.etcdprobe.export.json;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -36,11 +38,10 @@ class SchemaTest {
 
   @ParameterizedTest
   @MethodSource("documents")
-  void keysInJsonReferenceMatchTheJavaRecord(DocumentType<?> document) throws IOException {
-    Generated.assertPart(
-        Path.of("../docs/reference/json.md"),
-        "keys of " + name(document) + ", made by SchemaTest",
-        KeyTable.of(schema(document)));
+  void jsonReferenceLinksToTheSchema(DocumentType<?> document) {
+    assertThat(Path.of("../docs/reference/json.md"))
+        .content()
+        .contains("/" + name(document) + ".schema.json)");
   }
 
   private static Map<String, Object> schema(DocumentType<?> document) {

@@ -1,7 +1,7 @@
 package io.etcdprobe.core.common.installation;
 
 /**
- * The commands that differ between the ways to install etcd. {@code docs/reference/steps.md} shows
+ * The commands that differ between the ways to install etcd. {@code docs/development/steps.md} shows
  * them, and says which ones a test runs.
  *
  * <p>In a command, {@code SERVICE} stands for the unit, container or StatefulSet, {@code NAMESPACE}
