@@ -73,7 +73,7 @@ class LayersTest {
    * longest name decides its feature.
    */
   private enum Feature {
-    CHECK("core.check", "logs.bundle", "export.text.check", "cli.check"),
+    CHECK("core.check", "logs.bundle", "export.text.check", "cli.check", "cli.node"),
     DISK("core.disk", "fsync.disk", "export.text.disk", "cli.disk"),
     IOPING("core.disk.ioping", "fsync.ioping", "export.text.ioping", "cli.ioping"),
     WATCH("core.watch", "fsync.probe", "watch", "export.text.watch", "cli.watch", "cli.sidecar"),
@@ -153,8 +153,7 @@ class LayersTest {
               Feature.CHECK,
               List.of("logs.scrub", "watch.history"),
               "a bundle has the log and the history, in a form that explain can read"),
-          new Allowed(
-              Feature.WATCH, List.of("cli.check.HealthyReport"), "a sidecar measures for check"),
+          new Allowed(Feature.WATCH, List.of("cli.node"), "a sidecar measures for check"),
           new Allowed(
               Feature.EXPLAIN,
               List.of("core.watch.history", "watch.history", "export.text.watch.HistoryText"),
@@ -168,6 +167,7 @@ class LayersTest {
               Feature.CANSTOP,
               List.of("core.check", "core.explain", "export.text.watch.HistoryText"),
               "can-stop uses the episodes of check"),
+          new Allowed(Feature.DEFRAG, List.of("cli.node"), "defrag asks the sidecar as check does"),
           new Allowed(
               Feature.DEFRAG,
               List.of("core.watch.space"),

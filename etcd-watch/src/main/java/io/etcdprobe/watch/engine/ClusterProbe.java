@@ -50,6 +50,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -93,6 +94,8 @@ public final class ClusterProbe implements AutoCloseable {
 
   /** How long they are counted if the usual time gives too small a sample. */
   private static final Duration COUNT_MANY_KEYS = Duration.ofSeconds(15);
+
+  private static final Set<Cause> SIZE = Set.of(Cause.QUOTA, Cause.FRAGMENTATION);
 
   private static final Input<LoadCulprits> CULPRITS = Input.of("processes", LoadCulprits.class);
 
@@ -512,17 +515,14 @@ public final class ClusterProbe implements AutoCloseable {
   }
 
   /**
-   * Returns whether the latest report can stand for a command's own measurement: it is OK, it is
-   * based on all that the command would see, and nothing in the last 30s calls for a closer look.
+   * Returns whether this probe sees all that a command on the node would, and has seen no trouble
+   * for 30s. Problems with the setup or the size of the database do not count.
    */
-  public boolean vouches() {
-    return latest.status() == Status.OK
-        && latest.doubts().isEmpty()
-        && latest.unconfirmed().isEmpty()
-        && setup.options.discover()
+  public boolean steady() {
+    return setup.options.discover()
         && watch.age().compareTo(USUAL) >= 0
         && watch.seesNode()
-        && watch.unsuspicious()
+        && watch.suspectsOnly(cause -> cause.permanent() || SIZE.contains(cause))
         && watch.steady(Duration.ofNanos(QuietPeriod.AFTER_NANOS));
   }
 

@@ -5,6 +5,8 @@ import io.etcdprobe.cli.common.Interrupt;
 import io.etcdprobe.cli.common.StopSignals;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.common.Version;
+import io.etcdprobe.cli.node.NodeSidecar;
+import io.etcdprobe.cli.node.SteadyReport;
 import io.etcdprobe.cli.settings.HistoryOption;
 import io.etcdprobe.cli.settings.SidecarAddress;
 import io.etcdprobe.cli.settings.StoppedMember;
@@ -188,7 +190,8 @@ final class Check {
       throws UsageException, ProbeException, InterruptedException {
     try {
       PastCheck past = past(target);
-      Optional<HealthyReport> healthy = sidecar.about(target, environment);
+      Optional<SteadyReport> healthy =
+          sidecar.about(target, environment).filter(SteadyReport::healthy);
       CheckReport report =
           healthy.isPresent()
               ? from(healthy.get(), target, past)
@@ -210,7 +213,7 @@ final class Check {
     return besideStopped(new Target.Stopped(target.settings(), target.local()));
   }
 
-  private CheckReport from(HealthyReport sidecar, Target.Running target, @Nullable PastCheck past)
+  private CheckReport from(SteadyReport sidecar, Target.Running target, @Nullable PastCheck past)
       throws InterruptedException {
     WatchReport watch =
         request.localOnly() ? sidecar.watch().of(sidecar.member()) : sidecar.watch();

@@ -12,6 +12,7 @@ import io.etcdprobe.cli.common.OutputAudience;
 import io.etcdprobe.cli.common.ProbeCommand;
 import io.etcdprobe.cli.common.ResultOutput;
 import io.etcdprobe.cli.common.UsageException;
+import io.etcdprobe.cli.node.NodeSidecar;
 import io.etcdprobe.cli.settings.AccessOptions;
 import io.etcdprobe.cli.settings.HistoryOption;
 import io.etcdprobe.cli.settings.RecordingOptions;

@@ -9,6 +9,7 @@ import io.etcdprobe.cli.common.ProbeCommand;
 import io.etcdprobe.cli.common.StopSignals;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.gate.Reports;
+import io.etcdprobe.cli.node.NodeSidecar;
 import io.etcdprobe.cli.settings.AccessOptions;
 import io.etcdprobe.cli.settings.HistoryOption;
 import io.etcdprobe.cli.settings.Target;
@@ -100,6 +101,7 @@ public final class DefragCommand extends ProbeCommand {
       throw new UsageException(
           "--assume-space has no effect without --yes. Add --yes, or remove it.");
     }
+    NodeSidecar sidecar = NodeSidecar.ask(history, environment());
     Target target = access.target();
     target.requireNodeMember();
     HistoryOption.Reading past = history.start();
@@ -131,9 +133,15 @@ public final class DefragCommand extends ProbeCommand {
       if (!yes && !confirmed()) {
         return print(plan.ended(Outcome.DECLINED, null, null), style);
       }
+      boolean watched = sidecar.about(target, environment()).isPresent();
+      if (watched) {
+        environment().err().println("This node's sidecar has seen no recent delays.");
+      }
       Reports reports =
           new TurnReports(
-              probe, new Reports.OfProbe(probe, past.await(environment().now()).history()));
+              probe,
+              new Reports.OfProbe(probe, past.await(environment().now()).history()),
+              watched);
       DefragReport result;
       PrintStream terminal = environment().err();
       try (Progress progress = new Progress(terminal, Terminal.STDERR.interactive(), style)) {

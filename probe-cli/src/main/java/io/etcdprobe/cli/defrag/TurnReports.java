@@ -20,6 +20,7 @@ final class TurnReports implements Reports {
 
   private final ClusterProbe probe;
   private final Reports usual;
+  private final boolean watchedBefore;
 
   /** The number of polls in a row that were all normal. */
   private int normalPolls;
@@ -27,19 +28,29 @@ final class TurnReports implements Reports {
   /** Whether the cluster has been watched for long enough, which is needed only once. */
   private boolean observed;
 
-  TurnReports(ClusterProbe probe, Reports usual) {
+  /**
+   * Wraps a probe's usual reports.
+   *
+   * @param watchedBefore whether a sidecar saw the cluster steady until now. Without that, the
+   *     first turn needs the full time, because a few normal seconds can lie between a member's
+   *     pauses
+   */
+  TurnReports(ClusterProbe probe, Reports usual, boolean watchedBefore) {
+    this.watchedBefore = watchedBefore;
     this.probe = probe;
     this.usual = usual;
   }
 
   @Override
   public WatchReport next() throws UsageException, ProbeException, InterruptedException {
-    boolean fresh = probe.watch().steady(STEADY) && probe.watch().pollNow();
+    boolean fresh =
+        (observed || watchedBefore) && probe.watch().steady(STEADY) && probe.watch().pollNow();
     WatchReport report = usual.next();
     normalPolls = fresh && probe.watch().steady(STEADY) ? normalPolls + 1 : 0;
     observed |=
         usual.mature()
-            || (normalPolls >= Thresholds.ENOUGH_SAMPLES
+            || (watchedBefore
+                && normalPolls >= Thresholds.ENOUGH_SAMPLES
                 && probe.watch().age().compareTo(STEADY) > 0);
     return report;
   }

@@ -1,6 +1,6 @@
 package io.etcdprobe.cli.sidecar;
 
-import io.etcdprobe.cli.check.HealthyReport;
+import io.etcdprobe.cli.node.SteadyReport;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.watch.engine.ClusterProbe;
 import io.etcdprobe.watch.history.SidecarSocket;
@@ -24,7 +24,7 @@ final class CommandRequests {
     this.timer = timer;
   }
 
-  /** Waits for the main loop, and returns a {@link HealthyReport} as JSON, or nothing. */
+  /** Waits for the main loop, and returns a {@link SteadyReport} as JSON, or nothing. */
   byte[] request() {
     CompletableFuture<byte[]> response = new CompletableFuture<>();
     waiting.set(response);
@@ -38,13 +38,13 @@ final class CommandRequests {
   WatchReport around(ClusterProbe cluster, Supplier<WatchReport> evaluation)
       throws InterruptedException {
     CompletableFuture<byte[]> response = waiting.getAndSet(null);
-    boolean fresh = response != null && cluster.vouches() && cluster.watch().pollNow();
+    boolean fresh = response != null && cluster.steady() && cluster.watch().pollNow();
     WatchReport report = evaluation.get();
     if (response != null) {
-      response.complete(fresh && cluster.vouches() ? HealthyReport.json(cluster, report) : NOTHING);
-    } else if (!prepared && cluster.vouches()) {
+      response.complete(fresh && cluster.steady() ? SteadyReport.json(cluster, report) : NOTHING);
+    } else if (!prepared && cluster.steady()) {
       // The first conversion to JSON takes longer than a command waits.
-      prepared = HealthyReport.json(cluster, report).length > 0;
+      prepared = SteadyReport.json(cluster, report).length > 0;
     }
     return report;
   }

@@ -63,6 +63,31 @@ class DefragIT {
         });
   }
 
+  @Nightly
+  @Test
+  void pausesNoMemberBetweenThePausesOfAnother() throws Exception {
+    try (EtcdCluster cluster = new EtcdCluster(data, 3, "--quota-backend-bytes=30000000")) {
+      cluster.lead(1);
+      EtcdMember m1 = cluster.member(0);
+      for (int i = 0; i < 25; i++) {
+        m1.put("rewritten", new byte[200_000]);
+      }
+      m1.ctl("compact", "--physical", "26");
+      await("the pages are free")
+          .until(() -> !m1.ctl("put", "a", "b").isEmpty() && inUse(m1) < 1_000_000);
+      String loop = "while sleep 6; do kill -STOP $0; sleep 1.2; kill -CONT $0; done";
+      Process pauses = new ProcessBuilder("sh", "-c", loop, "" + cluster.member(2).pid()).start();
+      try {
+        Result result = start(cluster, "--yes", "--history=off").await();
+
+        assertThat(result.status()).as("%s", result).isEqualTo(2);
+        assertThat(result.err()).doesNotContain("m1: defragmenting", "m2: defragmenting");
+      } finally {
+        pauses.destroyForcibly();
+      }
+    }
+  }
+
   @Test
   void changesNothingWithoutAConfirmation() throws Exception {
     try (EtcdCluster cluster = new EtcdCluster(data, 1)) {

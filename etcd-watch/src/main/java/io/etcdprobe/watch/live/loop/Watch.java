@@ -401,9 +401,9 @@ public final class Watch implements AutoCloseable {
         && SettledVerdict.steady(lastEvaluation.facts(), period.toNanos());
   }
 
-  /** Returns whether the rules suspect nothing, except in the setup. */
-  public boolean unsuspicious() {
-    return judge.tracker().causes().stream().allMatch(Cause::permanent);
+  /** Returns whether each problem that is found or suspected has one of these causes. */
+  public boolean suspectsOnly(Predicate<Cause> causes) {
+    return judge.tracker().causes().stream().allMatch(causes);
   }
 
   /** Returns whether the local member's flags and volume are visible. */
@@ -416,7 +416,8 @@ public final class Watch implements AutoCloseable {
       readyAt = now;
     }
     expediting &=
-        now - Objects.requireNonNullElse(readyAt, startedAt) < BURST_NANOS && unsuspicious();
+        now - Objects.requireNonNullElse(readyAt, startedAt) < BURST_NANOS
+            && suspectsOnly(Cause::permanent);
     quiet.burst(expediting && readyAt != null ? BURST_RATE : 0);
   }
 

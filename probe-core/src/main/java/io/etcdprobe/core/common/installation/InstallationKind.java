@@ -1,8 +1,8 @@
 package io.etcdprobe.core.common.installation;
 
 /**
- * The commands that differ between the ways to install etcd. {@code docs/development/steps.md} shows
- * them, and says which ones a test runs.
+ * The commands that differ between the ways to install etcd. {@code docs/development/steps.md}
+ * shows them, and says which ones a test runs.
  *
  * <p>In a command, {@code SERVICE} stands for the unit, container or StatefulSet, {@code NAMESPACE}
  * for the pod's namespace, and {@code MEMBER} for the member's name. An empty command means that

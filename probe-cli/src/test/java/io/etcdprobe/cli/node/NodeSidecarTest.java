@@ -1,12 +1,10 @@
-package io.etcdprobe.cli.check;
+package io.etcdprobe.cli.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.cli.common.Version;
 import io.etcdprobe.core.common.json.Json;
-import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.testing.RecordBuilder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -20,24 +18,19 @@ class NodeSidecarTest {
 
   private static final Instant ASKED = Instant.parse("2026-06-01T12:00:00Z");
 
-  private static Optional<HealthyReport> parse(String build, Status status, int secondsLater)
-      throws IOException {
-    WatchReport watch =
-        RecordBuilder.from(WatchReport.unknown(ASKED.plusSeconds(secondsLater)))
-            .with("status", status)
-            .build();
-    HealthyReport report =
-        new HealthyReport(
-            HealthyReport.origin(build), "http://127.0.0.1:2379", "m1", watch, List.of());
+  private static Optional<SteadyReport> parse(String build, int secondsLater) throws IOException {
+    WatchReport watch = WatchReport.unknown(ASKED.plusSeconds(secondsLater));
+    SteadyReport report =
+        new SteadyReport(
+            SteadyReport.origin(build), "http://127.0.0.1:2379", "m1", watch, List.of(), true);
     return NodeSidecar.parse(Json.mapper().writeValueAsBytes(report), ASKED);
   }
 
   @Test
-  void acceptsOnlyANewOkFromTheSameBuild() throws IOException {
-    assertThat(parse(Version.text(), Status.OK, 1)).isPresent();
-    assertThat(parse(Version.text(), Status.OK, -1)).isEmpty();
-    assertThat(parse(Version.text(), Status.WARNING, 1)).isEmpty();
-    assertThat(parse("etcd-probe 0.0.9", Status.OK, 1)).isEmpty();
+  void acceptsOnlyANewReportFromTheSameBuild() throws IOException {
+    assertThat(parse(Version.text(), 1)).isPresent();
+    assertThat(parse(Version.text(), -1)).isEmpty();
+    assertThat(parse("etcd-probe 0.0.9", 1)).isEmpty();
   }
 
   @ParameterizedTest

@@ -1,9 +1,11 @@
-package io.etcdprobe.cli.check;
+package io.etcdprobe.cli.node;
 
 import io.etcdprobe.cli.common.Version;
 import io.etcdprobe.core.check.PastJudge;
 import io.etcdprobe.core.common.json.Json;
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.explain.evidence.ProcessTotals;
+import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.CertificateChain;
 import io.etcdprobe.fsync.host.EtcdProcess;
@@ -20,29 +22,38 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * What a sidecar gives a command on its node, so that the command need not measure a healthy
- * cluster again (decision 0078). Only the same build reads it.
+ * What a sidecar gives a command on its node, so that the command need not watch a steady cluster
+ * again (decision 0078). Only the same build reads it.
  *
  * @param origin the sidecar's {@linkplain #origin(String) origin}
  * @param endpoint the client URL of the sidecar's member
  * @param member the name of that member
  * @param watch a report that was made for this command
  * @param totals the members' counters
+ * @param healthy whether there is nothing to report or to wait for, apart from notes on the setup
  */
-public record HealthyReport(
-    String origin, String endpoint, String member, WatchReport watch, List<ProcessTotals> totals) {
+public record SteadyReport(
+    String origin,
+    String endpoint,
+    String member,
+    WatchReport watch,
+    List<ProcessTotals> totals,
+    boolean healthy) {
 
   /** Returns the JSON for a probe's latest report, or no bytes if /proc is not readable. */
   public static byte[] json(ClusterProbe cluster, WatchReport report) {
     try {
       return Json.mapper()
           .writeValueAsBytes(
-              new HealthyReport(
+              new SteadyReport(
                   origin(Version.text()),
                   cluster.endpoint().toString(),
                   cluster.watch().localMember(),
                   report,
-                  PastJudge.totals(report, cluster.pastMetrics())));
+                  PastJudge.totals(report, cluster.pastMetrics()),
+                  report.status() == Status.OK
+                      && report.doubts().isEmpty()
+                      && cluster.watch().suspectsOnly(Cause::permanent)));
     } catch (IOException noProc) {
       return new byte[0];
     }
