@@ -95,7 +95,8 @@ public final class ClusterProbe implements AutoCloseable {
   /** How long they are counted if the usual time gives too small a sample. */
   private static final Duration COUNT_MANY_KEYS = Duration.ofSeconds(15);
 
-  private static final Set<Cause> SIZE = Set.of(Cause.QUOTA, Cause.FRAGMENTATION);
+  private static final Set<Cause> SIZE =
+      Set.of(Cause.QUOTA, Cause.FRAGMENTATION, Cause.DEFRAGMENTATION);
 
   private static final Input<LoadCulprits> CULPRITS = Input.of("processes", LoadCulprits.class);
 
@@ -515,13 +516,13 @@ public final class ClusterProbe implements AutoCloseable {
   }
 
   /**
-   * Returns whether this probe sees all that a command on the node would, and has seen no trouble
-   * for 30s. Problems with the setup or the size of the database do not count.
+   * Returns whether this probe sees all members and the local volume, and has seen no trouble for
+   * 30s. Problems with the setup or the size of the database do not count.
    */
   public boolean steady() {
     return setup.options.discover()
         && watch.age().compareTo(USUAL) >= 0
-        && watch.seesNode()
+        && watch.seesVolume()
         && watch.suspectsOnly(cause -> cause.permanent() || SIZE.contains(cause))
         && watch.steady(Duration.ofNanos(QuietPeriod.AFTER_NANOS));
   }

@@ -16,6 +16,7 @@ import java.time.Duration;
 final class TurnReports implements Reports {
 
   private static final Duration STEADY = Duration.ofSeconds(3);
+  private static final Duration UNAIDED = Duration.ofSeconds(10);
   private static final Duration QUICK_INTERVAL = Duration.ofMillis(100);
 
   private final ClusterProbe probe;
@@ -47,11 +48,12 @@ final class TurnReports implements Reports {
         (observed || watchedBefore) && probe.watch().steady(STEADY) && probe.watch().pollNow();
     WatchReport report = usual.next();
     normalPolls = fresh && probe.watch().steady(STEADY) ? normalPolls + 1 : 0;
+    Duration age = probe.watch().age();
     observed |=
-        usual.mature()
+        (usual.mature() && age.compareTo(UNAIDED) > 0)
             || (watchedBefore
                 && normalPolls >= Thresholds.ENOUGH_SAMPLES
-                && probe.watch().age().compareTo(STEADY) > 0);
+                && age.compareTo(STEADY) > 0);
     return report;
   }
 

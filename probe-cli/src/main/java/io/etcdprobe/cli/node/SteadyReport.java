@@ -8,8 +8,10 @@ import io.etcdprobe.core.explain.evidence.ProcessTotals;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.CertificateChain;
+import io.etcdprobe.core.member.FlagsReading;
 import io.etcdprobe.fsync.host.EtcdProcess;
 import io.etcdprobe.watch.client.access.ClientUrl;
+import io.etcdprobe.watch.client.start.StartSettings;
 import io.etcdprobe.watch.discovery.LocalEtcd;
 import io.etcdprobe.watch.discovery.LocalMachine;
 import io.etcdprobe.watch.discovery.LocalMembers;
@@ -20,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What a sidecar gives a command on its node, so that the command need not watch a steady cluster
@@ -30,6 +33,7 @@ import java.util.List;
  * @param member the name of that member
  * @param watch a report that was made for this command
  * @param totals the members' counters
+ * @param seesFlags whether the sidecar sees its member's process. In a pod, it usually does not
  * @param healthy whether there is nothing to report or to wait for, apart from notes on the setup
  */
 public record SteadyReport(
@@ -38,6 +42,7 @@ public record SteadyReport(
     String member,
     WatchReport watch,
     List<ProcessTotals> totals,
+    boolean seesFlags,
     boolean healthy) {
 
   /** Returns the JSON for a probe's latest report, or no bytes if /proc is not readable. */
@@ -51,6 +56,7 @@ public record SteadyReport(
                   cluster.watch().localMember(),
                   report,
                   PastJudge.totals(report, cluster.pastMetrics()),
+                  cluster.watch().seesFlags(),
                   report.status() == Status.OK
                       && report.doubts().isEmpty()
                       && cluster.watch().suspectsOnly(Cause::permanent)));
@@ -64,24 +70,37 @@ public record SteadyReport(
     return build + " " + Files.readSymbolicLink(Path.of("/proc/self/ns/net"));
   }
 
-  /** Returns whether this is about a local member, and that member's files add no problem. */
+  /** Returns whether this is about a local member, whose process and files add no problem. */
   boolean covers(LocalEtcd local, LocalMachine machine, Instant now) {
+    EtcdProcess process = LocalMembers.serving(local.endpoint());
     // The sidecar reads the certificates only hourly, and may not see the API server's.
     List<CertificateChain> files = machine.finder().certificates(local.endpoint());
-    return files != null
+    return process != null
+        && (endpoint.equals(local.endpoint().toString()) || isAbout(process))
+        && (seesFlags || needsNoFlags(local))
+        && !process.waits().blockedOnLog()
+        && files != null
         && files.stream()
             .flatMap(chain -> chain.certificates().stream())
-            .allMatch(each -> now.isBefore(each.overdueAt()))
-        && isAt(local.endpoint());
+            .allMatch(each -> now.isBefore(each.overdueAt()));
   }
 
-  private boolean isAt(URI local) {
-    if (endpoint.equals(local.toString())) {
-      return true;
-    }
+  private boolean isAbout(EtcdProcess process) {
     EtcdProcess watched =
         ClientUrl.unusable(endpoint) == null ? LocalMembers.serving(URI.create(endpoint)) : null;
-    EtcdProcess meant = LocalMembers.serving(local);
-    return watched != null && meant != null && watched.root().equals(meant.root());
+    return watched != null && watched.root().equals(process.root());
+  }
+
+  /** A single member's flags show whether it was meant to join others. */
+  private boolean needsNoFlags(LocalEtcd local) {
+    StartSettings settings = new LocalMembers().at(local.endpoint());
+    FlagsReading flags = settings == null ? null : settings.reading();
+    return flags != null
+        && watch.known() > 1
+        && !flags.unsafe()
+        && !flags.walDir()
+        && watch.members().stream()
+            .flatMap(each -> Stream.ofNullable(each.timing()))
+            .allMatch(each -> each.timing().equals(flags.timing()));
   }
 }

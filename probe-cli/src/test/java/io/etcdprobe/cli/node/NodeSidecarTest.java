@@ -22,7 +22,13 @@ class NodeSidecarTest {
     WatchReport watch = WatchReport.unknown(ASKED.plusSeconds(secondsLater));
     SteadyReport report =
         new SteadyReport(
-            SteadyReport.origin(build), "http://127.0.0.1:2379", "m1", watch, List.of(), true);
+            SteadyReport.origin(build),
+            "http://127.0.0.1:2379",
+            "m1",
+            watch,
+            List.of(),
+            true,
+            true);
     return NodeSidecar.parse(Json.mapper().writeValueAsBytes(report), ASKED);
   }
 

@@ -406,9 +406,14 @@ public final class Watch implements AutoCloseable {
     return judge.tracker().causes().stream().allMatch(causes);
   }
 
-  /** Returns whether the local member's flags and volume are visible. */
-  public boolean seesNode() {
-    return members.first().start != null && !local.host().isEmpty() && local.host().getLast().ok();
+  /** Returns whether the local member's flags are visible. */
+  public boolean seesFlags() {
+    return members.first().start != null;
+  }
+
+  /** Returns whether the local member's volume is visible. */
+  public boolean seesVolume() {
+    return !local.host().isEmpty() && local.host().getLast().ok();
   }
 
   private void updateBurst(long now) {

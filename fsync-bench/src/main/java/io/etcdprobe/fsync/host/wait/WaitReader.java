@@ -104,6 +104,11 @@ public final class WaitReader {
     this.cgroups = new Cgroups(process, sys.resolve("fs/cgroup"));
   }
 
+  /** Returns whether a thread waits in a write to standard output or standard error. */
+  public boolean blockedOnLog() {
+    return threads.read(0).stream().anyMatch(WaitReader::writesLog);
+  }
+
   /** Returns whether a thread seems to be blocked or stopped. This reads no counters. */
   boolean blocked() {
     return threads.read(0).stream()
