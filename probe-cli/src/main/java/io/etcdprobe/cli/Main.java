@@ -29,6 +29,7 @@ import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.ExecutionException;
@@ -60,10 +61,12 @@ public final class Main {
     // Uses the raw stream because a PrintStream hides the cause of a write error.
     OutputStream raw = new FileOutputStream(FileDescriptor.out);
     int status;
+    IntConsumer exit = Runtime.getRuntime()::halt;
     try {
       // These commands must exit even if the node's disk hangs.
       if (arguments.length > 0 && List.of("check", "can-stop").contains(arguments[0])) {
         Posix.stopAccessTimeUpdates();
+        exit = Posix::exit;
       }
       status = run(arguments, Environment.system(), raw);
     } catch (Error broken) {
@@ -75,9 +78,9 @@ public final class Main {
     }
     System.out.flush();
     System.err.flush();
-    // Uses halt because Runtime.exit would initialize logging to log the call, and would wait for
+    // Runtime.exit would initialize logging to log the call, and would wait for
     // shutdown hooks, which we do not use.
-    Runtime.getRuntime().halt(status);
+    exit.accept(status);
   }
 
   private static boolean isSidecar(String[] arguments) {

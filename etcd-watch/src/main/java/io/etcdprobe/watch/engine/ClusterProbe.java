@@ -516,8 +516,9 @@ public final class ClusterProbe implements AutoCloseable {
   }
 
   /**
-   * Returns whether this probe sees all members and the local volume, and has seen no trouble for
-   * 30s. Problems with the setup or the size of the database do not count.
+   * Returns whether this probe sees all members and the local volume, and has seen no trouble in
+   * the last 30s, of which it has watched at least 10s. Problems with the setup or the size of the
+   * database do not count.
    */
   public boolean steady() {
     return setup.options.discover()

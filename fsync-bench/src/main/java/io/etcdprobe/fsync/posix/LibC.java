@@ -63,6 +63,7 @@ final class LibC {
   static final Function IOCTL = new Function("ioctl");
   static final Function GETPAGESIZE = new Function("getpagesize");
   static final Function FCNTL = new Function("fcntl");
+  static final Function EXIT = new Function("_exit");
   static final Function SIGNAL = new Function("signal");
 
   /** Available since glibc 2.28. */

@@ -57,6 +57,14 @@ public final class Posix {
   }
 
   /**
+   * Ends the process at once. Even {@link Runtime#halt} waits 300ms for threads in native code,
+   * such as the one that polls the sockets of virtual threads.
+   */
+  public static void exit(int status) {
+    LibC.EXIT.call(LibC.newState(), status);
+  }
+
+  /**
    * Returns whether a time service keeps the system clock synchronized, as {@code timedatectl}
    * shows it. Returns null if a sandbox forbids adjtimex(2).
    */

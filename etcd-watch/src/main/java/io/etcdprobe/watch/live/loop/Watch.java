@@ -62,8 +62,8 @@ public final class Watch implements AutoCloseable {
   /** The least time to watch all members, so that a pause that recurs every 2s is seen. */
   private static final long LEAST_READY_NANOS = 2_000_000_000L;
 
-  /** Requests per second during the burst, which give the rules their five responses in time. */
-  private static final int BURST_RATE = 3;
+  /** Requests per second during the burst. With fewer, proving the links takes longer. */
+  private static final int BURST_RATE = 4;
 
   /** The longest wait in {@link #pollNow}, and how often it looks for the responses. */
   private static final long ROUND_NANOS = 400_000_000L;
@@ -355,10 +355,13 @@ public final class Watch implements AutoCloseable {
    * discovers the members, starts the burst or the comparisons of the members, or ends the watch.
    */
   public boolean worthJudging() {
-    if (readyAt == null) {
+    if (readyAt == null || lastReadings == null) {
       return connected() || (members.list() == null && members.first().members.answers());
     }
-    return ready ? clock.nanoTime() - readyAt >= LEAST_READY_NANOS : polled();
+    long now = clock.nanoTime();
+    boolean newResponses =
+        now - lastReadings.window().nowNanos() >= options.interval().toNanos() / BURST_RATE / 2;
+    return ready ? now - readyAt >= LEAST_READY_NANOS && newResponses : polled();
   }
 
   /** Returns whether all members are known and connected, so that a pause of one would be seen. */
@@ -378,7 +381,6 @@ public final class Watch implements AutoCloseable {
    */
   public boolean pollNow() throws InterruptedException {
     long start = clock.nanoTime();
-
     if (inspecting(start)) {
       inspector.readHold(members.responding(), 0);
     }
