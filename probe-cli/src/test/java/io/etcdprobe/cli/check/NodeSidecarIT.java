@@ -2,6 +2,7 @@ package io.etcdprobe.cli.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.cli.Main;
 import io.etcdprobe.cli.ProbeProcess;
 import io.etcdprobe.cli.ProbeProcess.Result;
 import io.etcdprobe.testing.Concurrent;
@@ -9,6 +10,9 @@ import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdCluster;
 import io.etcdprobe.testing.MemoryDirectory;
 import io.etcdprobe.testing.Nightly;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -58,12 +62,19 @@ class NodeSidecarIT {
     }
   }
 
+  /**
+   * Runs check without the trace that ProbeProcess adds, because a traced check asks no sidecar.
+   */
   private Result check(int member, String option) {
-    return ProbeProcess.inside(
-        "check",
-        "--endpoints=" + cluster.url(member),
-        "--history=" + scratch.resolve("history"),
-        option);
+    String[] arguments = {
+      "check",
+      "--endpoints=" + cluster.url(member),
+      "--history=" + scratch.resolve("history"),
+      option
+    };
+    ByteArrayOutputStream printed = new ByteArrayOutputStream();
+    PrintStream out = new PrintStream(printed, true, StandardCharsets.UTF_8);
+    return new Result(Main.run(arguments, out, out), printed.toString(StandardCharsets.UTF_8), "");
   }
 
   @Test
