@@ -54,11 +54,24 @@ public final class SidecarSocket implements Closeable {
   private void serve(Supplier<byte[]> response) {
     while (server.isOpen()) {
       try (SocketChannel client = server.accept()) {
-        client.write(ByteBuffer.wrap(response.get()));
-      } catch (IOException gone) {
-        // The client has given up. The pause is for an error that would repeat, such as EMFILE.
+        respond(client, response);
+      } catch (IOException cannotAccept) {
+        // An error such as EMFILE would repeat at once.
         LockSupport.parkNanos(LIMIT.toNanos());
       }
+    }
+  }
+
+  private static void respond(SocketChannel client, Supplier<byte[]> response) {
+    try {
+      // Clients that gave up while this process hung must not delay the ones behind them.
+      client.configureBlocking(false);
+      if (client.read(ByteBuffer.allocate(1)) == 0) {
+        client.configureBlocking(true);
+        client.write(ByteBuffer.wrap(response.get()));
+      }
+    } catch (IOException gone) {
+      // The client measures by itself.
     }
   }
 

@@ -9,9 +9,13 @@ import io.etcdprobe.testing.Waits;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
 import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,6 +46,29 @@ class SidecarSocketTest {
     }
     try (var _ = new SidecarSocket(directory, () -> RESPONSE)) {
       awaitResponse(directory);
+    }
+  }
+
+  @Test
+  void makesNoResponseForClientsThatHaveGivenUp() throws IOException {
+    UnixDomainSocketAddress address = UnixDomainSocketAddress.of(directory.resolve("socket"));
+    CompletableFuture<byte[]> delayed = new CompletableFuture<>();
+    AtomicInteger responses = new AtomicInteger();
+    try (var _ =
+            new SidecarSocket(
+                directory,
+                () -> {
+                  responses.incrementAndGet();
+                  return delayed.join();
+                });
+        var _ = SocketChannel.open(address)) {
+      SocketChannel.open(address).close();
+      delayed.complete(RESPONSE);
+
+      try (SocketChannel last = SocketChannel.open(address)) {
+        assertThat(Channels.newInputStream(last).readAllBytes()).isEqualTo(RESPONSE);
+      }
+      assertThat(responses).hasValue(2);
     }
   }
 

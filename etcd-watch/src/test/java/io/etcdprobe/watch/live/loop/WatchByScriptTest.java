@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -112,6 +113,36 @@ class WatchByScriptTest {
         .isBetween(awake / 3, 2 * awake / 3);
     assertThat(found(70)).isEmpty();
     assertThat(reports.getLast().status()).isEqualTo(Status.OK);
+  }
+
+  @Test
+  void pollsEverySourceOfAQuietClusterOnDemand() throws Exception {
+    seconds(60);
+    long asked = clock.nanoTime();
+
+    assertThat(pollNow()).isTrue();
+
+    watch.judge();
+    assertThat(watch.readings().window().members())
+        .hasSize(3)
+        .allSatisfy(member ->
+            assertThat(List.of(member.raft(), member.metrics(), member.canary().linearizable()))
+                .allMatch(results -> results.getLast().startNanos() - asked >= 0));
+  }
+
+  @Test
+  void givesUpAPollOnDemandIfAMemberHangs() throws Exception {
+    seconds(60);
+    member("3").hangs = true;
+
+    assertThat(pollNow()).isFalse();
+  }
+
+  private boolean pollNow() throws Exception {
+    FutureTask<Boolean> poll = new FutureTask<>(watch::pollNow);
+    clock.start(Thread.ofVirtual(), poll);
+    clock.run(SECOND / 2);
+    return poll.get();
   }
 
   @Test
