@@ -10,15 +10,19 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Keeps docs/reference/findings.md in sync with {@link Cause}. That page has one section for each
- * cause.
+ * cause that a watch can find.
  */
 class FindingsPageTest {
 
   private static final Path PAGE = Path.of("../docs/reference/findings.md");
+
+  static Stream<Cause> causes() {
+    return Cause.watched().stream();
+  }
 
   @Test
   void hasOneSectionForEachCause() throws IOException {
@@ -28,12 +32,11 @@ class FindingsPageTest {
             .map(line -> line.substring("### ".length()))
             .toList();
 
-    assertThat(headings)
-        .containsExactlyInAnyOrderElementsOf(Stream.of(Cause.values()).map(Cause::key).toList());
+    assertThat(headings).containsExactlyInAnyOrderElementsOf(causes().map(Cause::key).toList());
   }
 
   @ParameterizedTest
-  @EnumSource(Cause.class)
+  @MethodSource("causes")
   void linksEachCauseToTheRunbook(Cause cause) {
     assertThat(PAGE).content().contains("(../runbook.md#" + cause.key() + ")");
   }

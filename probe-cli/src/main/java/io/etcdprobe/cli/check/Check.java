@@ -221,7 +221,7 @@ final class Check {
         new ClusterChecklist(watch)
             .report(tool(), target.local().label() + " through this node's sidecar");
     if (!watch.findings().isEmpty()) {
-      // No steps are taken from another process (decision 0075).
+      // No steps are taken from another process (SECURITY.md).
       present =
           present.withNext(
               List.of(

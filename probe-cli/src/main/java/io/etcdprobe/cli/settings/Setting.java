@@ -5,9 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Declares one sidecar setting. The configuration key, command-line option and environment variable
- * are derived from this declaration. So are the help text, the {@code --check-config} output and
- * the row in docs/reference/sidecar.md. Other commands also turn settings into options ({@link
- * SettingOptions}).
+ * are derived from this declaration. So are the help text and the {@code --check-config} output.
+ * Other commands also turn settings into options ({@link SettingOptions}).
  *
  * @param <T> the type of the parsed value
  * @param key the key in the configuration file. A dot means nesting, so {@code probe.interval} is

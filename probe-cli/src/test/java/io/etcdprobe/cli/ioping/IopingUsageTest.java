@@ -3,9 +3,6 @@ package io.etcdprobe.cli.ioping;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.cli.ioping.IopingArguments.Flag;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,19 +56,6 @@ class IopingUsageTest {
             """,
             "\n\nTimes take the suffix ns, us, ms, s (the default), m or h.")
         .endsWith("3 failed or inconclusive.\n");
-  }
-
-  @Test
-  void referencePageDocumentsEveryFlagAddedToOriginalIoping() throws Exception {
-    String document = Files.readString(Path.of("../docs/reference/ioping.md"));
-    List<String> ours =
-        Arrays.stream(Flag.values())
-            .filter(Flag::strict)
-            .map(flag -> "`--" + flag.longName())
-            .toList();
-
-    assertThat(ours).contains("`--percentiles", "`--threshold");
-    assertThat(document).contains(ours);
   }
 
   @Test

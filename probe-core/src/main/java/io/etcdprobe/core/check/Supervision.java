@@ -8,7 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the node knows about its member's process (decision 0077).
+ * What the node knows about its member's process.
  *
  * @param unit the unit that runs the member; null if there is none, or if systemd did not respond
  * @param limits the limits that the running process has hit

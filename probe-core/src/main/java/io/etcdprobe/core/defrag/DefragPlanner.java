@@ -11,7 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Decides which members to defragment, and in which order (decision 0065). */
+/** Decides which members to defragment, and in which order (docs/reference/defrag.md). */
 public final class DefragPlanner {
 
   private static final double DEFAULT_QUOTA = 2147483648.0;

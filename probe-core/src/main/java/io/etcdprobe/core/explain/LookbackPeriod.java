@@ -4,7 +4,7 @@ import java.time.Duration;
 
 /**
  * How far back earlier problems count, and which of them deserve a warning. The numbers are our own
- * choice (docs/decisions/0059-check-looks-back.md).
+ * choice. An hour covers the time from an alert to a login, and a day covers nightly jobs.
  *
  * @param length how far back to look
  * @param chosen whether the user chose the length. Then every problem in the period is recent

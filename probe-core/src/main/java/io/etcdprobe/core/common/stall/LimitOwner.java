@@ -4,7 +4,7 @@ import io.etcdprobe.core.common.json.Keyed;
 import java.util.List;
 
 /**
- * What sets a cgroup's limit, and would undo a write to the cgroup's file (decision 0077).
+ * What sets a cgroup's limit, and would undo a write to the cgroup's file.
  *
  * @param kind the kind of owner
  * @param name the unit or container. For a shared limit on memory, it is what holds the most. It is
