@@ -30,10 +30,10 @@
         <li><i class="gap"></i> No data</li>
       </ul>
       @if(map.directory() == null)
-        <p>These are the fdatasyncs of etcd's WAL, from the metrics of all members. The metrics do not resolve less
+        <p>These are the fsyncs of etcd's WAL, from the metrics of all members. The metrics do not resolve less
           than 1ms. Times are UTC.</p>
       @else
-        <p>These are etcd-probe's own fdatasyncs in <code><bdi>${map.directory()}</bdi></code>, not those of etcd.
+        <p>These are etcd-probe's own fsyncs in <code><bdi>${map.directory()}</bdi></code>, not those of etcd.
           Times are UTC.</p>
       @endif
     </figcaption>

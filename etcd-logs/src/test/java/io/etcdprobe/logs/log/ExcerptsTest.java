@@ -192,7 +192,7 @@ class ExcerptsTest {
             + bucket.formatted("4.096", 911)
             + bucket.formatted("8.192", 912);
 
-    assertThat(Answer.of(upper)).isEqualTo("UNKNOWN\n12 of 912 fdatasyncs took over 128ms");
+    assertThat(Answer.of(upper)).isEqualTo("UNKNOWN\n12 of 912 fsyncs took over 128ms");
     assertThat(Answer.of(bucket.formatted("0.128", 900))).isEqualTo("UNKNOWN");
   }
 

@@ -112,7 +112,7 @@ public final class HeatmapPicture {
 
   /** Returns the title, such as {@code fdatasync, last 24 hours}. */
   public String title() {
-    return "fdatasync, last " + (hours == 1 ? "hour" : hours + " hours");
+    return "fsync, last " + (hours == 1 ? "hour" : hours + " hours");
   }
 
   /** Returns the data that the picture shows. */

@@ -78,7 +78,7 @@ public final class LatencyPicture {
 
   /** Describes the picture for screen readers. */
   public String description() {
-    return ("Distribution of %s fdatasyncs: half within %s, 99%% within %s, the longest %s; %s"
+    return ("Distribution of %s fsyncs: half within %s, 99%% within %s, the longest %s; %s"
             + " over the heartbeat interval (%s), %s long enough to trigger an election (%s)")
         .formatted(
             profile.count(),

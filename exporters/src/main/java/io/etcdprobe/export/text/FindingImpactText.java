@@ -146,8 +146,8 @@ public final class FindingImpactText {
           + " default), not when writes fail.";
     }
     return impact.kubernetes()
-        ? "Kubernetes controllers lose their leases after waiting for " + LEASE + "."
-        : "Writes fail after waiting for " + ValueText.nanos(impact.requestTimeoutNanos()) + ".";
+        ? "Kubernetes controllers lose their leases if they wait for " + LEASE + "."
+        : "A write fails if it waits for " + ValueText.nanos(impact.requestTimeoutNanos()) + ".";
   }
 
   private String leases() {

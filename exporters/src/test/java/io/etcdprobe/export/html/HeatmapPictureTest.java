@@ -44,13 +44,13 @@ class HeatmapPictureTest {
         .isEqualTo(
             """
             <details id="heatmap" class="card">
-            <summary>fdatasync, last hour</summary>
-            <p>Since 12:05 UTC, fdatasyncs took up to 1s, in each of 2 measured intervals of 5m.</p>
+            <summary>fsync, last hour</summary>
+            <p>Since 12:05 UTC, fsyncs took up to 1s, in each of 2 measured intervals of 5m.</p>
             <figure class="heatmap">
             <svg class="plot" width="100%" height="126" role="img" aria-labelledby="heatmap-title \
             heatmap-words">
-            <title id="heatmap-title">fdatasync, last hour</title>
-            <desc id="heatmap-words">From 11:55 to 12:51 UTC. Since 12:05 UTC, fdatasyncs took up \
+            <title id="heatmap-title">fsync, last hour</title>
+            <desc id="heatmap-words">From 11:55 to 12:51 UTC. Since 12:05 UTC, fsyncs took up \
             to 1s, in each of 2 measured intervals of 5m.</desc>
             <rect class="gap" x="0%" y="22" width="8.33%" height="84">
             </rect>
@@ -109,7 +109,7 @@ class HeatmapPictureTest {
             <i class="gap">
             </i> No data</li>
             </ul>
-            <p>These are etcd-probe's own fdatasyncs in <code>
+            <p>These are etcd-probe's own fsyncs in <code>
             <bdi>/var/lib/etcd</bdi>
             </code>, not those of etcd. Times are UTC.</p>
             </figcaption>
@@ -152,8 +152,8 @@ class HeatmapPictureTest {
         .isEqualTo(
             """
             <details id="heatmap" class="card">
-            <summary>fdatasync, last hour</summary>
-            <p>No fdatasync has been measured yet.</p>
+            <summary>fsync, last hour</summary>
+            <p>No fsync has been measured yet.</p>
             </details>
             """);
   }

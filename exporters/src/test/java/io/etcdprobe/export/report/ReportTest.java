@@ -90,7 +90,7 @@ class ReportTest {
 
     assertThat(text(report.html()))
         .contains(
-            "m1 caused it: disk stalls", "m1, high confidence", "slow fdatasyncs", "m1.log:118004");
+            "m1 caused it: disk stalls", "m1, high confidence", "slow fsyncs", "m1.log:118004");
   }
 
   @Test

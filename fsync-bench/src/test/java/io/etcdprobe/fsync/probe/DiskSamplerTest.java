@@ -113,7 +113,7 @@ class DiskSamplerTest {
     DiskProbeReport report = sampling.report();
     assertThat(report.state()).isEqualTo(ProbeState.BACKING_OFF);
     assertThat(report.reason())
-        .startsWith("fdatasync of the WAL took 300ms at 2026-01-01T00:00:0")
+        .startsWith("fsync of the WAL took 300ms at 2026-01-01T00:00:0")
         .endsWith("one sample every 2s until it is fast again");
     assertThat(report.lastStalls())
         .singleElement()

@@ -16,7 +16,7 @@ final class DiskLimitOptions {
   @Option(
       names = "--max-fsync-p99",
       paramLabel = "LIMIT",
-      description = "p99 of WAL fdatasync (default: 10ms,50ms)")
+      description = "p99 of WAL fsync (default: 10ms,50ms)")
   private @Nullable String fsyncLimits;
 
   @Option(

@@ -114,7 +114,7 @@ public interface Reports {
       for (Episode each : episodes) {
         String text =
             each.to() == null
-                ? "has long delays in the counters"
+                ? "has had long delays since its start"
                 : "had an incident at " + HistoryText.time(each.to(), start);
         report.members().stream()
             .filter(member -> member.name().equals(each.member()))

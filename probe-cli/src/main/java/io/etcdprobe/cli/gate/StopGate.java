@@ -113,7 +113,8 @@ public final class StopGate {
             StopReason.note(
                 "the cluster was watched for "
                     + LatencyText.span(watched())
-                    + ". That shows neither rarer pauses nor blocked log output on other nodes"))
+                    + ", so rarer pauses can be missed. Blocked log output on other nodes is not"
+                    + " visible"))
         : answer;
   }
 

@@ -265,7 +265,7 @@ class SidecarIT {
           "at least 4 stalls are recorded",
           () -> pauseBriefly(sidecar) && stalls(url, "host|probe") >= 4);
 
-      String said = "fdatasync of the WAL took ";
+      String said = "fsync of the WAL took ";
       String whose = ", while the whole host paused";
       // Look for the explanation of the stall in the status API, which always has the latest
       // explanation. It may be missing from the log, because the log is rate-limited.

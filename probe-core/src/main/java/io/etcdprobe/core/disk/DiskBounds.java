@@ -30,7 +30,7 @@ public record DiskBounds(
    * @throws IllegalArgumentException if a hard limit is stricter than its soft limit
    */
   public DiskBounds {
-    requireOrder("fdatasync p99", walFsyncP99, true);
+    requireOrder("fsync p99", walFsyncP99, true);
     requireOrder("commit p99", backendCommitP99, true);
     requireOrder("sequential writes", sequentialIops, false);
     requireOrder("stall", stall, true);

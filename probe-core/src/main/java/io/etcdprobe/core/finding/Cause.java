@@ -52,9 +52,7 @@ public enum Cause implements Keyed {
       "CPU starved",
       Felt.THROUGH_ALL,
       Step.check("See what holds etcd up", "%"),
-      Step.of(
-          "Give etcd on % CPUs that no other process or virtual machine competes for, and no CPU"
-              + " limit.")),
+      Step.of("Reserve CPUs for etcd on %, and remove any CPU limit.")),
   /** The member responds late or not at all, and no measurement shows why. */
   UNRESPONSIVE(
       "slow or not responding", Felt.THROUGH_ALL, Step.check("See what etcd is waiting for", "%")),
@@ -219,7 +217,9 @@ public enum Cause implements Keyed {
   /** Old revisions pile up because the history has never been compacted. */
   NOT_COMPACTED(
       "history never compacted",
-      Step.run("Change one member at a time. Ask before each", "sudo etcd-probe can-stop")
+      Step.run(
+              "Change one member at a time, and first ask whether that is safe",
+              "sudo etcd-probe can-stop")
           .on(Step.EACH_MEMBER),
       Remedies.compactHourly("If yes, turn on hourly compaction")),
   /** Members return different data. */

@@ -28,7 +28,7 @@ public record Harm(Kind kind, List<String> members, Instant from, Instant to) {
     /** Requests failed or timed out. */
     FAILED_REQUESTS("Failed requests"),
     /** A member did not serve its clients. */
-    MEMBER_OUT("Member out"),
+    MEMBER_OUT("Member unavailable"),
     /** At least one member lost its leader. */
     LEADER_LOST("Leader lost"),
     /** No write was committed for several seconds. */
@@ -73,13 +73,15 @@ public record Harm(Kind kind, List<String> members, Instant from, Instant to) {
   }
 
   /**
-   * Returns a phrase such as {@code No quorum without m2 and m3 for 11m}. Only an outage has a
+   * Returns a phrase such as {@code No quorum for 11m (m2 and m3 missing)}. Only an outage has a
    * length.
    */
   public String text() {
     return kind.title
-        + (kind == Kind.NO_QUORUM && !members.isEmpty() ? " without " + WordList.of(members) : "")
-        + (kind.outage() && length().toSeconds() > 0 ? " for " + LatencyText.span(length()) : "");
+        + (kind.outage() && length().toSeconds() > 0 ? " for " + LatencyText.span(length()) : "")
+        + (kind == Kind.NO_QUORUM && !members.isEmpty()
+            ? " (" + WordList.of(members) + " missing)"
+            : "");
   }
 
   /** Returns the time from the beginning to the end. */

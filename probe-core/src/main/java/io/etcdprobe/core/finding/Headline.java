@@ -105,6 +105,10 @@ public record Headline(String title, Optional<Finding> finding) {
     if (reason != null && reason.kind() != WaitReason.DISK) {
       return finding.member() + ": " + why(finding.cause(), reason);
     }
+    if (finding.cause() == Cause.CPU_STARVED
+        && Measure.MEMORY_PRESSURE_RATIO.isIn(finding.evidence())) {
+      return finding.member() + ": short of memory";
+    }
     if (finding.cause() == Cause.UNRESPONSIVE) {
       boolean silent =
           Measure.SILENT_SECONDS.isIn(finding.evidence())

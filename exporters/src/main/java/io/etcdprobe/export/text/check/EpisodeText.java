@@ -177,7 +177,7 @@ record EpisodeText(Episode episode, Instant now) {
     } else if (!read.test(episode.member())) {
       String where =
           episode.member().equals(Finding.CLUSTER) ? "the other members" : episode.member();
-      steps.add(Step.check("This log is only one side. Check the other side", where));
+      steps.add(Step.check("This node's log does not show the reason. Look for it", where));
     } else if (culprit().filter(each -> each.cause().affectsAllMembers()).isPresent()) {
       steps.add(
           Step.run(

@@ -92,7 +92,7 @@ public record PastText(CheckReport present) {
       return report;
     }
     String unknown =
-        present.status() == Status.OK ? "" : ". The present is unknown: " + present.headline();
+        present.status() == Status.OK ? "" : ". It may not be over. " + present.headline();
     if (!warns && !past.risks().isEmpty()) {
       Risk risk = past.risks().getFirst();
       List<Step> next = HistoryText.next(risk, risk.member().equals(local));

@@ -37,8 +37,8 @@ public final class DiskHeader {
   private static String intent(DiskPlan plan, String path) {
     String what =
         switch (plan.pattern()) {
-          case ETCD -> "Measuring fdatasync as etcd does it in ";
-          case FIO -> "Measuring fdatasync as the fio recipe does it in ";
+          case ETCD -> "Measuring fsync as etcd does it in ";
+          case FIO -> "Measuring fsync as the fio recipe does it in ";
           case DSYNC -> "Measuring O_DSYNC writes in ";
           case DIRECT -> "Measuring O_DIRECT and O_DSYNC writes in ";
         };

@@ -38,7 +38,7 @@ public final class CounterText {
               " lost its connection to " + problem.peer() + " " + times(count) + during;
           case FAILED_REQUESTS -> " failed " + Plural.of(count, "client request") + during;
           case SLOW_READS -> ": reads waited for the leader " + times(count) + during;
-          case LATE_START -> " started only " + age + " ago (its log says whether it crashed)";
+          case LATE_START -> " started only " + age + " ago (check its log for a crash)";
         };
   }
 
@@ -52,10 +52,10 @@ public final class CounterText {
       case LOST_LEADER -> "only " + member + " counted that, and a quorum kept its leader";
       case DISK_STALLS ->
           member
-              + " counted, without dates: "
+              + " has counted since its start: "
               + problem.totals().text()
               + ". A pause of etcd during an fsync counts the same";
-      default -> member + " counted, without dates: " + problem.totals().text();
+      default -> member + " has counted since its start: " + problem.totals().text();
     };
   }
 
@@ -74,6 +74,6 @@ public final class CounterText {
         Step.run(
                 "Counters have no dates. To get the time and the cause from the log",
                 "sudo etcd-probe explain")
-            .on(problem.kind().blamesMember() ? "that member" : Step.EACH_MEMBER));
+            .on(problem.kind().blamesMember() ? problem.totals().member() : Step.EACH_MEMBER));
   }
 }

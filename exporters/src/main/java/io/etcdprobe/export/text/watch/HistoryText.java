@@ -133,7 +133,7 @@ public final class HistoryText {
     Risk.Recurrence daily = risk.recurrence();
     if (near != null) {
       RecordedStall stall = near.stall();
-      return "%s of %s at %s%s"
+      return "stalled for %s (election timeout %s) at %s%s"
           .formatted(
               LatencyText.of(stall.nanos()),
               LatencyText.of(near.election().toNanos()),

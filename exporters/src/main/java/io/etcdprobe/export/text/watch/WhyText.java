@@ -161,7 +161,7 @@ public final class WhyText {
         member.lateness().always());
     facts.put("never syncs", member.unsafe());
     facts.put(
-        "slow fdatasync (" + ValueText.seconds(member.longestFsyncSeconds()) + ")",
+        "slow fsync (" + ValueText.seconds(member.longestFsyncSeconds()) + ")",
         member.longestFsyncSeconds() > WalSyncs.SLOW_SECONDS);
     facts.put("waits for its disk, as the probe's write does", member.blockedOnDisk());
     for (PathState path : member.paths()) {

@@ -71,7 +71,7 @@ class ImpactTest {
   @Test
   void saysForHowLongNoWriteHasBeenCommitted() {
     assertThat(impactOfStall(allHang(4)))
-        .isEqualTo("No write has committed for 4s. Writes fail after waiting for 7s.");
+        .isEqualTo("No write has committed for 4s. A write fails if it waits for 7s.");
   }
 
   @Test
@@ -79,7 +79,7 @@ class ImpactTest {
     KubernetesReadings served = new KubernetesReadings(true, null, null, Map.of());
 
     assertThat(impactOfStall(RecordBuilder.from(allHang(4)).with("kubernetes", served).build()))
-        .endsWith("Kubernetes controllers lose their leases after waiting for 10s.");
+        .endsWith("Kubernetes controllers lose their leases if they wait for 10s.");
   }
 
   @ParameterizedTest

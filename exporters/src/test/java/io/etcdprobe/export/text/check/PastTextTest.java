@@ -110,7 +110,7 @@ class PastTextTest {
     assertThat(checkAt(Status.OK, null, totals).headline()).endsWith(". It may not be over");
     assertThat(checkAt(Status.UNKNOWN, null, totals).headline())
         .startsWith("m1 failed 30 client requests")
-        .contains(". The present is unknown: ");
+        .contains(". It may not be over. ");
   }
 
   @Test

@@ -94,8 +94,8 @@ class RecordedPastTest {
         .isEqualTo("m2's longest stall in the last day used 70% of the election timeout");
     assertThat(rows(report))
         .contains(
-            "WARNING Risk m2: 700ms of 1s at 03:00:00 UTC, while pod backup/nightly wrote 28 MB/s"
-                + " to the same device");
+            "WARNING Risk m2: stalled for 700ms (election timeout 1s) at 03:00:00 UTC, while pod"
+                + " backup/nightly wrote 28 MB/s to the same device");
     assertThat(check(9, new LookbackPeriod(Duration.ofHours(5), true)).status())
         .isEqualTo(Status.OK);
   }
@@ -271,7 +271,8 @@ class RecordedPastTest {
         WeekBuilder.finding("m1", Cause.UNRESPONSIVE, 3.002, 0));
 
     assertThat(check(3.1).headline())
-        .startsWith("No quorum without m2 and m3")
+        .startsWith("No quorum")
+        .contains("(m2 and m3 missing)")
         .doesNotContain("m1");
   }
 }

@@ -14,7 +14,7 @@ public final class ClientPort {
 
   private static final Pattern PORT = Pattern.compile(":(\\d+)/?$");
   private static final String DEFAULT_PORT = "2379";
-  private static final String UNDO = " (to undo, repeat the rule with -D for -I)";
+  private static final String UNDO = " (to undo, run the rule with -D in place of -I)";
 
   private static final String NFT_UNDO = "nft delete table inet etcd";
 

@@ -15,7 +15,7 @@ public enum Phase implements Keyed {
    * The fdatasync(2) after a WAL write. {@code etcd_disk_wal_fsync_duration_seconds} measures the
    * same call.
    */
-  WAL_FSYNC("fdatasync of the WAL"),
+  WAL_FSYNC("fsync of the WAL"),
 
   /**
    * The time from a proposal's scheduled start until it is durable, including queuing, write and

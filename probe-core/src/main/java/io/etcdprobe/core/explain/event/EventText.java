@@ -24,8 +24,7 @@ public final class EventText {
   }
 
   /**
-   * Describes an event without the member's name, such as {@code had 2 slow fdatasyncs of up to
-   * 1s}.
+   * Describes an event without the member's name, such as {@code had 2 slow fsyncs of up to 1s}.
    */
   public static String of(Event event) {
     String peer = event.peer();

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public enum EventType implements Keyed {
   /** A WAL fdatasync was slow. etcd logs calls that take over 1s (warnSyncDuration in wal.go). */
-  SLOW_FDATASYNC(Weight.ANCHOR, "had {n} slow fdatasync{s}{up to}"),
+  SLOW_FDATASYNC(Weight.ANCHOR, "had {n} slow fsync{s}{up to}"),
   /** A database commit was slow. */
   SLOW_COMMIT(Weight.HINT, "had {n} slow database commit{s}{up to}"),
   /**

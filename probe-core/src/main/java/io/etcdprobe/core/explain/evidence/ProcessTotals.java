@@ -168,14 +168,14 @@ public record ProcessTotals(
   }
 
   /**
-   * Describes the totals that show a problem, such as {@code 354 of 12000 fdatasyncs took over
-   * 64ms; 3 leader changes}.
+   * Describes the totals that show a problem, such as {@code 354 of 12000 fsyncs took over 64ms; 3
+   * leader changes}.
    */
   @JsonProperty(access = READ_ONLY)
   public String text() {
     List<String> parts = new ArrayList<>();
     if (fdatasyncs != null && fdatasyncs.slow > 0) {
-      parts.add(fdatasyncs.text("fdatasyncs"));
+      parts.add(fdatasyncs.text("fsyncs"));
     }
     if (commits != null && commits.slow > 0) {
       parts.add(commits.text("commits"));
@@ -192,7 +192,7 @@ public record ProcessTotals(
     add(parts, lateHeartbeats, "late heartbeat");
     add(parts, slowApplies, "slow request");
     return parts.isEmpty() && fdatasyncs != null
-        ? fdatasyncs.text("fdatasyncs")
+        ? fdatasyncs.text("fsyncs")
         : String.join("; ", parts);
   }
 

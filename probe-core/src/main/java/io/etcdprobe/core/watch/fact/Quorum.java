@@ -67,8 +67,10 @@ public record Quorum(int voters, int needed, int serving, boolean known) {
 
   /** Describes the quorum, for example {@code 2 of 3 members are available (quorum is 2)}. */
   public String text() {
+    String verb = serving == 1 ? "is" : "are";
     return known
-        ? "%s of %s members are available (quorum is %s)".formatted(serving, voters, needed)
-        : "%s of %s watched voters are available (cluster size unknown)".formatted(serving, voters);
+        ? "%s of %s members %s available (quorum is %s)".formatted(serving, voters, verb, needed)
+        : "%s of %s watched voters %s available (cluster size unknown)"
+            .formatted(serving, voters, verb);
   }
 }

@@ -65,13 +65,13 @@ public final class HeatmapSummary {
 
   private String text() {
     if (map.columns().isEmpty()) {
-      return "No fdatasync has been measured yet.";
+      return "No fsync has been measured yet.";
     }
     List<Column> late =
         map.columns().stream().filter(column -> map.longer(column, heartbeat)).toList();
     if (late.isEmpty()) {
       Column slowest = slowest(map.columns());
-      return (mayBeLonger(slowest) ? "No fdatasync certainly took" : "No fdatasync took")
+      return (mayBeLonger(slowest) ? "No fsync certainly took" : "No fsync took")
           + " longer than the heartbeat interval of "
           + LatencyText.of(heartbeat)
           + ". The longest took "
@@ -87,12 +87,12 @@ public final class HeatmapSummary {
           + time(event.getFirst().start())
           + " and "
           + time(event.getFirst().start().plus(map.interval()))
-          + " UTC, an fdatasync took "
+          + " UTC, an fsync took "
           + longest(map, event.getFirst())
           + ".";
     }
     return when(event)
-        + ", fdatasyncs took up to "
+        + ", fsyncs took up to "
         + longest(map, slowest(event))
         + (period.isPresent()
             ? ", about every " + minutes(period.get().periodNanos())

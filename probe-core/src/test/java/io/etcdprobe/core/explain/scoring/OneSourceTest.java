@@ -135,7 +135,7 @@ class OneSourceTest {
     Culprit culprit = story.judged().getFirst().culprit().orElseThrow();
 
     assertThat(culprit.why()).isEqualTo("disk stalls or CPU starved");
-    assertThat(Steps.flat(culprit.advice())).contains("etcd-probe disk", "no CPU limit");
+    assertThat(Steps.flat(culprit.advice())).contains("etcd-probe disk", "CPU limit");
   }
 
   /**

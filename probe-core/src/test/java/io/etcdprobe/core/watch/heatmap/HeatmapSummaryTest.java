@@ -14,17 +14,17 @@ class HeatmapSummaryTest {
 
   private static final long MILLI = 1_000_000;
 
-  /** The duration of each fdatasync, keyed by its start time in milliseconds. */
-  private final NavigableMap<Long, Long> fdatasyncs = new TreeMap<>();
+  /** The duration of each fsync, keyed by its start time in milliseconds. */
+  private final NavigableMap<Long, Long> fsyncs = new TreeMap<>();
 
-  /** Adds one 2ms fdatasync per minute between two times of day. */
+  /** Adds one 2ms fsync per minute between two times of day. */
   private void quick(String from, String to) {
     repeated(from, to, Duration.ofMinutes(1), 2 * MILLI);
   }
 
   private void repeated(String from, String to, Duration distance, long nanos) {
     for (Instant at = at(from); at.isBefore(at(to)); at = at.plus(distance)) {
-      fdatasyncs.put(at.toEpochMilli(), nanos);
+      fsyncs.put(at.toEpochMilli(), nanos);
     }
   }
 
@@ -34,7 +34,7 @@ class HeatmapSummaryTest {
 
   private String at0900() {
     HeatmapRecorder recorder = new HeatmapRecorder("/d", Duration.ofMinutes(5));
-    fdatasyncs.forEach(recorder::add);
+    fsyncs.forEach(recorder::add);
     return at0900(recorder);
   }
 
@@ -44,17 +44,17 @@ class HeatmapSummaryTest {
 
   @Test
   void reportsThatNothingWasMeasuredYet() {
-    assertThat(at0900()).isEqualTo("No fdatasync has been measured yet.");
+    assertThat(at0900()).isEqualTo("No fsync has been measured yet.");
   }
 
   @Test
   void reportsTheLongestFdatasyncOfAHealthyDay() {
     quick("00:00", "09:00");
-    fdatasyncs.put(at("03:12").toEpochMilli(), 40 * MILLI);
+    fsyncs.put(at("03:12").toEpochMilli(), 40 * MILLI);
 
     assertThat(at0900())
         .isEqualTo(
-            "No fdatasync took longer than the heartbeat interval of 100ms. The longest took 40"
+            "No fsync took longer than the heartbeat interval of 100ms. The longest took 40"
                 + "ms, around 03:10 UTC.");
   }
 
@@ -65,7 +65,7 @@ class HeatmapSummaryTest {
 
     assertThat(at0900())
         .isEqualTo(
-            "Since 02:00 UTC, fdatasyncs took up to 1.4s, in each of 84 measured intervals of 5m.");
+            "Since 02:00 UTC, fsyncs took up to 1.4s, in each of 84 measured intervals of 5m.");
   }
 
   @Test
@@ -73,19 +73,18 @@ class HeatmapSummaryTest {
     quick("00:00", "09:00");
     repeated("01:30", "09:00", Duration.ofHours(1), 450 * MILLI);
 
-    assertThat(at0900())
-        .isEqualTo("Since 01:30 UTC, fdatasyncs took up to 450ms, about every 60m.");
+    assertThat(at0900()).isEqualTo("Since 01:30 UTC, fsyncs took up to 450ms, about every 60m.");
   }
 
   @Test
   void reportsThePastPeriodWithTheWorstStalls() {
     quick("00:00", "09:00");
     repeated("01:00", "01:20", Duration.ofMinutes(5), 900 * MILLI);
-    fdatasyncs.put(at("05:01").toEpochMilli(), 300 * MILLI);
+    fsyncs.put(at("05:01").toEpochMilli(), 300 * MILLI);
 
     assertThat(at0900())
         .isEqualTo(
-            "From 01:00 to 01:20 UTC, fdatasyncs took up to 900ms, in each of 4 measured intervals"
+            "From 01:00 to 01:20 UTC, fsyncs took up to 900ms, in each of 4 measured intervals"
                 + " of 5m.");
   }
 
@@ -96,16 +95,16 @@ class HeatmapSummaryTest {
 
     assertThat(at0900())
         .isEqualTo(
-            "At least since 08:30 UTC, fdatasyncs took up to 300ms, in 3 of 6 measured"
+            "At least since 08:30 UTC, fsyncs took up to 300ms, in 3 of 6 measured"
                 + " intervals of 5m.");
   }
 
   @Test
   void reportsTheTimeOfASingleSlowFdatasync() {
     quick("00:00", "09:00");
-    fdatasyncs.put(at("05:01").toEpochMilli(), 300 * MILLI);
+    fsyncs.put(at("05:01").toEpochMilli(), 300 * MILLI);
 
-    assertThat(at0900()).isEqualTo("Between 05:00 and 05:05 UTC, an fdatasync took 300ms.");
+    assertThat(at0900()).isEqualTo("Between 05:00 and 05:05 UTC, an fsync took 300ms.");
   }
 
   /**
@@ -119,17 +118,17 @@ class HeatmapSummaryTest {
     members.add(at("02:12"), Tallies.rows(bounds, 9, 9, 9, 9), 40 * MILLI);
     assertThat(at0900(members))
         .isEqualTo(
-            "No fdatasync took longer than the heartbeat interval of 100ms. The longest took about"
+            "No fsync took longer than the heartbeat interval of 100ms. The longest took about"
                 + " 40ms, around 02:10 UTC.");
 
     members.add(at("03:12"), Tallies.rows(bounds, 8, 9, 9, 9), 128 * MILLI);
     assertThat(at0900(members))
         .isEqualTo(
-            "No fdatasync certainly took longer than the heartbeat interval of 100ms. The longest"
+            "No fsync certainly took longer than the heartbeat interval of 100ms. The longest"
                 + " took about 128ms, around 03:10 UTC.");
 
     members.add(at("05:01"), Tallies.rows(bounds, 8, 8, 9, 9), 140 * MILLI);
     assertThat(at0900(members))
-        .isEqualTo("Between 05:00 and 05:05 UTC, an fdatasync took about 140ms.");
+        .isEqualTo("Between 05:00 and 05:05 UTC, an fsync took about 140ms.");
   }
 }

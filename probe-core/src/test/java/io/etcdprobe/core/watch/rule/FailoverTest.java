@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class FailoverTest {
 
   private static final String STEPS =
-      "make its clients fail over (to undo, repeat the rule with -D for -I) (on m2): `sudo"
+      "make its clients fail over (to undo, run the rule with -D in place of -I) (on m2): `sudo"
           + " etcd-probe can-stop m2 && sudo iptables -I INPUT -p tcp --dport 2379 -j REJECT"
           + " --reject-with tcp-reset && sudo ss -K sport = :2379`";
 

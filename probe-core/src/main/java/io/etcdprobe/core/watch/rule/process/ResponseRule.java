@@ -83,7 +83,8 @@ public final class ResponseRule implements MemberRule {
 
   private static Suspicion late(MemberWindow member, long nanos) {
     return Suspicion.of(member, Cause.UNRESPONSIVE, Severity.WARNING)
-        .text("it alone responds " + ValueText.nanos(nanos) + " late, even without disk access")
+        .text(
+            "even requests that need no disk take " + ValueText.nanos(nanos) + " longer than usual")
         .evidence(Measure.MEDIAN_LATENESS_SECONDS, nanos / 1e9, "/debug/vars")
         .after(Thresholds.CONFIRM_NANOS);
   }

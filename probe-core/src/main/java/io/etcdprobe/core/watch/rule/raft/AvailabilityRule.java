@@ -239,7 +239,7 @@ public final class AvailabilityRule implements Rule {
                     "Start the members that are down until "
                         + quorum.needed()
                         + " are up. To see why one is down",
-                    "its node")
+                    "that member")
                 : Step.check("Check the disk and the network", Step.EACH_MEMBER));
   }
 

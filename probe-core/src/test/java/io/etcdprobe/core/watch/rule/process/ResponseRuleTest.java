@@ -44,7 +44,7 @@ class ResponseRuleTest {
         Samples.cluster(Samples.leader().healthy(25), late, Samples.follower("m3").healthy(25));
 
     assertThat(Samples.judge(Samples.throttled(cluster, 60)))
-        .anyMatch(each -> each.text().contains("it alone responds"));
+        .anyMatch(each -> each.text().contains("even requests that need no disk"));
     assertThat(Samples.judge(Samples.throttled(cluster, 90))).isEmpty();
   }
 

@@ -48,7 +48,7 @@ class AvailabilityRuleTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1, 2 of 3 members are available", "0, 1 of 3 members are available"})
+  @CsvSource({"1, 2 of 3 members are available", "0, 1 of 3 members is available"})
   void countsAMemberByItsPeersUntilItsFirstRequestEnds(double connections, String expected) {
     Samples leader =
         Samples.leader().byLabel(EtcdMetric.ACTIVE_PEERS, Map.of("m2", connections, "m3", 0.0));
