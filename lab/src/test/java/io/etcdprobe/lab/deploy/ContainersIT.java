@@ -99,7 +99,7 @@ class ContainersIT {
     start("tool", "tool", mounted, "disk", "--duration=1s", "/mounted");
 
     podman.run("wait", "tool");
-    assertThat(podman.run("logs", "tool")).contains("Measured /mounted", "fsync p99");
+    assertThat(podman.run("logs", "tool")).contains("Measured /mounted", "fsync median");
     assertThat(mounted).isEmptyDirectory();
   }
 

@@ -150,7 +150,7 @@ class ImageIT {
         .contains("\netcd-probe 0.1.0", "exec: etcd-probe 0.1.0", "launcher: etcd-probe 0.1.0")
         .contains("probe of /probe: running")
         .contains("ended with 0")
-        .doesNotContain("is writable", "startup cache", "Picked up");
+        .doesNotContain("is writable", "missing or outdated", "Picked up");
     try (Stream<Path> left = Files.list(probed)) {
       assertThat(left).isEmpty();
     }

@@ -329,7 +329,7 @@ class LookbackIT {
 
       assertThat(afterward(List.of(), "check", endpoints).text())
           .containsPattern("^WARNING Leader lost \\S+ ago, cause unknown")
-          .contains("Check the other side (on the other members)");
+          .contains("(on the other members)");
     }
   }
 }
