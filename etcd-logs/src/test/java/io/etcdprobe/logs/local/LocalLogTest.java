@@ -134,6 +134,28 @@ class LocalLogTest {
         .containsExactly(tuple("m1", Cause.DISK_STALL));
   }
 
+  @ParameterizedTest
+  @CsvSource({"false, 3, WARNING", "true, 3, OK", "false, 5, OK"})
+  void warnsAboutACleanStopOnlyIfItEndedTheQuorum(boolean peerIsBack, int members, Status expected)
+      throws Exception {
+    String peer = "\"msg\":\"peer became %s\",\"peer-id\":\"6b0b93d51f99e5b1\"";
+    String log =
+        line(
+                Duration.ofSeconds(60),
+                "warn",
+                peer.formatted("inactive (message send to peer failed)"))
+            + (peerIsBack ? line(Duration.ofSeconds(55), "info", peer.formatted("active")) : "")
+            + line(
+                Duration.ofSeconds(50),
+                "info",
+                "\"msg\":\"received signal; shutting down\",\"signal\":\"terminated\"");
+
+    PastJudge judge =
+        new PastJudge(History.empty(NOW), read(file(log)), List.of(), LookbackPeriod.DEFAULT);
+
+    assertThat(judge.judge(List.of(), members, List.of(), _ -> true).status()).isEqualTo(expected);
+  }
+
   @Test
   void skipsLinesThatAreDaysOlderThanThePeriod() throws Exception {
     MemberLog log =

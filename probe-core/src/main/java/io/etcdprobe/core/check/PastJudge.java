@@ -11,6 +11,7 @@ import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.LookbackPeriod;
 import io.etcdprobe.core.explain.MemberLog;
+import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.explain.evidence.ProcessTotals;
@@ -33,6 +34,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -96,7 +98,7 @@ public record PastJudge(
     // A follower's log shows a planned transfer between two others like any election. The counters
     // tell them apart.
     List<Episode> dated =
-        dated(totals.size() == members && !has(counted, CountedProblem.Kind.ELECTIONS));
+        dated(members, totals.size() == members && !has(counted, CountedProblem.Kind.ELECTIONS));
     List<Episode> all = new ArrayList<>(dated);
     counted.forEach(each -> undated(each, counted, all).ifPresent(all::add));
     List<Episode> episodes =
@@ -174,7 +176,7 @@ public record PastJudge(
         .thenComparing(Episode::incident, Comparator.nullsFirst(Incident.WORST_FIRST.reversed()));
   }
 
-  private List<Episode> dated(boolean onlyTransfers) {
+  private List<Episode> dated(int members, boolean onlyTransfers) {
     Explanation read = log == null ? null : log.explanation();
     List<Episode> all =
         new RecordedCauses(history, Map.of())
@@ -183,7 +185,7 @@ public record PastJudge(
                     read == null ? List.of() : read.planned())
                 .stream()
                 .filter(incident -> !(onlyTransfers && incident.onlyLeaderChange()))
-                .map(incident -> Episode.of(incident, rate(incident)))
+                .map(incident -> Episode.of(incident, rate(incident, members)))
                 .filter(each -> each.endsAfter(from()))
                 .toList();
     return all.stream()
@@ -192,9 +194,9 @@ public record PastJudge(
   }
 
   /** Rates an incident as if it were recent. Planned work excuses no outage and no lost leader. */
-  private Status rate(Incident incident) {
+  private Status rate(Incident incident, int members) {
     RecordedIncident recorded = incident.recorded();
-    if (incident.critical()) {
+    if (incident.critical() || stopEndedQuorum(incident.course(), members)) {
       return Status.WARNING;
     }
     if (recorded != null) {
@@ -207,6 +209,32 @@ public record PastJudge(
     return incident.culprit().filter(each -> planned(each, incident)).isPresent()
         ? Status.OK
         : Status.WARNING;
+  }
+
+  /**
+   * Returns whether a member was stopped while the cluster needed it, because peers were missing.
+   * Its own log cannot show the outage that followed.
+   */
+  private static boolean stopEndedQuorum(List<Event> course, int members) {
+    return course.stream()
+        .filter(event -> event.is(EventType.STOPPED))
+        .mapToInt(stop -> peersMissingAt(stop, course))
+        .anyMatch(missing -> missing > 0 && 2 * (missing + 1) >= members);
+  }
+
+  private static int peersMissingAt(Event stop, List<Event> course) {
+    Set<String> missing = new HashSet<>();
+    for (Event event : course.subList(0, course.indexOf(stop))) {
+      if (event.member().equals(stop.member())) {
+        switch (event.type()) {
+          case PEER_INACTIVE -> missing.add(event.peer());
+          case PEER_ACTIVE -> missing.remove(event.peer());
+          case STARTED -> missing.clear();
+          default -> {}
+        }
+      }
+    }
+    return missing.size();
   }
 
   /** In a planned stop, a member logs the signal, and closes its connections in an orderly way. */
