@@ -22,7 +22,6 @@ final class UserShell {
   static Shell of(Map<String, String> variables) {
     Path home = home();
     Path launcher = home == null ? null : home.resolve("bin/" + Shell.PROGRAM);
-    Path runbook = home == null ? null : home.resolve(Shell.RUNBOOK);
     Shell.User user =
         ProcessOwner.of(Path.of("/proc/self")).uid() != 0
             ? Shell.User.ORDINARY
@@ -33,10 +32,20 @@ final class UserShell {
         launcher == null || has(Shell.PROGRAM, variables)
             ? Shell.PROGRAM
             : variables.getOrDefault("ETCD_PROBE_COMMAND", launcher.toString()),
-        runbook != null && Files.exists(runbook) ? runbook.toString() : Shell.RUNBOOK,
+        home == null ? Shell.RUNBOOK : runbook(home),
         List.of(),
         Map.of(),
         enter(variables));
+  }
+
+  /** Finds the runbook of an archive or a package. */
+  private static String runbook(Path home) {
+    return Stream.of(home, home.resolve("../../share/doc/etcd-probe").normalize())
+        .map(directory -> directory.resolve(Shell.RUNBOOK))
+        .filter(Files::exists)
+        .findFirst()
+        .map(Path::toString)
+        .orElse(Shell.RUNBOOK);
   }
 
   /** The chart and the examples name the sidecar's pod, which has no shell of its own. */

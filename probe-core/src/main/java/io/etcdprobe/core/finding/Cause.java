@@ -275,8 +275,8 @@ public enum Cause implements Keyed {
   STOPPED(
       "stopped by a signal",
       Step.of(
-          "Find out who stopped etcd on %: a person, or its supervisor after a failed health check"
-              + " or a start timeout. It was not the OOM killer, which gives no warning.")),
+          "etcd on % did not crash. To find the person or supervisor that stopped it, follow"
+              + " \"stopped\" in docs/runbook.md.")),
   /** No member was running for a while, and no member's log states an error that explains it. */
   DOWN_TOGETHER(
       "members were down at the same time",

@@ -54,7 +54,8 @@ public final class SidecarHttp {
           fault.kind() == Kind.REFUSED
               ? new SourceException(
                   Kind.REFUSED,
-                  "no sidecar is listening. Check that it is running, and its --listen address",
+                  "no sidecar is listening. It needs a few seconds to start. Otherwise, check that"
+                      + " it is running, and its --listen address",
                   fault)
               : fault;
       throw explained.at(address.toString());

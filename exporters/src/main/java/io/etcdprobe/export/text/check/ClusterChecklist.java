@@ -157,8 +157,13 @@ public record ClusterChecklist(WatchReport watch) {
     return watch.findings().stream()
         .filter(found -> found.cause().permanent())
         .findFirst()
-        .map(Finding::advice)
+        .map(ClusterChecklist::adviceOnNote)
         .orElse(List.of());
+  }
+
+  /** Names the note first, because its row is left out if the screen is full. */
+  private static List<Step> adviceOnNote(Finding note) {
+    return Step.concat(List.of(Step.of("Not urgent: " + note.cause().text() + ".")), note.advice());
   }
 
   private String subject(String place) {
@@ -325,6 +330,9 @@ public record ClusterChecklist(WatchReport watch) {
                 .max()
                 .orElse(0)
             / 1e9;
+    if (p99 == WalSyncs.SLOW_SECONDS) {
+      return " (etcd counts 8ms to 16ms as 16ms)";
+    }
     return p99 > WalSyncs.HARD_LIMIT_SECONDS
         ? " (limit 10ms, but too few slow calls for a warning)"
         : p99 > WalSyncs.SLOW_SECONDS ? " (limit 10ms, warning from 50ms)" : "";

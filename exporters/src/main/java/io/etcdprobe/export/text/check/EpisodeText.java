@@ -38,8 +38,7 @@ record EpisodeText(Episode episode, Instant now) {
   static final Step TIMELINE =
       Step.run("See the evidence and the timeline", "sudo etcd-probe explain -v");
 
-  static final Step CONFIRM =
-      Step.of("To confirm a fix, pass the time since then, as in --since 10m.");
+  static final Step CONFIRM = Step.of("A minute after a fix, confirm it with --since 1m.");
 
   private static final DateTimeFormatter MINUTE =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -58,8 +57,10 @@ record EpisodeText(Episode episode, Instant now) {
     if (harm == null || (harm.kind() == Harm.Kind.MEMBER_OUT && episode.cause() != null)) {
       return cause().orElseGet(this::evidence) + ", " + ago();
     }
+    // An incident can go on long after its election.
+    String ago = harm.kind() == Harm.Kind.LEADER_LOST ? ago(harm.to()) : ago();
     return harm.text()
-        + (harm.kind().outage() ? ", until " + HistoryText.time(harm.to(), now) : " " + ago())
+        + (harm.kind().outage() ? ", until " + HistoryText.time(harm.to(), now) : " " + ago)
         + cause().map(cause -> ". " + cause).orElse(", cause unknown");
   }
 
@@ -128,8 +129,7 @@ record EpisodeText(Episode episode, Instant now) {
     if (event.is(EventType.SLOW_FDATASYNC)) {
       return event.text() + ", including any wait for a CPU";
     }
-    boolean deposed = event.is(EventType.LEADER_LOST) && event.peer().equals(event.member());
-    return deposed ? "stopped being the leader" : event.text();
+    return event.text();
   }
 
   private static boolean sameKind(Event one, Event other) {
@@ -207,8 +207,12 @@ record EpisodeText(Episode episode, Instant now) {
   }
 
   private String ago() {
-    return episode.endsAfter(now)
-        ? "at " + HistoryText.time(Objects.requireNonNull(episode.to()), now)
-        : LatencyText.span(Duration.between(episode.to(), now)) + " ago";
+    return ago(Objects.requireNonNull(episode.to()));
+  }
+
+  private String ago(Instant then) {
+    return then.isAfter(now)
+        ? "at " + HistoryText.time(then, now)
+        : LatencyText.span(Duration.between(then, now)) + " ago";
   }
 }

@@ -32,6 +32,9 @@ public final class EventText {
     if (event.type() == EventType.LEADER_FOUND && peer.equals(event.member())) {
       return "leads";
     }
+    if (event.type() == EventType.LEADER_LOST && peer.equals(event.member())) {
+      text = "stopped being the leader{times}";
+    }
     if (event.type() == EventType.REMOVED && peer.isEmpty()) {
       text = "was told that it was removed from the cluster";
     }

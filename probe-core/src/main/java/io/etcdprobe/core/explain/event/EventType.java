@@ -28,7 +28,7 @@ public enum EventType implements Keyed {
   /** The leader's confirmation of a read was slow or never arrived. */
   SLOW_READ_INDEX(Weight.ANCHOR, "waited for the leader to confirm reads{times}"),
   /** The member started an election. */
-  CAMPAIGN(Weight.LEADERSHIP, "started {n} election{s}"),
+  CAMPAIGN(Weight.LEADERSHIP, "asked for votes{times}"),
   /** The member was elected leader. */
   BECAME_LEADER(Weight.LEADERSHIP, "became the leader{times}"),
   /** The leader asked the member to take over in a planned leadership transfer. */
@@ -83,7 +83,7 @@ public enum EventType implements Keyed {
   /** The member could not reach a peer. */
   UNREACHABLE(Weight.FREQUENT, "could not reach{peer}{times}"),
   /** A peer's host refused the connection because no process listens on the port. */
-  REFUSED(Weight.ANCHOR, "was refused by the host of{peer}{times}"),
+  REFUSED(Weight.ANCHOR, "found the peer port of{peer} closed{times}"),
   /** The TLS handshake with a peer or an address failed. */
   CERTIFICATE_REFUSED(Weight.ANCHOR, "failed the TLS handshake with{peer}{times}"),
   /** Clients rejected the member's certificate or did not use TLS. */
