@@ -157,6 +157,22 @@ class LocalLogTest {
   }
 
   @Test
+  void includesTheStallsThatFollowAnElectionInItsEpisode() throws Exception {
+    String raft = "\"logger\":\"raft\",\"msg\":\"raft.node: " + ID + " %s at term 3\"";
+    String log =
+        line(
+                Duration.ofSeconds(61),
+                "info",
+                raft.formatted("changed leader from " + ID + " to 6b0b93d51f99e5b1"))
+            + stall(Duration.ofSeconds(60))
+            + stall(Duration.ofSeconds(45));
+
+    assertThat(problems(read(file(log + compaction(Duration.ZERO))), LookbackPeriod.DEFAULT))
+        .extracting(Episode::cause, Episode::to)
+        .containsExactly(tuple(Cause.DISK_STALL, NOW.minusSeconds(45)));
+  }
+
+  @Test
   void skipsLinesThatAreDaysOlderThanThePeriod() throws Exception {
     MemberLog log =
         read(

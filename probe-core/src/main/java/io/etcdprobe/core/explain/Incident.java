@@ -193,7 +193,7 @@ public record Incident(
   /**
    * Returns the time range of the incident, widened to include the full length of its slow
    * fdatasync calls. An election ends within seconds, but the stall that triggered the election may
-   * last longer.
+   * last longer, and more may follow. Without a culprit, other stalls are incidents of their own.
    */
   public TimeRange timeWithStalls() {
     if (recorded != null) {
@@ -204,7 +204,7 @@ public record Incident(
         .filter(event -> event.is(EventType.SLOW_FDATASYNC) && !event.origin().metrics())
         .filter(event -> member.equals(Finding.CLUSTER) || event.member().equals(member))
         .map(event -> new TimeRange(event.begunNanos(), event.toNanos()))
-        .filter(stall -> stall.overlaps(time.fromNanos(), time.toNanos()))
+        .filter(stall -> culprit().isPresent() || stall.overlaps(time.fromNanos(), time.toNanos()))
         .reduce(time, TimeRange::and);
   }
 
