@@ -114,7 +114,7 @@ public interface Reports {
       for (Episode each : episodes) {
         String text =
             each.to() == null
-                ? "has had long delays since its start"
+                ? "stalled at an unknown time"
                 : "had an incident at " + HistoryText.time(each.to(), start);
         report.members().stream()
             .filter(member -> member.name().equals(each.member()))

@@ -1,6 +1,7 @@
 package io.etcdprobe.export.text.canstop;
 
 import io.etcdprobe.core.canstop.StopAnswer;
+import io.etcdprobe.core.canstop.StopHold;
 import io.etcdprobe.core.canstop.StopReason;
 import io.etcdprobe.core.canstop.StopVerdict;
 import io.etcdprobe.core.common.limit.Status;
@@ -44,8 +45,12 @@ public final class StopText {
         answer.allowed() || style.verbose()
             ? answer.reasons().subList(decisive(answer).size(), answer.reasons().size())
             : List.of();
-    if (!answer.allowed() || !notes.isEmpty()) {
+    StopHold hold = answer.hold();
+    if (!answer.allowed() || !notes.isEmpty() || hold != null) {
       page.blank();
+    }
+    if (answer.allowed() && hold != null) {
+      page.footer("Hold", OneLine.of(hold.text()) + ". To end it sooner, use --release.");
     }
     for (StopReason note : notes) {
       page.footer("Note", Step.concat(List.of(Step.of(sentence(note.text()))), note.advice()));

@@ -289,7 +289,7 @@ public final class DefragText {
           case DONE -> COLUMNS.formatted(before, after, pause, "done");
           case UNFINISHED -> COLUMNS.formatted(before, "?", "?", "started");
           case SKIPPED ->
-              COLUMNS.formatted(before, "-", "-", "skipped, frees only ~" + freed(member));
+              COLUMNS.formatted(before, "-", "-", "skipped, would free ~" + freed(member));
           case UNCHECKED -> COLUMNS.formatted(before, "-", "-", "skipped, disk space unknown");
           case LEARNER -> COLUMNS.formatted(before, "-", "-", "skipped, a learner");
         };

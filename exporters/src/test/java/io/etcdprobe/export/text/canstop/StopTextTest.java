@@ -3,6 +3,7 @@ package io.etcdprobe.export.text.canstop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.canstop.StopAnswer;
+import io.etcdprobe.core.canstop.StopHold;
 import io.etcdprobe.core.canstop.StopPurpose;
 import io.etcdprobe.core.canstop.StopReason;
 import io.etcdprobe.core.canstop.StopVerdict;
@@ -49,6 +50,13 @@ class StopTextTest {
         .isEqualTo("no: m1: m3 is being defragmented; an alarm is raised. Disarm it.");
     assertThat(StopText.full(no, PLAIN)).doesNotContain("leads");
     assertThat(StopText.full(no, new Style(false, true, 80, true))).contains("Note    It leads.");
+  }
+
+  @Test
+  void showsTheHoldOfAYes() {
+    StopAnswer yes = answer("m1", StopVerdict.YES, StopReason.note("2 of 3 voters remain"));
+
+    assertGolden("can-stop-hold.txt", yes.held(new StopHold("a1", "m1", "node1", Instant.EPOCH)));
   }
 
   @Test

@@ -71,12 +71,14 @@ public record Step(
           "(an?|another|each|that|the|this) (other |etcd |control-plane |member's"
               + " )?(members?|node|machine|leader|peer)");
 
-  /** Matches one name, or a list such as "m1, m2 and m3". */
+  /** Matches one name, or a list such as "m1, m2 and m3". A name may have its (host:port). */
   private static final Pattern NAMES =
       Pattern.compile(
           "NAME(?:(?:, | and )NAME){0,15}"
               .replace(
-                  "NAME", "(?:the member (?:in|below line) )?[\\p{L}\\d_.:/@%+=*\\[\\]-]{1,253}"));
+                  "NAME",
+                  "(?:the member (?:in|below line) )?[\\p{L}\\d_.:/@%+=*\\[\\]-]{1,253}"
+                      + "(?: \\([\\w.:\\[\\]-]{1,253}:\\d+\\))?"));
 
   public Step {
     node = node == null ? null : name(node);
