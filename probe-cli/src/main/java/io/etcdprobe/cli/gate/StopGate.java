@@ -47,6 +47,12 @@ public final class StopGate {
    */
   private static final Duration CONFIRMATION_TIMEOUT = Duration.ofSeconds(15);
 
+  /** A sidecar returns to its slow polling this long after the last request. */
+  private static final Duration LONGEST_GAP = Duration.ofSeconds(5);
+
+  /** A watch that keeps starting again is given up after this many times its duration. */
+  private static final int ATTEMPTS = 3;
+
   private final Reports reports;
   private final @Nullable String member;
   private final StopPurpose purpose;
@@ -154,14 +160,15 @@ public final class StopGate {
   private StopAnswer poll(Duration wait)
       throws UsageException, ProbeException, InterruptedException {
     long asked = clock.nanoTime();
-    report = reports.next();
+    long watchDeadline =
+        asked + duration.multipliedBy(ATTEMPTS).plus(CONFIRMATION_TIMEOUT).toNanos();
+    nextReport();
     Instant before = report.time();
-    first = Objects.requireNonNullElse(first, before);
     // The time when polling started. It is taken from the first new report and not from the local
     // clock, because the reports may come from another machine.
     Instant since = null;
     while (!interrupt.await(reports.interval())) {
-      report = reports.next();
+      nextReport();
       StopQuery query = query();
       if (reports.ready()) {
         query.check(report);
@@ -178,6 +185,14 @@ public final class StopGate {
           && watched().compareTo(duration) < 0) {
         // The time limit for an answer begins when a yes becomes possible.
         asked = clock.nanoTime();
+        if (asked - watchDeadline > 0 && asked - startNanos > wait.plus(duration).toNanos()) {
+          return StopAnswer.unknown(
+              report.time(),
+              query.member(),
+              purpose,
+              "etcd-probe was delayed too often to watch for %s without a gap. Run it on a less busy machine"
+                  .formatted(LatencyText.span(duration)));
+        }
         continue;
       }
       answer = proceeds(latest) ? doubted(answer, asked) : latest;
@@ -195,6 +210,14 @@ public final class StopGate {
       }
     }
     return StopAnswer.unknown(report.time(), query().member(), purpose, "interrupted");
+  }
+
+  private void nextReport() throws UsageException, ProbeException, InterruptedException {
+    Instant previous = report.time();
+    report = reports.next();
+    if (first == null || report.time().isAfter(previous.plus(LONGEST_GAP))) {
+      first = report.time();
+    }
   }
 
   /**

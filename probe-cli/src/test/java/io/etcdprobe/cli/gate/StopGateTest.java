@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.core.canstop.ServingState;
+import io.etcdprobe.core.canstop.StopVerdict;
 import io.etcdprobe.export.text.canstop.StopText;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -142,5 +143,23 @@ class StopGateTest {
     assertThat(reports.gate("m2").watching(Duration.ofSeconds(35)).await(Duration.ZERO).allowed())
         .isTrue();
     assertThat(reports.millis).isBetween(35_000L, 36_000L);
+  }
+
+  @Test
+  void doesNotCountTheTimeInWhichItWasPaused() throws Exception {
+    reports.meanwhile = () -> reports.millis += reports.millis == 5000 ? 25_000 : 0;
+
+    assertThat(reports.gate("m2").watching(Duration.ofSeconds(35)).await(Duration.ZERO).allowed())
+        .isTrue();
+    assertThat(reports.millis).isBetween(65_000L, 66_000L);
+  }
+
+  @Test
+  void saysUnknownIfItNeverWatchesLongEnough() throws Exception {
+    reports.meanwhile = () -> reports.millis += reports.millis % 20_000 == 0 ? 6000 : 0;
+
+    assertThat(reports.gate("m2").watching(Duration.ofSeconds(35)).await(Duration.ZERO).verdict())
+        .isEqualTo(StopVerdict.UNKNOWN);
+    assertThat(reports.millis).isLessThan(130_000);
   }
 }

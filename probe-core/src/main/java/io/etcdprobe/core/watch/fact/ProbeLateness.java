@@ -6,6 +6,7 @@ import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.ProbeDelay;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The periods in which the probe itself was delayed. If the probe read a response late, the
@@ -89,5 +90,10 @@ public record ProbeLateness(List<ProbeDelay> delays, long nowNanos) {
         .mapToLong(ProbeDelay::nanos)
         .max()
         .orElse(0);
+  }
+
+  /** Returns when the delays of at least the given length ended, on the monotonic clock. */
+  public Stream<Long> endsOfDelays(long leastNanos) {
+    return delays.stream().filter(delay -> delay.nanos() >= leastNanos).map(ProbeDelay::endNanos);
   }
 }

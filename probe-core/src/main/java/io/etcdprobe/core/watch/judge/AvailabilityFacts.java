@@ -113,7 +113,7 @@ public final class AvailabilityFacts {
                 .flatMap(leader -> Impairments.of(leader.name(), findings))
                 .filter(Impairment::severe)
                 .isPresent()),
-        probation.watched(facts.window()));
+        probation.watched(facts));
   }
 
   private @Nullable MemberWindow watched(MemberInfo info) {

@@ -9,6 +9,7 @@ import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.fact.HarmedRequests;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -58,10 +59,35 @@ record Delays(Facts facts) {
     long now = facts.window().nowNanos();
     return facts.probe().starved(now - Thresholds.FRESH_NANOS, now)
         || facts.window().members().stream()
-            .flatMap(member ->
-                Stream.of(member.raft(), member.canary().puts()).flatMap(all -> late(member, all)))
-            .anyMatch(each ->
-                now - each.endNanos() <= Thresholds.FRESH_NANOS && facts.probe().explains(each));
+            .flatMap(this::excusedEnds)
+            .anyMatch(end -> now - end <= Thresholds.FRESH_NANOS);
+  }
+
+  /**
+   * Returns when the probe's own delays last may have hidden that of a member, on the monotonic
+   * clock.
+   */
+  Optional<Long> blindUntil() {
+    long now = facts.window().nowNanos();
+    if (facts.probe().starved(now - Thresholds.FRESH_NANOS, now)) {
+      return Optional.of(now);
+    }
+    return facts.window().members().stream()
+        .flatMap(this::blindEnds)
+        .max(Comparator.comparingLong(end -> end - now));
+  }
+
+  private Stream<Long> blindEnds(MemberWindow member) {
+    // A probe that pauses between two requests sees no late response at all.
+    return Stream.concat(facts.probe().endsOfDelays(limitNanos(member)), excusedEnds(member));
+  }
+
+  /** Returns the ends of the late responses that the probe's own delay may explain. */
+  private Stream<Long> excusedEnds(MemberWindow member) {
+    return Stream.of(member.raft(), member.canary().puts())
+        .flatMap(all -> late(member, all))
+        .filter(facts.probe()::explains)
+        .map(ReadResult::endNanos);
   }
 
   private long limitNanos(MemberWindow member) {

@@ -85,14 +85,22 @@ public final class Probation {
     add(id, new Delay(fromNanos, toNanos, text));
   }
 
-  /** Returns for how long the cluster has been seen with a leader, without a long gap. */
-  Duration watched(ClusterWindow cluster) {
+  /**
+   * Returns for how long the cluster has been seen with a leader, without a gap that could hide a
+   * pause.
+   */
+  Duration watched(Facts facts) {
+    ClusterWindow cluster = facts.window();
     if (cluster.nowNanos() - ledAt > Thresholds.WINDOW_NANOS) {
       firstAt = null;
     }
     if (cluster.leader().isPresent()) {
       ledAt = cluster.nowNanos();
       firstAt = Objects.requireNonNullElse(firstAt, ledAt);
+    }
+    Long blind = new Delays(facts).blindUntil().orElse(null);
+    if (firstAt != null && blind != null && blind - firstAt > 0) {
+      firstAt = blind;
     }
     return Duration.ofNanos(firstAt == null ? 0 : cluster.nowNanos() - firstAt);
   }

@@ -24,10 +24,14 @@ import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Inspection;
 import io.etcdprobe.core.watch.window.Membership;
+import io.etcdprobe.core.watch.window.ProbeDelay;
+import io.etcdprobe.testing.RecordBuilder;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -309,5 +313,25 @@ class AvailabilityFactsTest {
                         .get(1)
                         .verdict()))
         .containsExactly(StopVerdict.YES, StopVerdict.UNKNOWN);
+  }
+
+  @Test
+  void startsTheWatchedTimeAgainAfterTheProbeWasBlind() {
+    assertThat(watchedAround(window -> window)).hasSeconds(8);
+    assertThat(watchedAround(window -> Samples.throttled(window, 90))).hasSeconds(4);
+    assertThat(
+            watchedAround(window ->
+                RecordBuilder.from(window)
+                    .with("probeDelays", List.of(new ProbeDelay(window.nowNanos(), 700 * MS)))
+                    .build()))
+        .hasSeconds(4);
+  }
+
+  /** Returns the watched time after three evaluations, 4s apart, of which the second is changed. */
+  private static Duration watchedAround(UnaryOperator<ClusterWindow> change) {
+    Probation probation = new Probation();
+    probation.watched(Facts.of(Samples.cluster(leading(16, 0))));
+    probation.watched(Facts.of(change.apply(Samples.cluster(leading(20, 0)))));
+    return probation.watched(Facts.of(Samples.cluster(leading(24, 0))));
   }
 }
