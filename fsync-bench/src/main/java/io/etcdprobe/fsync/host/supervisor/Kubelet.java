@@ -20,12 +20,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Kubelet {
 
-  /** Prints containerd's record of each of the pod's containers (store/container/status.go). */
+  /**
+   * Prints containerd's record of each of the pod's containers (store/container/status.go). An ID
+   * has no hyphen, so a container such as etcd-probe is skipped.
+   */
   private static final String RECORDS =
       """
-      for log in /var/log/containers/etcd-*_kube-system_etcd-*.log; do
-        id=${log##*-}
-        cat "/var/lib/containerd/io.containerd.grpc.v1.cri/containers/${id%.log}/status"; echo
+      for log in "$1"/log/containers/etcd-*_kube-system_etcd-*.log; do
+        id=${log##*_etcd-}
+        case $id in *-*) continue ;; esac
+        cat "$1/lib/containerd/io.containerd.grpc.v1.cri/containers/${id%.log}/status"; echo
       done\
       """;
 
@@ -42,11 +46,15 @@ public final class Kubelet {
    */
   public static @Nullable Unit unit(boolean running) {
     // These files are often on etcd's disk, and a read of our own could keep us from exiting.
-    CompletableFuture<String> records = Query.start(List.of("sh", "-c", RECORDS));
+    CompletableFuture<String> records = Query.start(records("/var"));
     Unit kubelet = running ? null : Systemd.unit("kubelet.service");
     return kubelet != null && kubelet.state() != State.RUNNING
         ? new Unit(kubelet.name(), kubelet.state(), null, null, List.of(), null)
         : container(records.join(), running);
+  }
+
+  static List<String> records(String var) {
+    return List.of("sh", "-c", RECORDS, "sh", var);
   }
 
   static @Nullable Unit container(String records, boolean running) {

@@ -2,7 +2,13 @@ package io.etcdprobe.fsync.host.supervisor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.testing.Programs;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ContainersTest {
 
@@ -27,5 +33,22 @@ class ContainersTest {
     assertThat(Docker.unit("kv", "true" + rest).memory().owner().settings())
         .contains("memory=2048m");
     assertThat(Docker.unit("kv", "false" + rest)).isNull();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"etcd-cp1_kube-system_etcd, true", "etcd-probe-x1_kube-system_etcd-probe, false"})
+  void readsOnlyTheContainerNamedEtcd(String name, boolean read, @TempDir Path var)
+      throws Exception {
+    Files.createFile(
+        Files.createDirectories(var.resolve("log/containers")).resolve(name + "-0a1b.log"));
+    Files.writeString(
+        Files.createDirectories(
+                var.resolve("lib/containerd/io.containerd.grpc.v1.cri/containers/0a1b"))
+            .resolve("status"),
+        KILLED);
+
+    assertThat(
+            Programs.run(new ProcessBuilder(Kubelet.records(var.toString()))).contains("OOMKilled"))
+        .isEqualTo(read);
   }
 }
