@@ -19,6 +19,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +48,8 @@ public final class HttpListener implements AutoCloseable {
 
   /** The operating system's error message for EADDRNOTAVAIL. */
   private static final String NO_SUCH_ADDRESS = "Cannot assign requested address";
+
+  private static final String IN_USE = "Address already in use";
 
   private final HttpServer server;
   private final WebConfigReloader access;
@@ -168,7 +171,8 @@ public final class HttpListener implements AutoCloseable {
               + options.address()
               + ": "
               + explainBindError(refused, options.port()),
-          String.valueOf(refused.getMessage()).contains(NO_SUCH_ADDRESS),
+          Stream.of(NO_SUCH_ADDRESS, IN_USE)
+              .anyMatch(String.valueOf(refused.getMessage())::contains),
           refused);
     } catch (IOException refused) {
       throw new ListenException(
@@ -182,7 +186,7 @@ public final class HttpListener implements AutoCloseable {
    */
   private static String explainBindError(BindException refused, int port) {
     String message = String.valueOf(refused.getMessage());
-    if (message.contains("Address already in use")) {
+    if (message.contains(IN_USE)) {
       return "the port is in use. Find the program with ss -ltnp 'sport = :" + port + "'";
     }
     if (message.contains(NO_SUCH_ADDRESS)) {

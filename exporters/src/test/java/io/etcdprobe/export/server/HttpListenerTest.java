@@ -192,8 +192,8 @@ class HttpListenerTest {
                 + ": the port is in use. Find the program with ss -ltnp 'sport = :"
                 + port
                 + "'")
-        .as("a port conflict is not retried")
-        .matches(taken -> !((ListenException) taken).retryable());
+        .as("a port conflict is retried")
+        .matches(taken -> ((ListenException) taken).retryable());
   }
 
   @ParameterizedTest

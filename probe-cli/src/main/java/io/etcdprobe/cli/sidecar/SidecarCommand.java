@@ -47,7 +47,7 @@ import picocli.CommandLine.Spec;
     },
     exitCodeList = {
       "0:OK: stopped by SIGTERM or SIGINT, or --check-config found no error",
-      "3:UNKNOWN: an invalid configuration or key, or a port in use",
+      "3:UNKNOWN: an invalid configuration or key",
       "75:temporary failure, such as too few threads. Start it again"
     })
 @CommandHelp(

@@ -2,11 +2,8 @@ package io.etcdprobe.cli.sidecar;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.net.httpserver.HttpServer;
 import io.etcdprobe.cli.ProbeProcess;
 import io.etcdprobe.cli.ProbeProcess.Result;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -85,26 +82,20 @@ class SidecarUsageTest {
   void printsOneErrorLineForEachFatalStartupProblem() throws Exception {
     Path noKey = Files.writeString(scratch.resolve("no.crt"), "-----BEGIN");
     Path web = Files.writeString(scratch.resolve("web.yml"), "tls_server_conf: {}\n");
-    HttpServer taken =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 1);
-    try {
-      for (List<String> options :
-          List.of(
-              List.of("--listen=127.0.0.1:" + taken.getAddress().getPort()),
-              List.of("--listen=off", "--cacert=" + noKey),
-              List.of("--listen=off", "--events=" + disk),
-              List.of("--listen=127.0.0.1:0", "--web-config=" + web))) {
-        Result result =
-            ProbeProcess.inside(
-                Stream.concat(Stream.of("sidecar", CLOSED_ENDPOINT), options.stream())
-                    .toArray(String[]::new));
 
-        assertThat(result.status()).as(options.toString()).isEqualTo(3);
-        assertThat(result.errLines()).as(options.toString()).hasSize(1);
-        assertThat(result.err()).startsWith("etcd-probe: ").doesNotContain("internal error");
-      }
-    } finally {
-      taken.stop(0);
+    for (List<String> options :
+        List.of(
+            List.of("--listen=off", "--cacert=" + noKey),
+            List.of("--listen=off", "--events=" + disk),
+            List.of("--listen=127.0.0.1:0", "--web-config=" + web))) {
+      Result result =
+          ProbeProcess.inside(
+              Stream.concat(Stream.of("sidecar", CLOSED_ENDPOINT), options.stream())
+                  .toArray(String[]::new));
+
+      assertThat(result.status()).as(options.toString()).isEqualTo(3);
+      assertThat(result.errLines()).as(options.toString()).hasSize(1);
+      assertThat(result.err()).startsWith("etcd-probe: ").doesNotContain("internal error");
     }
   }
 
