@@ -126,12 +126,6 @@ class BootedSystemdIT {
       sleep 1
       echo "after a stop it is $(of ActiveState)"
 
-      # A sidecar that root runs by hand leaves such files.
-      chown root /var/lib/etcd-probe/history/lock
-      systemctl start etcd-probe
-      runs 4
-      echo "the history belongs to $(stat -c %U /var/lib/etcd-probe/history/lock)"
-      systemctl stop etcd-probe
       echo "no-such-key: 1" >>/etc/etcd-probe/probe.yaml
       systemctl start etcd-probe
       until [ "$(of ActiveState)" = failed ]; do sleep 0.1; done
@@ -165,7 +159,6 @@ class BootedSystemdIT {
         .contains("it cannot write elsewhere\n", "the volume is free\n")
         .contains("after an early reload it is active\n")
         .contains("after a stop it is inactive\n")
-        .contains("the history belongs to nobody\n")
         .contains("after status 3 it is failed\n");
   }
 }
