@@ -195,6 +195,7 @@ public final class Main {
     Recording recording = options.recording(command);
     if (recording != null) {
       List<String> arguments = RecordingOptions.arguments(recording, command);
+      environment.err().println(RecordingOptions.REPLAY_WARNING);
       return run(arguments.toArray(String[]::new), environment.through(recording), raw);
     }
     List<String> name =

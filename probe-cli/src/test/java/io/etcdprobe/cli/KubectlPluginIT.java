@@ -4,12 +4,14 @@ import static io.etcdprobe.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.cli.ProbeProcess.Result;
+import io.etcdprobe.cli.settings.RecordingOptions;
 import io.etcdprobe.testing.Concurrent;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdCluster;
 import io.etcdprobe.testing.MemoryDirectory;
 import io.etcdprobe.testing.Nightly;
 import io.etcdprobe.testing.Programs;
+import io.etcdprobe.testing.RecordBuilder;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -129,7 +131,11 @@ class KubectlPluginIT {
 
     assertThat(live.status()).as("%s", live).isIn(1, 2);
     assertThat(trace).content().doesNotContain("s3cret", "czNjcmV0");
-    assertThat(ProbeProcess.inside("check", "--replay=" + trace)).isEqualTo(live);
+    assertThat(ProbeProcess.inside("check", "--replay=" + trace))
+        .isEqualTo(
+            RecordBuilder.from(live)
+                .with("err", RecordingOptions.REPLAY_WARNING + "\n" + live.err())
+                .build());
   }
 
   @Nightly

@@ -3,11 +3,13 @@ package io.etcdprobe.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.cli.ProbeProcess.Result;
+import io.etcdprobe.cli.settings.RecordingOptions;
 import io.etcdprobe.testing.Concurrent;
 import io.etcdprobe.testing.EtcdCluster;
 import io.etcdprobe.testing.EtcdMember;
 import io.etcdprobe.testing.MemoryDirectory;
 import io.etcdprobe.testing.Programs;
+import io.etcdprobe.testing.RecordBuilder;
 import io.etcdprobe.watch.client.grpc.HoldKey;
 import io.etcdprobe.watch.trace.RecordedCommand;
 import io.etcdprobe.watch.trace.Recorder;
@@ -33,7 +35,12 @@ class RecordingIT {
   Path data;
 
   private Result replay(String command, String name) {
-    return ProbeProcess.inside(command, "--replay=" + scratch.resolve(name));
+    Result result = ProbeProcess.inside(command, "--replay=" + scratch.resolve(name));
+    String warning = RecordingOptions.REPLAY_WARNING + "\n";
+    if (!result.out().isEmpty()) {
+      assertThat(result.err()).startsWith(warning);
+    }
+    return RecordBuilder.from(result).with("err", result.err().replace(warning, "")).build();
   }
 
   private String trace(String name) {
@@ -67,7 +74,9 @@ class RecordingIT {
 
     String file = "--replay=" + scratch.resolve("check");
     assertThat(ProbeProcess.inside("check", file, "--format=text").out()).startsWith("CRITICAL");
-    assertThat(ProbeProcess.inside("watch", file).status()).isEqualTo(2);
+    Result watch = ProbeProcess.inside("watch", file);
+    assertThat(watch.status()).isEqualTo(2);
+    assertThat(watch.err()).startsWith(RecordingOptions.REPLAY_WARNING);
     assertRefused(replay("check", "stop"));
     assertRefused(ProbeProcess.inside("check", file, "--since=1h"));
   }

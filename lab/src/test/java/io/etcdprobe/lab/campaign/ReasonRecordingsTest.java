@@ -9,6 +9,7 @@ import io.etcdprobe.cli.Main;
 import io.etcdprobe.testing.Generated;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
@@ -59,7 +60,7 @@ class ReasonRecordingsTest {
     String[] words = {
       "check", "--replay=" + RECORDINGS.resolve(name + ".trace.xz"), "--format=" + format
     };
-    Main.run(words, out, out);
+    Main.run(words, out, new PrintStream(OutputStream.nullOutputStream(), true, UTF_8));
     return bytes.toString(UTF_8);
   }
 }

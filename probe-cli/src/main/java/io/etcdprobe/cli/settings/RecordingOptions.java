@@ -26,6 +26,12 @@ import picocli.CommandLine.ParseResult;
 /** The options {@code --trace} and {@code --replay} of the commands that give one answer. */
 public final class RecordingOptions {
 
+  /**
+   * Precedes the output of a replay, on standard error, so that the result equals the recorded one.
+   */
+  public static final String REPLAY_WARNING =
+      "etcd-probe: this is a replay. Its steps come from the file, so do not run them.";
+
   private static final String HIDDEN = "*";
 
   /** The options that say how a result is shown. Only these can be given to a replay. */

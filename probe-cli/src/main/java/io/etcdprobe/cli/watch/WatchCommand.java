@@ -11,6 +11,7 @@ import io.etcdprobe.cli.common.StopSignals;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.settings.OutputOptions;
 import io.etcdprobe.cli.settings.ProtectSettings;
+import io.etcdprobe.cli.settings.RecordingOptions;
 import io.etcdprobe.cli.settings.SettingOptions;
 import io.etcdprobe.cli.settings.Target;
 import io.etcdprobe.core.finding.Protection;
@@ -27,6 +28,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -128,11 +130,20 @@ public final class WatchCommand extends ProbeCommand {
       }
     }
     StopSignals.handle(stop::countDown, () -> {});
+    AtomicBoolean warned = new AtomicBoolean();
     try (WatchOutput output = new WatchOutput(format.get(), display.style(), why)) {
 
       WatchReport last =
           new TraceReplay(trace.toString(), () -> Files.newInputStream(trace), Duration.ZERO)
-              .run(false, step -> output.show(step.report(), step.evaluation()), stop);
+              .run(
+                  false,
+                  step -> {
+                    if (!warned.getAndSet(true)) {
+                      environment().err().println(RecordingOptions.REPLAY_WARNING);
+                    }
+                    output.show(step.report(), step.evaluation());
+                  },
+                  stop);
       return ExitStatus.of(last.status());
     }
   }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.etcdprobe.cli.Namespaces;
 import io.etcdprobe.cli.ProbeProcess;
 import io.etcdprobe.cli.ProbeProcess.Result;
+import io.etcdprobe.cli.settings.RecordingOptions;
 import io.etcdprobe.core.common.json.Json;
 import io.etcdprobe.testing.AllVersions;
 import io.etcdprobe.testing.EtcdBuild;
@@ -102,7 +103,7 @@ class BundleIT {
       Files.writeString(scratch.resolve("trace"), unpack("redacted.tgz").get("history/" + TRACE));
       Result replayed = ProbeProcess.inside("watch", "--replay", scratch + "/trace");
       assertThat(replayed.out()).contains("member-1");
-      assertThat(replayed.err()).isEmpty();
+      assertThat(replayed.errLines()).containsExactly(RecordingOptions.REPLAY_WARNING);
     }
     assertThat(Files.readString(pod.resolve("0.log")))
         .contains("/registry/secrets/hush-space/hush-name", "orders/hush", "hush-user");

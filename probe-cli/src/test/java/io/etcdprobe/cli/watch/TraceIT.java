@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.etcdprobe.cli.ProbeProcess;
 import io.etcdprobe.cli.ProbeProcess.Result;
+import io.etcdprobe.cli.settings.RecordingOptions;
 import io.etcdprobe.testing.Concurrent;
 import io.etcdprobe.testing.EtcdCluster;
 import io.etcdprobe.testing.EtcdMember;
@@ -60,14 +61,14 @@ class TraceIT {
     }
 
     Result replay = ProbeProcess.inside("watch", "--replay=" + trace, "--format=json");
-    assertThat(replay.err()).isEmpty();
+    assertThat(replay.errLines()).containsExactly(RecordingOptions.REPLAY_WARNING);
     assertThat(verdicts(replay)).isEqualTo(verdicts(live));
     assertThat(replay.status()).isEqualTo(live.status());
     Path cut = Files.writeString(scratch.resolve("cut"), Files.readString(trace) + "{\"window\":{");
     Result partial = ProbeProcess.inside("watch", "--replay=" + cut);
     assertThat(partial.status()).isEqualTo(3);
     assertThat(partial.out()).containsIgnoringCase("critical");
-    assertThat(partial.errLines()).singleElement().asString().contains("is truncated");
+    assertThat(partial.errLines()).hasSize(2).last().asString().contains("is truncated");
     assertThat(ProbeProcess.inside("watch", "--replay=" + trace, "--why").out())
         .contains(
             "fact  m3: unreachable",
@@ -152,6 +153,7 @@ class TraceIT {
           .asString()
           .endsWith("The watch continues.");
     }
-    assertThat(ProbeProcess.inside("watch", "--replay=" + trace).err()).isEmpty();
+    assertThat(ProbeProcess.inside("watch", "--replay=" + trace).err().lines())
+        .containsExactly(RecordingOptions.REPLAY_WARNING);
   }
 }
