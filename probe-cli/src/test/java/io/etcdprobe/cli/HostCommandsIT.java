@@ -7,6 +7,7 @@ import io.etcdprobe.core.common.installation.FlagFile;
 import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.installation.InstallationKind;
 import io.etcdprobe.core.common.installation.Shell;
+import io.etcdprobe.core.common.text.Argument.Trusted;
 import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
@@ -193,10 +194,10 @@ class HostCommandsIT {
           new Installation(
               InstallationKind.OTHER,
               "m1",
-              "",
+              new Trusted(""),
               List.of(),
               null,
-              "",
+              new Trusted(""),
               build.ctl().toString(),
               false,
               Shell.UNKNOWN.connected(List.of(), Map.of("ETCDCTL_ENDPOINTS", cluster.url(0))));
@@ -304,21 +305,25 @@ class HostCommandsIT {
         new Installation(
             kind,
             pod ? "" : "MEMBER",
-            pod ? "NAMESPACE/etcd" : kind == InstallationKind.DOCKER ? "CONTAINER" : "etcd",
-            Step.of("").words(log(kind)).command(),
+            new Trusted(
+                pod ? "NAMESPACE/etcd" : kind == InstallationKind.DOCKER ? "CONTAINER" : "etcd"),
+            Step.of("").script(log(kind)).command(),
             switch (kind) {
               case KUBEADM ->
                   new FlagFile(
-                      "/etc/kubernetes/manifests/etcd.yaml",
+                      new Trusted("/etc/kubernetes/manifests/etcd.yaml"),
                       FlagFile.Syntax.MANIFEST,
                       "- etcd",
                       Set.of());
               case SYSTEMD ->
                   new FlagFile(
-                      "/etc/default/etcd", FlagFile.Syntax.VARIABLES, "ETCD_NAME=m1", Set.of());
+                      new Trusted("/etc/default/etcd"),
+                      FlagFile.Syntax.VARIABLES,
+                      "ETCD_NAME=m1",
+                      Set.of());
               default -> null;
             },
-            "",
+            new Trusted(""),
             switch (kind) {
               case KUBEADM, RKE2 -> "/proc/PID/root/usr/local/bin/etcdctl";
               case SYSTEMD -> "etcdctl";

@@ -23,6 +23,8 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
 import io.etcdprobe.cli.common.Environment;
 import io.etcdprobe.core.common.json.Json;
+import io.etcdprobe.core.common.text.Argument.Trusted;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.watch.fact.ProbeLateness;
 import io.etcdprobe.core.watch.judge.Rules;
 import io.etcdprobe.core.watch.rule.Rule;
@@ -236,6 +238,7 @@ class LayersTest {
         .dependOnClassesThat(
             resideOutsideOfPackages(
                     "io.etcdprobe.core..",
+                    "com.google.errorprone.annotations",
                     "com.fasterxml.jackson..",
                     "java.lang..",
                     "java.util..",
@@ -644,5 +647,39 @@ class LayersTest {
 
   private static boolean ambient(JavaAccess<?> access) {
     return AMBIENT.contains(access.getTargetOwner().getFullName() + "." + access.getName());
+  }
+
+  /** The package {@code installation} fits steps, and so may do all of this (decision 0079). */
+  @Test
+  void limitsTheClassesThatVouchForAValueOrWriteACommand() {
+    assertThat(callers(Trusted.class, "<init>"))
+        .containsExactlyInAnyOrder(
+            "Argument", // keeps an origin
+            "ValueCodecs", // restores an origin
+            "KubernetesOptions", // the user's options
+            "Target", // the user's options
+            "FindingUsers", // the kernel
+            "WaitDetail", // the kernel and the supervisor
+            "Supervision", // the supervisor
+            "Installations", // the supervisor
+            "PodAdvice", // the Kubernetes API
+            "RootSettings"); // root's files
+    assertThat(callers(Step.class, "<init>", "script", "withCommand"))
+        .containsExactlyInAnyOrder(
+            "Step",
+            "StepText",
+            "CommandText",
+            "KnownErrors",
+            "Installations",
+            "KubernetesOptions",
+            "Target");
+  }
+
+  private static Stream<String> callers(Class<?> type, String... methods) {
+    return CLASSES.get(type).getAccessesToSelf().stream()
+        .filter(call -> List.of(methods).contains(call.getName()))
+        .filter(call -> !isIn(call.getOriginOwner(), "core.common.installation"))
+        .map(call -> call.getOriginOwner().getName().replaceAll(".*\\.|\\$.*", ""))
+        .distinct();
   }
 }

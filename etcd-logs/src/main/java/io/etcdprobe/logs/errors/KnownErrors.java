@@ -187,7 +187,7 @@ public final class KnownErrors {
     if (command.equals(Step.Action.RENEW_CERTIFICATES.key())) {
       return Step.renewCertificates(text + ".", "%");
     }
-    return Step.of(text).words(command).on(command.startsWith("kubectl ") ? null : "%");
+    return Step.of(text).script(command).on(command.startsWith("kubectl ") ? null : "%");
   }
 
   private static List<String> required(Map<String, List<String>> values, String key) {

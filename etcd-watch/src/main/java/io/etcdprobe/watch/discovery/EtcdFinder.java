@@ -6,8 +6,10 @@ import io.etcdprobe.core.member.CertificateChain;
 import io.etcdprobe.core.watch.window.NodeReading;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.fsync.host.EtcdProcess;
+import io.etcdprobe.fsync.host.ForeignFiles;
 import io.etcdprobe.fsync.host.ProcessOwner;
 import io.etcdprobe.fsync.host.facts.SmallFile;
+import io.etcdprobe.fsync.host.supervisor.Systemd;
 import io.etcdprobe.watch.client.access.Access;
 import io.etcdprobe.watch.client.access.ClientUrl;
 import io.etcdprobe.watch.client.access.FileOpener;
@@ -15,6 +17,7 @@ import io.etcdprobe.watch.client.start.StartSettings;
 import io.etcdprobe.watch.client.start.StoredMembers;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryStream;
@@ -109,6 +112,31 @@ public final class EtcdFinder {
     return processes().portTaken(ClientUrl.of(endpoint));
   }
 
+  /**
+   * Returns why the server at an address must not answer as a sidecar, or null if it may. On this
+   * machine, it must run as a user that may run the member, or that root has given the history to.
+   *
+   * @param address an address that has just accepted a connection
+   * @param history the sidecar's usual history directory
+   */
+  public @Nullable String distrust(InetSocketAddress address, Path history) {
+    String host = address.getAddress().getHostAddress().replaceFirst("%.*", "");
+    ClientUrl url = new ClientUrl(false, host, address.getPort());
+    if (!LocalEndpoint.isLocal(url)) {
+      return null;
+    }
+    LocalProcesses processes = processes();
+    OptionalLong user = processes.listener(url);
+    if (user.isPresent()
+        && (processes.mayRunMember(user.getAsLong()) || user.equals(ForeignFiles.owner(history)))) {
+      return null;
+    }
+    return "the listener is not trusted, because %s. Run the sidecar as root or etcd, or with TLS. To find the process: `sudo ss -ltnp sport = :%d`"
+        .formatted(
+            user.isEmpty() ? "its owner is unknown" : "it belongs to user " + user.getAsLong(),
+            url.port());
+  }
+
   LocalProcesses processes() {
     return new LocalProcesses(root.resolve("proc"), nodeUsers());
   }
@@ -174,7 +202,12 @@ public final class EtcdFinder {
 
   private @Nullable Found ofNode(LocalProcesses processes) throws ProbeException {
     List<Found> found =
-        processes.ofNode().stream().flatMap(each -> Stream.ofNullable(read(each, null))).toList();
+        processes.ofNode().stream()
+            .flatMap(each ->
+                Stream.ofNullable(read(each, null))
+                    .filter(it ->
+                        !each.isStray() || processes.owns(each, ClientUrl.of(it.etcd.endpoint()))))
+            .toList();
     Found installed = installed(processes);
     LOG.debug("Running on this node: {}. Installed: {}", found, installed);
     if (found.isEmpty()) {
@@ -344,7 +377,11 @@ public final class EtcdFinder {
 
   /** Returns the layout of the installed distribution, or null if there is none. */
   @Nullable Layout installedLayout() {
-    return Layout.ALL.stream().filter(this::isInstalled).findFirst().orElse(null);
+    return installedLayouts().findFirst().orElse(null);
+  }
+
+  Stream<Layout> installedLayouts() {
+    return Layout.ALL.stream().filter(this::isInstalled);
   }
 
   /**
@@ -379,7 +416,7 @@ public final class EtcdFinder {
     ClientUrl url = best(urls, certificates);
     UnaryOperator<Path> translate = process.ofNode() ? process::ourPath : process::inRoot;
     Access access = access(certificates, url, file -> translate.apply(process.absolute(file)));
-    Matcher docker = DOCKER.matcher(process.cgroups());
+    Matcher docker = DOCKER.matcher(process.systemCgroups());
     String unit = process.unit();
     boolean inDocker = docker.find() && !docker.group().equals(ourContainer());
     boolean named = !layout.equals(Layout.OTHER);
@@ -396,7 +433,7 @@ public final class EtcdFinder {
             process.probeDirectory(),
             inDocker
                 ? new LogSource.Docker(docker.group(1))
-                : unit != null ? new LogSource.Journal("-u " + unit) : layout.log(),
+                : unit != null ? new LogSource.Journal("-u " + unit) : usualLog(layout),
             process.hasOurRights() ? access : guarded(access, process),
             settings.reading().timing());
     String obstacle = null;
@@ -530,7 +567,30 @@ public final class EtcdFinder {
     if (files.size() == 1) {
       return files.getFirst();
     }
+    if (etcd.ofNode() && processes().listener(endpoint).isEmpty()) {
+      return preferUnit(etcd.log());
+    }
     return etcd.ofNode() || etcd.log() instanceof LogSource.Docker ? etcd.log() : null;
+  }
+
+  /**
+   * Returns a layout's log. Anyone can log with etcd's tag, so only the lines of the node's users
+   * count.
+   */
+  private LogSource usualLog(Layout layout) {
+    return layout.equals(Layout.OTHER) ? LogSource.Journal.tagged(nodeUsers()) : layout.log();
+  }
+
+  /** Replaces the tagged lines with the journal of the unit that runs etcd, if there is one. */
+  private LogSource preferUnit(LogSource log) {
+    if (!log.equals(usualLog(Layout.OTHER))) {
+      return log;
+    }
+    return (isSystem() ? Systemd.etcdUnit() : Optional.<String>empty())
+        .or(() ->
+            Optional.of("etcd").filter(unit -> !new RootSettings(this, unit).unitText().isEmpty()))
+        .<LogSource>map(unit -> new LogSource.Journal("-u " + unit))
+        .orElse(log);
   }
 
   private static @Nullable LogSource logFile(EtcdProcess process) {
@@ -547,7 +607,7 @@ public final class EtcdFinder {
    * at its first start has no data, so only its log shows that it exists.
    */
   public @Nullable LogSource installedLog() {
-    return Layout.ALL.stream().filter(this::isInstalled).findFirst().map(this::log).orElse(null);
+    return installedLayouts().findFirst().map(this::log).map(this::preferUnit).orElse(null);
   }
 
   /**
@@ -556,7 +616,7 @@ public final class EtcdFinder {
    */
   private LogSource log(Layout layout) {
     if (!(layout.log() instanceof LogSource.Pods usual)) {
-      return layout.log();
+      return usualLog(layout);
     }
     LogSource log = new LogSource.Pods(path(Layout.POD_LOGS), usual.namespace());
     try (DirectoryStream<Path> pods = Files.newDirectoryStream(path(Layout.POD_LOGS), "*_etcd-*")) {
@@ -728,7 +788,7 @@ public final class EtcdFinder {
     }
   }
 
-  private Path path(String file) {
+  Path path(String file) {
     return Path.of(root + "/" + file);
   }
 

@@ -4,6 +4,7 @@ import io.etcdprobe.core.common.installation.FlagFile;
 import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.installation.InstallationKind;
 import io.etcdprobe.core.common.installation.Shell;
+import io.etcdprobe.core.common.text.Argument.Trusted;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.fsync.host.EtcdProcess;
@@ -18,10 +19,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds out how the member on this machine is installed, so that advice fits it. */
@@ -30,14 +29,9 @@ public final class Installations {
   private static final Pattern FLAG = Pattern.compile("--([a-z0-9][a-z0-9-]*)");
   private static final Pattern COMMENT = Pattern.compile("(?m)^\\s*#.*");
 
-  private static final Pattern ENVIRONMENT_FILE = Pattern.compile("(?m)^EnvironmentFile=-?(/\\S+)");
-
   /** Where the official images and Bitnami's have etcdctl. */
   private static final List<String> IN_IMAGE =
       List.of("usr/local/bin/etcdctl", "usr/bin/etcdctl", "opt/bitnami/etcd/bin/etcdctl");
-
-  private static final List<String> UNIT_DIRECTORIES =
-      List.of("/etc/systemd/system/", "/usr/lib/systemd/system/", "/lib/systemd/system/");
 
   private final EtcdFinder finder;
   private final Shell shell;
@@ -57,8 +51,10 @@ public final class Installations {
       return Installation.without(shell);
     }
     EtcdProcess process = etcd.running() ? LocalMembers.serving(etcd.endpoint()) : null;
+    boolean stray = process != null && process.isStray();
+
     StartSettings running = process == null ? null : LocalMembers.settings(process);
-    Layout layout = Layout.named(etcd.distribution());
+    Layout layout = stray ? Layout.OTHER : Layout.named(etcd.distribution());
     StartSettings flags = running == null ? finder.flags(etcd) : running;
     String name = flags.value("name");
 
@@ -66,7 +62,10 @@ public final class Installations {
         etcd.running()
             ? Optional.ofNullable(process).map(EtcdProcess::unit).orElse(null)
             : stoppedUnit(layout);
-    LogSource log = etcd.running() ? finder.log(etcd) : etcd.log();
+    LogSource log =
+        etcd.running()
+            ? finder.log(etcd)
+            : unit == null ? etcd.log() : new LogSource.Journal("-u " + unit);
     return of(
             layout,
             process,
@@ -74,7 +73,10 @@ public final class Installations {
             Objects.requireNonNullElse(name, "default"),
             log,
             etcd.dataDirectory())
-        .with(Installation.Trait.AUTO_COMPACTS, flags.autoCompacts());
+        .with(Installation.Trait.AUTO_COMPACTS, flags.autoCompacts())
+        .with(
+            Installation.Trait.STRAY_PROCESS,
+            !etcd.running() && finder.processes().ofNode().stream().anyMatch(EtcdProcess::isStray));
   }
 
   /** Returns the installation of a member that has never stored anything, if there is one. */
@@ -120,11 +122,12 @@ public final class Installations {
       @Nullable Path data) {
     InstallationKind kind = layout.kind();
     String service = Objects.requireNonNullElse(unit, "etcd");
+    RootSettings root = new RootSettings(finder, service);
     if (log instanceof LogSource.Docker docker && kind == InstallationKind.OTHER) {
       kind = InstallationKind.DOCKER;
       service = docker.container();
     } else if (kind == InstallationKind.OTHER
-        && (unit != null || (process == null && !unitText(service).isEmpty()))) {
+        && (unit != null || (process == null && !root.unitText().isEmpty()))) {
       kind = InstallationKind.SYSTEMD;
     }
     if (kind == InstallationKind.SYSTEMD && !shell.has().test("systemctl")) {
@@ -133,25 +136,31 @@ public final class Installations {
     return new Installation(
         kind,
         OneLine.of(member),
-        service,
-        log == null ? List.of() : Step.of("").words("sudo " + log.command()).command(),
-        kind == InstallationKind.DOCKER ? null : flagFile(layout, process, service),
-        data == null ? "" : OneLine.of(data.toString()),
+        new Trusted(service),
+        log == null ? List.of() : Step.of("").script("sudo " + log.command()).command(),
+        kind == InstallationKind.DOCKER ? null : flagFile(layout, process, root),
+        data == null
+            ? new Trusted("")
+            : root.dataDirectory(
+                data, process != null && process.hasOurRights() && process.usesData(data)),
         etcdctl(process),
         false,
         shell);
   }
 
-  private @Nullable FlagFile flagFile(Layout layout, @Nullable EtcdProcess process, String unit) {
+  private @Nullable FlagFile flagFile(
+      Layout layout, @Nullable EtcdProcess process, RootSettings root) {
     String path = finder.settingsFile(layout);
     if (layout.kind() == InstallationKind.KUBEADM) {
       return new FlagFile(
-          path,
+          root.settingsFile(path),
           FlagFile.Syntax.MANIFEST,
           Objects.requireNonNullElse(finder.text(path), ""),
           Set.of());
     }
-    if (layout.kind() == InstallationKind.K3S || layout.kind() == InstallationKind.RKE2) {
+    if (layout.kind() == InstallationKind.K3S
+        || layout.kind() == InstallationKind.RKE2
+        || (process != null && process.isStray())) {
       return null;
     }
     if (process != null) {
@@ -163,22 +172,25 @@ public final class Installations {
         String text = process.text(file);
         return text == null || ours.startsWith(process.root())
             ? null
-            : new FlagFile(ours.toString(), FlagFile.Syntax.YAML, text, Set.of());
+            : new FlagFile(
+                root.configFile(ours, process.hasOurRights()),
+                FlagFile.Syntax.YAML,
+                text,
+                Set.of());
       }
     }
     if (path.isEmpty() && (process == null || process.unit() != null)) {
       // A package's member has no layout once its data directory is not the default one.
-      Matcher file = ENVIRONMENT_FILE.matcher(unitText(unit));
-      path = file.find() ? file.group(1).replace("%p", unit) : "";
+      path = root.environmentFile();
     }
     String text = finder.text(path);
     if (text == null) {
       return null;
     }
     Set<String> elsewhere =
-        flags(process == null ? unitText(unit) : String.join(" ", process.commandLine()));
+        flags(process == null ? root.unitText() : String.join(" ", process.commandLine()));
     elsewhere.removeAll(flags(text));
-    return new FlagFile(path, FlagFile.Syntax.VARIABLES, text, elsewhere);
+    return new FlagFile(root.settingsFile(path), FlagFile.Syntax.VARIABLES, text, elsewhere);
   }
 
   private static Set<String> flags(String text) {
@@ -186,13 +198,6 @@ public final class Installations {
         .results()
         .map(flag -> flag.group(1))
         .collect(Collectors.toCollection(HashSet::new));
-  }
-
-  private String unitText(String unit) {
-    return UNIT_DIRECTORIES.stream()
-        .flatMap(directory -> Stream.ofNullable(finder.text(directory + unit + ".service")))
-        .findFirst()
-        .orElse("");
   }
 
   /**

@@ -4,6 +4,7 @@ import io.etcdprobe.core.common.installation.InstallationKind;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -46,7 +47,7 @@ record Layout(
           "/var/lib/etcd",
           "",
           Map.of("data-dir", "/var/lib/etcd"),
-          new LogSource.Journal("-t etcd"));
+          LogSource.Journal.tagged(Set.of(0L)));
 
   /**
    * The layouts; the first match counts. Their sources are:

@@ -182,10 +182,10 @@ public final class LocalMachine {
 
   private static Supervision.@Nullable Unit unit(Installation installation, boolean running) {
     return switch (installation.kind()) {
-      case SYSTEMD -> Systemd.unit(installation.service() + ".service");
+      case SYSTEMD -> Systemd.unit(installation.service().text() + ".service");
       case K3S -> Systemd.unit("k3s.service");
       case KUBEADM -> Kubelet.unit(running);
-      case DOCKER -> Docker.unit(installation.service());
+      case DOCKER -> Docker.unit(installation.service().text());
       case RKE2, POD, OTHER -> null;
     };
   }

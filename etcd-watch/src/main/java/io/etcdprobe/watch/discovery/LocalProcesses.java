@@ -82,10 +82,12 @@ record LocalProcesses(Path proc, Set<Long> nodeUsers) {
 
   /** Returns the ID of the user that listens at a URL, unless it may run the node's member. */
   OptionalLong stranger(ClientUrl url) {
-    return listener(url).stream()
-        .filter(uid -> !nodeUsers.contains(uid))
-        .filter(uid -> ofNode().stream().noneMatch(member -> member.owner().uid() == uid))
-        .findAny();
+    return listener(url).stream().filter(uid -> !mayRunMember(uid)).findAny();
+  }
+
+  boolean mayRunMember(long uid) {
+    return nodeUsers.contains(uid)
+        || ofNode().stream().anyMatch(member -> member.owner().uid() == uid);
   }
 
   /** Returns an error message if a URL of this machine leads to another etcd, or else null. */

@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The place where a member on this machine keeps its log. */
@@ -54,6 +56,18 @@ public sealed interface LogSource {
    * @param filter the options of journalctl that select etcd's lines, such as {@code -u etcd}
    */
   record Journal(String filter) implements Printed {
+    /**
+     * Selects the lines with etcd's tag from some users. The kernel confirms a line's user, but not
+     * its tag.
+     */
+    static Journal tagged(Set<Long> users) {
+      return new Journal(
+          users.stream()
+              .filter(uid -> uid >= 0)
+              .sorted()
+              .map(uid -> " _UID=" + uid)
+              .collect(Collectors.joining("", "-t etcd", "")));
+    }
 
     @Override
     public String name() {

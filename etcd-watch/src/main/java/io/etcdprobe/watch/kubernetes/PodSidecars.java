@@ -7,6 +7,7 @@ import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
 import io.etcdprobe.watch.client.access.Access;
 import io.etcdprobe.watch.client.access.AccessException;
 import io.etcdprobe.watch.client.access.Credentials;
+import io.etcdprobe.watch.client.access.NameService;
 import io.etcdprobe.watch.client.http.SidecarHttp;
 import io.etcdprobe.watch.client.parse.SourceException;
 import java.net.URI;
@@ -98,7 +99,12 @@ final class PodSidecars {
       if (url != null) {
         SidecarVerdict verdict =
             SidecarHttp.lastVerdict(
-                Credentials.of(Access.PLAIN), url, TIMEOUT, SidecarHttp.MAX_REPORT_AGE, false);
+                Credentials.of(Access.PLAIN),
+                NameService.SYSTEM,
+                url,
+                TIMEOUT,
+                SidecarHttp.MAX_REPORT_AGE,
+                false);
         if (verdict.watches(
             all.stream().map(PodState::member).toList(),
             all.stream()
@@ -134,7 +140,7 @@ final class PodSidecars {
     try {
       return url == null || !verdicts.containsKey(member.name())
           ? null
-          : SidecarHttp.history(Credentials.of(Access.PLAIN), url, TIMEOUT);
+          : SidecarHttp.history(Credentials.of(Access.PLAIN), NameService.SYSTEM, url, TIMEOUT);
     } catch (SourceException | AccessException silent) {
       return null;
     }

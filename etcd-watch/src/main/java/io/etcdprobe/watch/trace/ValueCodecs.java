@@ -7,6 +7,9 @@ import io.etcdprobe.core.common.installation.FlagFile;
 import io.etcdprobe.core.common.installation.Shell;
 import io.etcdprobe.core.common.latency.LatencyProfile;
 import io.etcdprobe.core.common.latency.LatencyRecorder;
+import io.etcdprobe.core.common.text.Argument;
+import io.etcdprobe.core.common.text.Argument.Trusted;
+import io.etcdprobe.core.common.text.Argument.Untrusted;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.finding.WatchReport;
@@ -148,6 +151,9 @@ final class ValueCodecs {
           StoredShell::restore,
           new RecordCodec(StoredShell.class),
           null);
+    } else if (type == Argument.class) {
+      return new Converted<>(
+          Argument.class, ValueCodecs::stored, ValueCodecs::argument, new Text(), new Trusted(""));
     } else if (type == FlagFile.class) {
       return new Converted<>(
           FlagFile.class, FlagFile::withoutValues, file -> file, new RecordCodec(type), null);
@@ -214,6 +220,18 @@ final class ValueCodecs {
     Shell restore() {
       return new Shell(user, Shell.UNKNOWN.has(), program, runbook, options, etcdctl, enter);
     }
+  }
+
+  /** Returns an argument's text. The reason to distrust it, if any, follows after a NUL. */
+  private static String stored(Argument argument) {
+    return argument instanceof Untrusted(String text, String reason)
+        ? text + "\0" + reason
+        : argument.text();
+  }
+
+  private static Argument argument(String stored) {
+    String[] parts = stored.split("\0", 2);
+    return parts.length == 1 ? new Trusted(stored) : new Untrusted(parts[0], parts[1]);
   }
 
   /** Returns the sample counts, keyed by latency in nanoseconds. */

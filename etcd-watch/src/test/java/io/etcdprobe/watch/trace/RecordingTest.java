@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.etcdprobe.core.common.installation.FlagFile;
+import io.etcdprobe.core.common.text.Argument.Trusted;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.client.access.Access;
 import java.io.IOException;
@@ -189,7 +190,7 @@ class RecordingTest {
   void leavesOutTheValuesInEtcdsSettingsFile() throws Exception {
     FlagFile flags =
         new FlagFile(
-            "/etc/default/etcd",
+            new Trusted("/etc/default/etcd"),
             FlagFile.Syntax.VARIABLES,
             "ETCD_AUTH_TOKEN=hidden-token",
             Set.of());

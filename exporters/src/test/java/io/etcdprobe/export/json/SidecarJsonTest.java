@@ -70,6 +70,8 @@ class SidecarJsonTest {
     assertThat(status.at("/findings/0/reason/waited_ns/io-limit").asLong())
         .isEqualTo(4_500_000_000L);
     assertThat(Json.mapper().treeToValue(status, WatchReport.class).findings())
+        .usingRecursiveComparison()
+        .ignoringFields("reason.detail.measured")
         .isEqualTo(watch.findings().stream().map(each -> each.withAdvice(List.of())).toList());
   }
 

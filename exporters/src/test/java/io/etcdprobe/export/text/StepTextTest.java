@@ -2,6 +2,7 @@ package io.etcdprobe.export.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.common.text.Argument.Trusted;
 import io.etcdprobe.core.common.text.Step;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -12,14 +13,14 @@ class StepTextTest {
   void untrustedTextIsNeverAnOptionAnOperatorOrTheEndOfAQuote() {
     Step step =
         Step.run("Run", "echo")
-            .value("cp-1")
-            .value("--help")
-            .value("a'b`c\\")
-            .value(";")
-            .value("|")
-            .value("$(id)")
-            .value("a=b c")
-            .value("");
+            .value(new Trusted("cp-1"))
+            .value(new Trusted("--help"))
+            .value(new Trusted("a'b`c\\"))
+            .value(new Trusted(";"))
+            .value(new Trusted("|"))
+            .value(new Trusted("$(id)"))
+            .value(new Trusted("a=b c"))
+            .value(new Trusted(""));
     assertThat(StepText.command(step.command()))
         .isEqualTo("echo cp-1 '?-help' 'a?b?c?' '?' '?' '$(id)' a='b c' ''");
   }

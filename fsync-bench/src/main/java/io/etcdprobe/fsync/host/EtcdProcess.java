@@ -1,5 +1,6 @@
 package io.etcdprobe.fsync.host;
 
+import io.etcdprobe.core.attribution.host.Place;
 import io.etcdprobe.fsync.host.facts.Mount;
 import io.etcdprobe.fsync.host.facts.ProcFs;
 import io.etcdprobe.fsync.host.facts.SmallFile;
@@ -22,6 +23,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -50,11 +52,12 @@ public final class EtcdProcess {
 
   /**
    * Matches the cgroup of a system unit for etcd. The pattern covers the whole line, because users
-   * can choose the names below their own cgroups.
+   * can choose the names below their own cgroups. Our own unit runs as etcd's account, but is no
+   * member.
    */
   private static final Pattern UNIT =
       Pattern.compile(
-          "(?md)^\\d+:[^:\\n]*:/system\\.slice/(?:[\\w.-]+\\.slice/)?([\\w@.-]*etcd[\\w@.-]*)\\.service$");
+          "(?md)^\\d+:[^:\\n]*:/system\\.slice/(?:[\\w.-]+\\.slice/)?(?!etcd-probe)([\\w@.-]*etcd[\\w@.-]*)\\.service$");
 
   /** Maximum number of words in a command line. etcd has fewer options and values than this. */
   private static final int MAX_WORDS = 1000;
@@ -391,6 +394,25 @@ public final class EtcdProcess {
   /** Returns the contents of the process's {@code cgroup} file, or an empty string. */
   public String cgroups() {
     return Objects.requireNonNullElse(contents(procDirectory.resolve("cgroup")), "");
+  }
+
+  /**
+   * Returns whether the member's account may have started this process by itself. Its options and
+   * its log then say nothing about root's installation.
+   */
+  public boolean isStray() {
+    return ofNode
+        && !hasOurRights()
+        && unit() == null
+        && systemCgroups().lines().allMatch(group -> Place.of(group).container() == null);
+  }
+
+  /** Returns those lines of {@link #cgroups} whose names no ordinary user has chosen. */
+  public String systemCgroups() {
+    return cgroups()
+        .lines()
+        .filter(group -> !Place.isDelegated(group))
+        .collect(Collectors.joining("\n"));
   }
 
   /** Returns the IPv4 addresses in the process's network namespace, except loopback addresses. */

@@ -12,6 +12,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
@@ -21,7 +22,8 @@ import java.util.stream.Stream;
 public final class ForeignFiles {
 
   private static final int MAX_LINKS = 40;
-  private static final boolean ROOT = ProcessOwner.of(Path.of("/proc/self")).uid() == 0;
+  private static final long USER = ProcessOwner.of(Path.of("/proc/self")).uid();
+  private static final boolean ROOT = USER == 0;
 
   private ForeignFiles() {}
 
@@ -90,6 +92,16 @@ public final class ForeignFiles {
     }
   }
 
+  /** Returns the user that root has given a directory to, or empty if there is none. */
+  public static OptionalLong owner(Path directory) {
+    try {
+      Path real = stable(directory);
+      return replaceable(real) ? OptionalLong.empty() : OptionalLong.of(Inode.of(real).uid());
+    } catch (IOException missingOrForeign) {
+      return OptionalLong.empty();
+    }
+  }
+
   /** Fails for root if another user could change a directory, or where its path leads. */
   public static void requireOwn(Path directory) throws IOException {
     try {
@@ -124,6 +136,63 @@ public final class ForeignFiles {
     if (ROOT && Files.isRegularFile(file) && Inode.of(file).uid() != 0) {
       throw new IOException(file + " belongs to another user. Choose another name");
     }
+  }
+
+  /**
+   * Resolves the links in an absolute path that a command will use later. The path need not exist.
+   * Another user may be able to replace its last name, as in Debian's /var/lib/etcd/default, so the
+   * command must not write through a link there.
+   *
+   * @throws IOException if anyone but root and our own user has made a link in it, or can replace
+   *     one of its parent directories
+   */
+  public static Path stable(Path path) throws IOException {
+    return stable(path, MAX_LINKS);
+  }
+
+  private static Path stable(Path path, int links) throws IOException {
+    Path at = Path.of("/");
+    for (int i = 0; i < path.getNameCount(); i++) {
+      Path next = at.resolve(path.getName(i)).normalize();
+      boolean link = Files.isSymbolicLink(next);
+      if (link && (links == 0 || replaceable(next))) {
+        throw new IOException("another user controls the link " + next);
+      }
+
+      at = link ? stable(at.resolve(Files.readSymbolicLink(next)), links - 1) : next;
+      if (i < path.getNameCount() - 1 && replaceable(at)) {
+        throw new IOException("another user can replace " + at);
+      }
+    }
+    return at;
+  }
+
+  /** Returns whether a file exists, and only root and our own user can change or replace it. */
+  public static boolean isProtected(Path file) {
+    try {
+      Path real = stable(file);
+      Inode inode = Inode.of(real);
+      return isOurs(inode) && !inode.shared() && !replaceable(real);
+    } catch (IOException missingOrForeign) {
+      return false;
+    }
+  }
+
+  private static boolean replaceable(Path entry) throws IOException {
+    Path parent = entry.getParent();
+    if (parent == null || !Files.exists(parent)) {
+      return false;
+    }
+    Inode directory = Inode.of(parent);
+    boolean held =
+        directory.sticky()
+            && Files.exists(entry, LinkOption.NOFOLLOW_LINKS)
+            && isOurs(Inode.of(entry, LinkOption.NOFOLLOW_LINKS));
+    return !isOurs(directory) || (directory.shared() && !held);
+  }
+
+  private static boolean isOurs(Inode inode) {
+    return inode.uid() == 0 || inode.uid() == USER;
   }
 
   private static PinnedPath pin(Path directory, boolean onlyRoot) throws IOException {

@@ -202,6 +202,18 @@ final class Node implements AutoCloseable {
     assertThat(result.status()).isNotZero();
   }
 
+  /** Installs and starts the service from examples/systemd. */
+  void startSidecar() throws Exception {
+    for (String file : List.of("etcd-probe.service", "probe.yaml")) {
+      Files.copy(Path.of("../examples/systemd", file), files().resolve(file));
+    }
+    run(
+        "ln -sfT "
+            + Tool.distribution()
+            + " /opt/etcd-probe && cp /var/etcd-probe.service /etc/systemd/system && install -Dt"
+            + " /etc/etcd-probe /var/probe.yaml && systemctl start etcd-probe");
+  }
+
   /** Kills etcd, and keeps it down. */
   void crash() throws Exception {
     run(

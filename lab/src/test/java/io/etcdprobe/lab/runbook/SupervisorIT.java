@@ -2,13 +2,10 @@ package io.etcdprobe.lab.runbook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.lab.deploy.Tool;
 import io.etcdprobe.testing.MemoryDirectory;
 import io.etcdprobe.testing.Nightly;
 import io.etcdprobe.testing.Programs;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -173,14 +170,7 @@ class SupervisorIT extends ThreeNodes {
   @Test
   void sidecarLogsTextWithPrioritiesAndItsHistoryIsTrusted() throws Exception {
     start();
-    for (String file : List.of("etcd-probe.service", "probe.yaml")) {
-      Files.copy(Path.of("../examples/systemd", file), m1.files().resolve(file));
-    }
-    m1.run(
-        "ln -sfT "
-            + Tool.distribution()
-            + " /opt/etcd-probe && cp /var/etcd-probe.service /etc/systemd/system && install -Dt"
-            + " /etc/etcd-probe /var/probe.yaml && systemctl start etcd-probe");
+    m1.startSidecar();
     m1.eventually("journalctl -u etcd-probe -o cat | grep '^OK'");
     m2.crash();
 

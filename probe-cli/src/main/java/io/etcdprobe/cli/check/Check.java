@@ -17,6 +17,7 @@ import io.etcdprobe.core.check.Supervision;
 import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.explain.LookbackPeriod;
@@ -248,13 +249,20 @@ final class Check {
     if (past != null && present.status().compareTo(Status.WARNING) >= 0) {
       present = past.lookBack(present, "");
     }
-    LogSource log =
-        supervisedLog(target)
-            .filter(_ -> !installation(target).service().equals("etcd"))
-            .orElse(target.local().log());
-    return request.monitors()
-        ? present
-        : supervised(present, target, null).down(PastCheck.log(environment, log, request.bundle()));
+    LogSource log = supervisedLog(target).orElse(target.local().log());
+
+    if (request.monitors()) {
+      return present;
+    }
+    CheckReport down =
+        supervised(present, target, null).down(PastCheck.log(environment, log, request.bundle()));
+    Step stray =
+        Step.run(
+            "An etcd process that no unit started was not trusted. To see it",
+            HostCommand.ETCD_PROCESSES);
+    return installation(target).traits().contains(Installation.Trait.STRAY_PROCESS)
+        ? down.withNext(Step.concat(down.next(), List.of(stray)))
+        : down;
   }
 
   /**
@@ -409,8 +417,8 @@ final class Check {
   private Optional<LogSource> supervisedLog(Target target) {
     Installation installation = installation(target);
     return switch (installation.kind()) {
-      case SYSTEMD -> Optional.of(new LogSource.Journal("-u " + installation.service()));
-      case DOCKER -> Optional.of(new LogSource.Docker(installation.service()));
+      case SYSTEMD -> Optional.of(new LogSource.Journal("-u " + installation.service().text()));
+      case DOCKER -> Optional.of(new LogSource.Docker(installation.service().text()));
       default -> Optional.empty();
     };
   }

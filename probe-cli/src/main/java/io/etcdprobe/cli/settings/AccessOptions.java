@@ -8,6 +8,7 @@ import io.etcdprobe.watch.client.access.AccessException;
 import io.etcdprobe.watch.client.access.Credentials;
 import io.etcdprobe.watch.client.start.MetricsEndpoints;
 import io.etcdprobe.watch.discovery.LocalEtcd;
+import io.etcdprobe.watch.discovery.LocalMachine;
 import io.etcdprobe.watch.engine.ClusterProbe;
 import io.etcdprobe.watch.kubernetes.Pods;
 import io.etcdprobe.watch.kubernetes.Workload;
@@ -125,6 +126,10 @@ public final class AccessOptions extends UsesEnvironment implements KubernetesOp
   }
 
   /** Returns the way by which the command reads its servers. */
+  LocalMachine machine() {
+    return environment().machine();
+  }
+
   Inputs inputs() {
     return environment().inputs();
   }

@@ -3,6 +3,7 @@ package io.etcdprobe.cli.settings;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.common.UsesEnvironment;
 import io.etcdprobe.core.common.installation.Installation;
+import io.etcdprobe.core.common.text.Argument.Trusted;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.explain.MemberLog;
 import io.etcdprobe.core.watch.pod.PodReadings;
@@ -103,10 +104,17 @@ public final class KubernetesOptions extends UsesEnvironment implements AutoClos
     PodReadings found = selected.readings();
     Step options = Step.of("");
     for (String word : cluster()) {
-      options = word.matches("--(kubeconfig|context)") ? options.words(word) : options.value(word);
+      options =
+          word.matches("--(kubeconfig|context)")
+              ? options.script(word)
+              : options.value(new Trusted(word));
     }
     if (!found.statefulSet().isEmpty()) {
-      options = options.words("-n").value(found.namespace()).value("sts/" + found.statefulSet());
+      options =
+          options
+              .words("-n")
+              .value(new Trusted(found.namespace()))
+              .value(new Trusted("sts/" + found.statefulSet()));
     }
     return selected.installation(
         environment().shell(),

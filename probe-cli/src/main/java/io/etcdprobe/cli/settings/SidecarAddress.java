@@ -4,14 +4,21 @@ import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
 import io.etcdprobe.fsync.ProbeException;
+import io.etcdprobe.watch.client.access.ClientUrl;
 import io.etcdprobe.watch.client.access.Credentials;
+import io.etcdprobe.watch.client.access.NameService;
 import io.etcdprobe.watch.client.http.SidecarHttp;
 import io.etcdprobe.watch.client.parse.SourceException;
 import io.etcdprobe.watch.trace.Input;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.URI;
+import java.net.UnknownHostException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Queries a running sidecar at the address given with {@code --sidecar}. */
 public final class SidecarAddress {
@@ -24,6 +31,8 @@ public final class SidecarAddress {
 
   private static final Input<HistoryOption.Found> HISTORY =
       Input.of("history of sidecar", HistoryOption.Found.class);
+
+  private static final Path STATE_DIRECTORY = Path.of("/var/lib/etcd-probe");
 
   private SidecarAddress() {}
 
@@ -53,7 +62,13 @@ public final class SidecarAddress {
             VERDICT,
             () -> {
               try {
-                return SidecarHttp.lastVerdict(credentials, url, access.timeout(), maxAge, inspect);
+                return SidecarHttp.lastVerdict(
+                    credentials,
+                    names(credentials, url, access),
+                    url,
+                    access.timeout(),
+                    maxAge,
+                    inspect);
               } catch (SourceException silent) {
                 throw new ProbeException(String.valueOf(silent.getMessage()), silent);
               }
@@ -78,7 +93,9 @@ public final class SidecarAddress {
                 HISTORY,
                 () -> {
                   try {
-                    History week = SidecarHttp.history(credentials, url, timeout);
+                    History week =
+                        SidecarHttp.history(
+                            credentials, names(credentials, url, access), url, timeout);
                     return new HistoryOption.Found(
                         new History(now, week.intervals(), week.incidents()), null);
                   } catch (SourceException failed) {
@@ -87,5 +104,26 @@ public final class SidecarAddress {
                         "cannot get the sidecar's history: " + failed.getMessage());
                   }
                 });
+  }
+
+  /**
+   * Checks a local server's owner, unless its certificate proves who it is. Any user can take a
+   * free port.
+   */
+  private static NameService names(Credentials credentials, URI url, AccessOptions access) {
+    if (ClientUrl.of(url).secure() && credentials.access().verifiesServer()) {
+      return NameService.SYSTEM;
+    }
+    return new NameService() {
+      @Override
+      public List<InetAddress> addresses(String host) throws UnknownHostException {
+        return SYSTEM.addresses(host);
+      }
+
+      @Override
+      public @Nullable String distrust(InetSocketAddress server) {
+        return access.machine().finder().distrust(server, STATE_DIRECTORY);
+      }
+    };
   }
 }

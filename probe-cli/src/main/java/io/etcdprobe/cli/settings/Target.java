@@ -3,6 +3,7 @@ package io.etcdprobe.cli.settings;
 import io.etcdprobe.cli.common.Environment;
 import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.installation.Shell;
+import io.etcdprobe.core.common.text.Argument.Trusted;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.export.text.check.PodText;
 import io.etcdprobe.fsync.ProbeException;
@@ -124,7 +125,8 @@ public sealed interface Target {
       // sudo removes the variables that a value may have come from.
       boolean kept = shell.user() == Shell.User.ROOT && EtcdctlVariables.isOrigin(value.origin());
       if (given && !kept && shell.user() != Shell.User.SERVICE) {
-        options.addAll(Step.of("").words(setting.option()).value(value.text()).command());
+        options.addAll(
+            Step.of("").script(setting.option()).value(new Trusted(value.text())).command());
       }
       // etcdctl would resolve a link in another process's files against the node's root.
       if (!setting.equals(ClusterOptions.SERVER_NAME)

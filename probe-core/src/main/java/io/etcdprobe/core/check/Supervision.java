@@ -3,8 +3,10 @@ package io.etcdprobe.core.check;
 import io.etcdprobe.core.common.installation.FlagFile;
 import io.etcdprobe.core.common.stall.WaitDetail;
 import io.etcdprobe.core.common.stall.WaitReason;
+import io.etcdprobe.core.common.text.Argument.Trusted;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +34,18 @@ public record Supervision(@Nullable Unit unit, List<Hit> limits) {
       @Nullable WaitDetail memory,
       List<FlagFile> files,
       @Nullable String user) {
+
+    /** Returns the name, which is from the supervisor, for use in a command. */
+    public Trusted argument() {
+      return new Trusted(name);
+    }
+
+    /** Returns the account, if it has one with a plain name or number. */
+    public Optional<Trusted> account() {
+      return Optional.ofNullable(user)
+          .filter(each -> each.matches("\\w[\\w.-]*"))
+          .map(Trusted::new);
+    }
 
     /** Returns whether it is not running because of a failure after the given time. */
     public boolean failedSince(Instant from) {
@@ -66,7 +80,12 @@ public record Supervision(@Nullable Unit unit, List<Hit> limits) {
    *     if there is none
    * @param times how many processes in a row ended in this way
    */
-  public record Exit(How how, String status, int times, Instant time) {}
+  public record Exit(How how, String status, int times, Instant time) {
+    /** Returns the next second, as journalctl takes a time. */
+    public Trusted until() {
+      return new Trusted("@" + (time.getEpochSecond() + 1));
+    }
+  }
 
   /** The ways in which a process ends. */
   public enum How {

@@ -48,13 +48,13 @@ public final class Remedies {
               Step.run(
                       "If it is still frozen and no snapshot is being taken, thaw it",
                       HostCommand.THAW_FILE_SYSTEM)
-                  .value(detail.place())
+                  .value(detail.argument(detail.place()), "MOUNT_POINT")
                   .on("%"),
               Step.of("Back up etcd with its own snapshots, which need no freeze."));
       case STOPPED ->
           List.of(
               Step.run("If etcd is still stopped, resume it", HostCommand.RESUME_PROCESS)
-                  .value(detail.place())
+                  .value(detail.argument(detail.place()), "PID")
                   .on("%"));
       default -> general(reason);
     };
@@ -71,14 +71,14 @@ public final class Remedies {
       return write(text, limit);
     }
     return switch (owner.kind()) {
-      case UNIT -> setProperty(Step.of(text).on("%"), owner);
+      case UNIT -> setProperty(Step.of(text).on("%"), limit, owner);
       case DOCKER -> {
         Step update =
             Step.run("Raise the limit, also in any Compose file", "sudo docker update").on("%");
         for (String option : owner.settings()) {
-          update = update.words("--" + option.replaceAll("[^\\w=-]", "?"));
+          update = update.words("--OPTION").fill("OPTION", limit.argument(option));
         }
-        yield update.value(owner.name());
+        yield update.value(limit.argument(owner.name()), "CONTAINER");
       }
       case POD ->
           Step.of(
@@ -109,10 +109,11 @@ public final class Remedies {
         : Step.of(text);
   }
 
-  private static Step setProperty(Step empty, LimitOwner unit) {
-    Step step = empty.words("sudo systemctl set-property").value(unit.name());
+  private static Step setProperty(Step empty, WaitDetail limit, LimitOwner unit) {
+    Step step =
+        empty.words("sudo systemctl set-property").value(limit.argument(unit.name()), "UNIT");
     for (String setting : unit.settings()) {
-      step = step.value(setting);
+      step = step.value(limit.argument(setting), "SETTING");
     }
     String names =
         unit.settings().stream()
@@ -120,16 +121,21 @@ public final class Remedies {
             .collect(Collectors.joining("|"));
     for (String file : unit.files()) {
       step =
-          step.words("&& sudo sed -i -E").value("/^[[:space:]]*(" + names + ") *=/d").value(file);
+          step.words("&& sudo sed -i -E")
+              .value(limit.argument("/^[[:space:]]*(" + names + ") *=/d"), "/SETTING/d")
+              .value(limit.argument(file), "FILE");
     }
     return unit.files().isEmpty() ? step : step.words("&& sudo systemctl daemon-reload");
   }
 
   private static Step write(String text, WaitDetail detail) {
-    // The value is not from outside, and it can start with a minus sign.
-    return Step.of(text)
-        .words("echo '" + detail.reset() + "' | sudo tee")
-        .value(detail.place())
+    Step echo = Step.run(text, "echo");
+    // A value cannot start with a minus sign.
+    return (detail.reset().equals("-1")
+            ? echo.words("-1")
+            : echo.value(detail.argument(detail.reset()), "VALUE"))
+        .words("| sudo tee")
+        .value(detail.argument(detail.place()), "CGROUP_FILE")
         .on("%");
   }
 

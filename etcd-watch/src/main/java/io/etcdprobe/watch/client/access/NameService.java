@@ -44,4 +44,12 @@ public interface NameService {
   default @Nullable ReadError refusal(ClientUrl url) {
     return null;
   }
+
+  /**
+   * Returns why no HTTP request may be sent to a server that has accepted a connection, or null if
+   * it may.
+   */
+  default @Nullable String distrust(InetSocketAddress server) {
+    return null;
+  }
 }

@@ -58,6 +58,7 @@ public final class MemberHttp implements AutoCloseable {
   private final Supplier<SSLContext> tls;
   private final ClientUrl endpoint;
   private final HostResolver host;
+  private final NameService names;
   private final Duration timeout;
 
   /** Additional header lines for every request, each ending with CRLF. */
@@ -116,6 +117,7 @@ public final class MemberHttp implements AutoCloseable {
     this.tls = tls;
     this.endpoint = ClientUrl.of(endpoint);
     this.host = new HostResolver(this.endpoint, names);
+    this.names = names;
     this.timeout = timeout;
     this.headers = headers;
     this.refusal = names.refusal(this.endpoint);
@@ -337,12 +339,18 @@ public final class MemberHttp implements AutoCloseable {
       Connection connection = connections.create(identity);
       try {
         connect(connection, addresses.get(i), share, timeout.toNanos() / addresses.size());
-        return connection;
       } catch (SourceException failed) {
         // If one address refused the connection, report that error. "No route" from another address
         // says little, because most machines have no route to IPv6 addresses.
         fault = fault == null || fault.kind() != Kind.REFUSED ? failed : fault;
+        continue;
       }
+      String distrust = names.distrust(addresses.get(i));
+      if (distrust == null) {
+        return connection;
+      }
+      connections.close(connection);
+      throw new SourceException(Kind.UNAVAILABLE, distrust);
     }
     throw Objects.requireNonNull(fault);
   }

@@ -31,6 +31,7 @@ public final class SidecarHttp {
    * Reads the sidecar's latest report, without retrying.
    *
    * @param credentials the credentials for the sidecar's HTTP server, and the trusted CAs
+   * @param names finds the server, and decides whether it is trusted
    * @param address the scheme, host and port of the sidecar's HTTP server
    * @param timeout the total timeout of the request
    * @param maxAge the maximum age of the report, in whole seconds
@@ -42,11 +43,15 @@ public final class SidecarHttp {
    *     the user.
    */
   public static SidecarVerdict lastVerdict(
-      Credentials credentials, URI address, Duration timeout, Duration maxAge, boolean inspect)
+      Credentials credentials,
+      NameService names,
+      URI address,
+      Duration timeout,
+      Duration maxAge,
+      boolean inspect)
       throws SourceException, InterruptedException {
     try (MemberHttp listener =
-        new MemberHttp(
-            credentials::sslContext, address, timeout, NameService.SYSTEM, login(credentials))) {
+        new MemberHttp(credentials::sslContext, address, timeout, names, login(credentials))) {
       return listener.get(
           inspect ? PAGE + INSPECT : PAGE, response -> verdict(response, maxAge.toSeconds()));
     } catch (SourceException fault) {
@@ -67,11 +72,11 @@ public final class SidecarHttp {
    *
    * @throws SourceException if it is not available. The message is one line for the user.
    */
-  public static History history(Credentials credentials, URI address, Duration timeout)
+  public static History history(
+      Credentials credentials, NameService names, URI address, Duration timeout)
       throws SourceException, InterruptedException {
     try (MemberHttp listener =
-        new MemberHttp(
-            credentials::sslContext, address, timeout, NameService.SYSTEM, login(credentials))) {
+        new MemberHttp(credentials::sslContext, address, timeout, names, login(credentials))) {
       return listener.get(
           "/api/v1/history",
           response -> {

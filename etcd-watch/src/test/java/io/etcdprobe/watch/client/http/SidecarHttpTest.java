@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
 import io.etcdprobe.watch.client.access.Access;
 import io.etcdprobe.watch.client.access.Credentials;
+import io.etcdprobe.watch.client.access.NameService;
 import io.etcdprobe.watch.client.parse.SourceException;
 import io.etcdprobe.watch.client.parse.VerdictParserTest;
 import java.io.ByteArrayOutputStream;
@@ -29,7 +30,12 @@ class SidecarHttpTest {
 
   private static SidecarVerdict fetchVerdict(Access access, URI address) throws Exception {
     return SidecarHttp.lastVerdict(
-        Credentials.of(access), address, TIMEOUT, SidecarHttp.MAX_REPORT_AGE, false);
+        Credentials.of(access),
+        NameService.SYSTEM,
+        address,
+        TIMEOUT,
+        SidecarHttp.MAX_REPORT_AGE,
+        false);
   }
 
   @Test

@@ -37,6 +37,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -188,14 +189,14 @@ public record SupervisionText(CheckReport present, Supervision node, Installatio
     if (exit == null) {
       return List.of(start("If it should run, start it", unit));
     }
-    long second = exit.time().getEpochSecond();
+
     return switch (exit.how()) {
       case ON_REQUEST, CLEANLY ->
           List.of(
               Step.run(
-                  "See who stopped it",
-                  "sudo journalctl -n 15 -t sudo -t sshd -t systemd --no-pager --until @"
-                      + (second + 1)),
+                      "See who stopped it",
+                      "sudo journalctl -n 15 -t sudo -t sshd -t systemd --no-pager --until")
+                  .value(exit.until()),
               start("If it should run, start it", unit));
       case START_TIMEOUT ->
           List.of(
@@ -232,7 +233,7 @@ public record SupervisionText(CheckReport present, Supervision node, Installatio
 
   private static List<Step> correct(String text, Unit unit) {
     return List.of(
-        Step.run(text + ". To see its files", "systemctl --no-pager cat").value(unit.name()),
+        Step.run(text + ". To see its files", "systemctl --no-pager cat").value(unit.argument()),
         afterEdit(unit));
   }
 
@@ -240,7 +241,7 @@ public record SupervisionText(CheckReport present, Supervision node, Installatio
     return Step.run(
             "If you have fixed that, start it",
             "sudo systemctl daemon-reload && sudo systemctl restart")
-        .value(unit.name());
+        .value(unit.argument());
   }
 
   private static List<Step> moreMemory(Unit unit) {
@@ -261,20 +262,19 @@ public record SupervisionText(CheckReport present, Supervision node, Installatio
     if (installation.kind() == InstallationKind.DOCKER) {
       return Step.start(text + ".", null);
     }
-    Step step = Step.of(text);
-    List<String> first =
+    Step step =
         switch (unit.state()) {
-          case MASKED -> List.of("unmask", "unmask --runtime");
-          case FAILED -> List.of("reset-failed");
-          default -> List.of();
+          case MASKED ->
+              Step.run(
+                  text, "sudo systemctl unmask UNIT && sudo systemctl unmask --runtime UNIT &&");
+          case FAILED -> Step.run(text, "sudo systemctl reset-failed UNIT &&");
+          default -> Step.of(text);
         };
-    for (String verb : first) {
-      step = step.words("sudo systemctl " + verb).value(unit.name()).words("&&");
-    }
-    return step.words(
-            "sudo systemctl " + (unit.state() == State.DISABLED ? "enable --now" : "start"))
+    return step.fill("UNIT", unit.argument())
+        .words("sudo systemctl")
+        .words(unit.state() == State.DISABLED ? "enable --now" : "start")
         .words("--no-block")
-        .value(unit.name());
+        .value(unit.argument());
   }
 
   private CheckReport fromLog(MemberLog log, @Nullable Culprit reason) {
@@ -322,7 +322,7 @@ public record SupervisionText(CheckReport present, Supervision node, Installatio
     if (file != null) {
       steps = FlagError.inFile(error, file, steps);
       // Our commands edit only the usual file.
-      if (unit != null && (usual == null || !usual.path().equals(file.path()))) {
+      if (unit != null && (usual == null || !usual.path().text().equals(file.path().text()))) {
         return Step.concat(
             steps.stream().filter(step -> step.action() != Step.Action.CHANGE_FLAGS).toList(),
             List.of(afterEdit(unit)));
@@ -338,14 +338,11 @@ public record SupervisionText(CheckReport present, Supervision node, Installatio
   }
 
   private Step withUser(Step step) {
-    String user = node.unit() == null ? null : node.unit().user();
     // With a colon, chown takes the user's login group, which a number does not have.
-    return user == null || !user.matches("\\w[\\w.-]*")
-        ? step
-        : step.withCommand(
-            step.command().stream()
-                .map(word -> word.equals("USER:") ? user + (user.matches("\\d+") ? "" : ":") : word)
-                .toList());
+    return Optional.ofNullable(node.unit())
+        .flatMap(Unit::account)
+        .map(user -> step.fill(user.text().matches("\\d+") ? "USER:" : "USER", user))
+        .orElse(step);
   }
 
   /** Sends etcdctl to a member that serves requests, because this one is down. */

@@ -201,7 +201,7 @@ record IncidentText(
     String trace = incident.trace();
     if (trace != null && layout.verbose()) {
       Step replay =
-          Step.run("See what the sidecar saw", "sudo etcd-probe watch --replay").value(trace);
+          Step.run("See what the sidecar saw", "sudo etcd-probe watch --replay").reported(trace);
       layout.optional(Priority.DETAIL, page -> page.footer("Replay", List.of(replay)));
     }
   }

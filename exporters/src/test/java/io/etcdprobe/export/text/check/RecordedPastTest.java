@@ -202,7 +202,8 @@ class RecordedPastTest {
     StallReason limit =
         new StallReason(
             WaitReason.CPU_LIMIT,
-            new WaitDetail("/system.slice/etcd.service/cpu.max", "0.1 CPUs", "max", false, null),
+            new WaitDetail(
+                "/system.slice/etcd.service/cpu.max", "0.1 CPUs", "max", false, null, true),
             0,
             Map.of());
     week.incident(

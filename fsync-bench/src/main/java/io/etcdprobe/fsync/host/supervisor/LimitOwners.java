@@ -80,7 +80,7 @@ public record LimitOwners(Cgroups cgroups) {
       return LimitOwner.of(Kind.SHARED, controller.equals("memory") ? largest(group) : "");
     }
     Matcher docker = DOCKER.matcher(path);
-    if (docker.find() && !io) {
+    if (docker.find() && !io && !Place.isDelegated(path)) {
       return controller.equals("cpu")
           ? Docker.moreCpu(docker.group(1))
           : Docker.moreMemory(

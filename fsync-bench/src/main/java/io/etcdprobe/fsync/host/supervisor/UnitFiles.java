@@ -1,6 +1,7 @@
 package io.etcdprobe.fsync.host.supervisor;
 
 import io.etcdprobe.core.common.installation.FlagFile;
+import io.etcdprobe.core.common.text.Argument.Untrusted;
 import io.etcdprobe.fsync.host.facts.SmallFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +34,11 @@ record UnitFiles(List<FlagFile> files) {
   }
 
   private static FlagFile file(String path, String text) {
-    return new FlagFile(path, FlagFile.Syntax.VARIABLES, text, Set.of());
+    return new FlagFile(
+        new Untrusted(path, "its owner was not checked"),
+        FlagFile.Syntax.VARIABLES,
+        text,
+        Set.of());
   }
 
   private static Pattern assignment(String key) {
@@ -48,7 +53,7 @@ record UnitFiles(List<FlagFile> files) {
                 .matcher(file.text())
                 .results()
                 .anyMatch(line -> !line.group(2).isEmpty()))
-        .map(FlagFile::path)
+        .map(file -> file.path().text())
         .toList();
   }
 

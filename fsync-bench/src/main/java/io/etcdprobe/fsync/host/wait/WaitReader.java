@@ -222,7 +222,7 @@ public final class WaitReader {
           backlogAt = nowNanos;
         }
         boolean backlog = backlogAt != null && nowNanos - backlogAt < BACKLOG_NANOS;
-        return new Found(WaitReason.DEVICE, new WaitDetail(device, "", "", backlog, null));
+        return new Found(WaitReason.DEVICE, new WaitDetail(device, "", "", backlog, null, true));
       }
     }
     Counters last = counters.getLast();

@@ -45,6 +45,7 @@ class LimitOwnersTest {
     "kubepods.slice/etcd.scope, ../cpu.max, SHARED",
     "system.slice, cpu.max, SHARED",
     "system.slice/docker-ID.scope, cpu.max, DOCKER",
+    "user.slice/user@1000.service/docker-ID.scope, cpu.max, OTHER",
     "machine.slice/libpod-ID.scope, cpu.max, OTHER",
     "user.slice/user@1000.service/app.slice/etcd.service, cpu.max, OTHER",
     "etcd, ../cpu.max, OTHER",

@@ -7,6 +7,7 @@ import io.etcdprobe.core.attribution.host.Attribution.User;
 import io.etcdprobe.core.attribution.host.Totals.Span;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.WaitReason;
+import io.etcdprobe.core.common.text.Argument.Trusted;
 import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Contributor;
@@ -244,7 +245,7 @@ public final class FindingUsers {
           Step.run(
                   "If %s can wait, pause it (-CONT resumes it)".formatted(source.name(Step::name)),
                   HostCommand.PAUSE_PROCESS)
-              .value(source.pid().toString())
+              .value(new Trusted(source.pid().toString()))
               .on(member));
     }
     int slash = pod.indexOf('/');
@@ -254,8 +255,8 @@ public final class FindingUsers {
             Step.run(
                     "If pod " + Step.name(pod) + " can be interrupted, delete it",
                     HostCommand.DELETE_POD)
-                .value(pod.substring(0, slash))
-                .value(pod.substring(slash + 1)));
+                .value(new Trusted(pod.substring(0, slash)))
+                .value(new Trusted(pod.substring(slash + 1))));
   }
 
   /** Returns what keeps the load from coming back. */

@@ -56,7 +56,7 @@ public record Place(@Nullable String unit, @Nullable String container, @Nullable
       Matcher uid = POD.matcher(part);
       if (id.find()) {
         container = id.group(1);
-      } else if (uid.find()) {
+      } else if (uid.find() && !isDelegated(group)) {
         pod = uid.group(1).replace('_', '-');
         container = null;
       } else if (UNIT.matcher(part).matches()) {
@@ -68,6 +68,11 @@ public record Place(@Nullable String unit, @Nullable String container, @Nullable
     // For a process in a container or pod, the systemd unit is left out. That unit belongs to the
     // container runtime or the kubelet.
     return new Place(pod == null && container == null ? unit : null, container, pod);
+  }
+
+  /** Returns whether a cgroup is below a user's own systemd, where that user chooses the names. */
+  public static boolean isDelegated(String group) {
+    return group.contains("/user@");
   }
 
   private static String unescaped(MatchResult escaped) {

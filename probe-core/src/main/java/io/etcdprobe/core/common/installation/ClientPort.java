@@ -1,5 +1,8 @@
 package io.etcdprobe.core.common.installation;
 
+import io.etcdprobe.core.common.text.Argument;
+import io.etcdprobe.core.common.text.Argument.Trusted;
+import io.etcdprobe.core.common.text.Argument.Untrusted;
 import io.etcdprobe.core.common.text.Step;
 import java.util.List;
 import java.util.function.Predicate;
@@ -22,11 +25,17 @@ public final class ClientPort {
 
   /** Returns a step that blocks the port, but only if {@code can-stop} says yes. */
   public static Step block(String text, String member, String endpoint) {
-    String port = port(endpoint);
+    // A member could otherwise have any port of its node closed.
+    String number = port(endpoint);
+    Argument port =
+        number.equals(DEFAULT_PORT)
+            ? new Trusted(DEFAULT_PORT)
+            : new Untrusted(number, "only the member says that its client port is " + number);
     return Step.run(text + UNDO, "sudo etcd-probe can-stop")
-        .value(member)
-        .words("&& " + rule("-I", endpoint))
-        .words("&& sudo ss -K sport = :" + port)
+        .reported(member)
+        .script("&& " + rule("-I", endpoint))
+        .words("&& sudo ss -K sport = :CLIENT_PORT")
+        .fill("CLIENT_PORT", port)
         .as(Step.Action.FAIL_OVER)
         .on(member);
   }
@@ -34,13 +43,14 @@ public final class ClientPort {
   /** Returns the steps that undo {@link #block}. */
   public static List<Step> unblock(String endpoint) {
     return List.of(
-        Step.run("If you added it to move clients away, remove it", rule("-D", endpoint)),
+        Step.of("If you added it to move clients away, remove it")
+            .script(rule("-D", endpoint).replace("CLIENT_PORT", port(endpoint))),
         Step.of("If you used nft").words("sudo " + NFT_UNDO));
   }
 
   private static String rule(String action, String endpoint) {
-    return "sudo %s %s INPUT -p tcp --dport %s -j REJECT --reject-with tcp-reset"
-        .formatted(endpoint.contains("[") ? "ip6tables" : "iptables", action, port(endpoint));
+    return "sudo %s %s INPUT -p tcp --dport CLIENT_PORT -j REJECT --reject-with tcp-reset"
+        .formatted(endpoint.contains("[") ? "ip6tables" : "iptables", action);
   }
 
   private static String port(String endpoint) {
@@ -60,8 +70,8 @@ public final class ClientPort {
         .withCommand(words.subList(0, words.indexOf("&&")))
         .words("&& sudo nft add table inet etcd")
         .words("&& sudo nft add chain inet etcd clients '{ type filter hook input priority -1; }'")
-        .words(
+        .script(
             "&& sudo nft add rule inet etcd clients tcp dport " + port + " reject with tcp reset")
-        .words("&& sudo ss -K sport = :" + port);
+        .script("&& sudo ss -K sport = :" + port);
   }
 }

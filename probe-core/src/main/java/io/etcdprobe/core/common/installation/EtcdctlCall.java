@@ -1,5 +1,6 @@
 package io.etcdprobe.core.common.installation;
 
+import io.etcdprobe.core.common.text.Argument.Trusted;
 import io.etcdprobe.core.common.text.Step;
 import java.util.List;
 import java.util.Locale;
@@ -54,24 +55,29 @@ record EtcdctlCall(Installation here) {
     Step call =
         Step.of(text + (lacksTls ? " (with your ETCDCTL_ certificates)" : ""))
             .words(here.shell().user() == Shell.User.ORDINARY || lacksTls ? "" : "sudo")
-            .words(variables.isEmpty() ? "" : "env");
+            .words(variables.isEmpty() ? "" : "env")
+            .as(Step.Action.ETCDCTL);
     for (Map.Entry<String, String> variable : variables.entrySet()) {
-      call = call.value(variable.getKey() + "=" + variable.getValue());
+      call = call.reported(variable.getKey() + "=" + variable.getValue());
     }
-    return call.value(here.etcdctl());
+    return call.value(new Trusted(here.etcdctl())).as(null);
   }
 
   private Step inContainer(String text, Map<String, String> variables) {
     String pod = here.kind() == InstallationKind.POD ? here.statefulSet() + "-0" : here.member();
-    Step call = new Step(text, here.fill(here.kind().enter(), pod)).words(PROGRAM);
+    Step call = here.run(Step.of(text), here.kind().enter(), pod).words(PROGRAM);
     // Only a static pod sees the node's addresses and files as we do.
-    if (here.kind() == InstallationKind.KUBEADM) {
-      for (Map.Entry<String, String> variable : variables.entrySet()) {
-        String option = variable.getKey().replace("ETCDCTL_", "--").toLowerCase(Locale.ROOT);
-        call = call.words(option).value(variable.getValue());
-      }
+    return here.kind() == InstallationKind.KUBEADM ? withOptions(call, variables) : call;
+  }
+
+  /** Appends etcdctl's variables as options to a command that ends with etcdctl. */
+  static Step withOptions(Step etcdctl, Map<String, String> variables) {
+    Step call = etcdctl.as(Step.Action.ETCDCTL);
+    for (Map.Entry<String, String> variable : variables.entrySet()) {
+      String option = variable.getKey().replace("ETCDCTL_", "--").toLowerCase(Locale.ROOT);
+      call = call.script(option).reported(variable.getValue());
     }
-    return call;
+    return call.as(null);
   }
 
   private boolean canEnter() {

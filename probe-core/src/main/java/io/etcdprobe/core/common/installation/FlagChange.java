@@ -2,7 +2,6 @@ package io.etcdprobe.core.common.installation;
 
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.WordList;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -33,9 +32,7 @@ record FlagChange(Installation here, Step step) {
   private Optional<List<Step>> commands(List<Flag> changes) {
     Step empty = Step.of(step.text()).on(step.node());
     Optional<Step> edit =
-        Optional.ofNullable(here.flags())
-            .flatMap(file -> file.edit(changes))
-            .map(empty::withCommand);
+        Optional.ofNullable(here.flags()).flatMap(file -> file.edit(empty, changes));
     return switch (here.kind()) {
       case KUBEADM -> edit.map(found -> List.of(found, KUBEADM_CONFIG));
       case SYSTEMD ->
@@ -58,7 +55,7 @@ record FlagChange(Installation here, Step step) {
     return empty
         .withText(step.text() + ", so that etcd starts " + change())
         .words("sudo systemctl edit --full")
-        .value(here.service());
+        .value(here.service(), "UNIT");
   }
 
   /** Adds a flag to k3s or RKE2. Source: docs.k3s.io/installation/configuration. */
@@ -66,27 +63,23 @@ record FlagChange(Installation here, Step step) {
     String product = here.kind().name().toLowerCase(Locale.ROOT);
     String directory = "/etc/rancher/" + product + "/config.yaml.d";
     return empty
-        .words("sudo mkdir -p " + directory)
-        .words("&& echo 'etcd-arg+: [" + flag.name() + "=" + flag.value() + "]'")
-        .words("| sudo tee " + directory + "/etcd-" + flag.name() + ".yaml");
+        .script("sudo mkdir -p " + directory)
+        .script("&& echo 'etcd-arg+: [" + flag.name() + "=" + flag.value() + "]'")
+        .script("| sudo tee " + directory + "/etcd-" + flag.name() + ".yaml");
   }
 
   private Step setVariables(List<Flag> changes) {
     Step set =
-        new Step(
-            step.text(),
-            here.fill("kubectl set env --namespace NAMESPACE statefulset/SERVICE", ""));
+        here.run(
+            Step.of(step.text()), "kubectl set env --namespace NAMESPACE statefulset/SERVICE", "");
     for (Flag flag : changes) {
-      set = set.value(flag.variable() + (flag.value() == null ? "-" : "=" + flag.value()));
+      set = set.script(flag.variable() + (flag.value() == null ? "-" : "=" + flag.value()));
     }
     return set;
   }
 
   private List<Step> restarting(Step edit) {
-    List<String> command = new ArrayList<>(edit.command());
-    command.add("&&");
-    command.addAll(here.fill(here.kind().restart(), here.member()));
-    return List.of(edit.withCommand(command));
+    return List.of(here.run(edit.words("&&"), here.kind().restart(), here.member()));
   }
 
   private Step inWords() {
@@ -100,7 +93,7 @@ record FlagChange(Installation here, Step step) {
             ? "recreate etcd's container"
             : here.kind() == InstallationKind.POD
                 ? "edit statefulset/" + here.statefulSet()
-                : file == null ? "change etcd's settings" : "edit " + file.path();
+                : file == null ? "change etcd's settings" : "edit " + Step.name(file.path().text());
     return Step.of(
         "%s: %s%s, so that etcd starts %s."
             .formatted(step.text(), how, present ? "" : " on " + step.node(), change()));

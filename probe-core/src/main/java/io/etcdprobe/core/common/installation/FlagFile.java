@@ -1,5 +1,7 @@
 package io.etcdprobe.core.common.installation;
 
+import io.etcdprobe.core.common.text.Argument;
+import io.etcdprobe.core.common.text.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -17,7 +19,7 @@ import java.util.stream.Collectors;
  * @param elsewhere the names of the flags that come from another place, such as the unit. etcd
  *     refuses to start if the file sets their variables too
  */
-public record FlagFile(String path, Syntax syntax, String text, Set<String> elsewhere) {
+public record FlagFile(Argument path, Syntax syntax, String text, Set<String> elsewhere) {
 
   /**
    * Matches a flag's or variable's name, the program in a manifest, or a word of any other text.
@@ -72,10 +74,10 @@ public record FlagFile(String path, Syntax syntax, String text, Set<String> else
   }
 
   /**
-   * Returns the command that makes the changes. Returns empty if the file is written in a way that
-   * the command does not expect, because sed would then succeed with a part of the changes.
+   * Adds the command that makes the changes. Returns empty if the file is written in a way that the
+   * command does not expect, because sed would then succeed with a part of the changes.
    */
-  Optional<List<String>> edit(List<Flag> changes) {
+  Optional<Step> edit(Step empty, List<Flag> changes) {
     if (overridden(changes)
         || text.isBlank()
         || (syntax == Syntax.MANIFEST && count("^ *- etcd$") != 1)
@@ -111,12 +113,11 @@ public record FlagFile(String path, Syntax syntax, String text, Set<String> else
     }
     List<String> command = new ArrayList<>(List.of("sudo", "sed", "-i", "-E"));
     scripts.forEach(script -> command.addAll(List.of("-e", script)));
-    command.add(path);
-    return Optional.of(command);
+    return Optional.of(empty.withCommand(command).value(path, "FILE"));
   }
 
-  /** Returns the command that removes the limits from a manifest, if it has one container. */
-  Optional<List<String>> removeLimits() {
+  /** Adds the command that removes the limits from a manifest, if it has one container. */
+  Optional<Step> removeLimits(Step empty) {
     Matcher limits = Pattern.compile("(?m)^( +)limits:").matcher(text);
     if (count("^ +resources:") != 1 || !limits.find()) {
       return Optional.empty();
@@ -124,7 +125,8 @@ public record FlagFile(String path, Syntax syntax, String text, Set<String> else
     int indent = limits.group(1).length();
     String script =
         "/^ +limits:/,/^ {0,%d}[^ #]/{/^ +limits:|^ {%d}/d}".formatted(indent, indent + 1);
-    return Optional.of(List.of("sudo", "sed", "-i", "-E", script, path));
+    return Optional.of(
+        empty.withCommand(List.of("sudo", "sed", "-i", "-E", script)).value(path, "FILE"));
   }
 
   /** Returns whether the scripts match each line that has a setting, and one that is removed. */
@@ -158,6 +160,6 @@ public record FlagFile(String path, Syntax syntax, String text, Set<String> else
 
   @Override
   public String toString() {
-    return path;
+    return path.text();
   }
 }

@@ -1,5 +1,8 @@
 package io.etcdprobe.core.common.installation;
 
+import io.etcdprobe.core.common.text.Argument;
+import io.etcdprobe.core.common.text.Argument.Trusted;
+import io.etcdprobe.core.common.text.Argument.Untrusted;
 import io.etcdprobe.core.common.text.Step;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -10,6 +13,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,16 +33,16 @@ import org.jspecify.annotations.Nullable;
 public record Installation(
     InstallationKind kind,
     String member,
-    String service,
+    Argument service,
     List<String> log,
     @Nullable FlagFile flags,
-    String dataDirectory,
+    Argument dataDirectory,
     String etcdctl,
     boolean measured,
     Shell shell,
     Set<Trait> traits) {
 
-  /** A fact that makes a step or a part of it unnecessary. */
+  /** A fact that changes the steps. */
   public enum Trait {
     /** The member has auto-compaction turned on. */
     AUTO_COMPACTS,
@@ -46,6 +50,8 @@ public record Installation(
     HAS_ARGUMENTS,
     /** The plugin has no credentials for etcd. */
     NO_CREDENTIALS,
+    /** The member is stopped, and its account runs another process named etcd. */
+    STRAY_PROCESS,
     /** The cluster has only one member. */
     SINGLE_MEMBER
   }
@@ -68,10 +74,10 @@ public record Installation(
   public Installation(
       InstallationKind kind,
       String member,
-      String service,
+      Argument service,
       List<String> log,
       @Nullable FlagFile flags,
-      String dataDirectory,
+      Argument dataDirectory,
       String etcdctl,
       boolean measured,
       Shell shell) {
@@ -105,12 +111,13 @@ public record Installation(
 
   /** Returns the installation of a machine that has no member. */
   public static Installation without(Shell shell) {
-    return of(InstallationKind.OTHER, "", shell);
+    return of(InstallationKind.OTHER, new Trusted(""), shell);
   }
 
-  private static Installation of(InstallationKind kind, String service, Shell shell) {
+  private static Installation of(InstallationKind kind, Argument service, Shell shell) {
     String etcdctl = shell.has().test(EtcdctlCall.PROGRAM) ? EtcdctlCall.PROGRAM : "";
-    return new Installation(kind, "", service, List.of(), null, "", etcdctl, false, shell);
+    return new Installation(
+        kind, "", service, List.of(), null, new Trusted(""), etcdctl, false, shell);
   }
 
   /**
@@ -121,12 +128,13 @@ public record Installation(
    */
   public static Installation throughKubectl(String statefulSet, String pod, Shell shell) {
     InstallationKind kind = statefulSet.isEmpty() ? InstallationKind.KUBEADM : InstallationKind.POD;
-    return new Installation(kind, "", statefulSet, List.of(), null, "", pod, false, shell);
+    return new Installation(
+        kind, "", new Trusted(statefulSet), List.of(), null, new Trusted(""), pod, false, shell);
   }
 
   /** Returns the steps that renew a member's certificates, if they show who issued them. */
   public static List<Step> renewal(InstallationKind kind, @Nullable String node) {
-    Step renew = Step.of("Renew the certificates").words(kind.renew()).on(node);
+    Step renew = Step.of("Renew the certificates").script(kind.renew()).on(node);
     return kind != InstallationKind.KUBEADM
         ? List.of(renew.withText("Renew the certificates, on one server at a time"))
         : List.of(
@@ -168,7 +176,10 @@ public record Installation(
         .map(POD::matcher)
         .filter(Matcher::matches)
         .findFirst()
-        .map(pod -> of(InstallationKind.POD, pod.group(2) + "/" + pod.group(1), shell))
+        .map(pod ->
+            new Untrusted(
+                pod.group(2) + "/" + pod.group(1), "only the members' URLs name the StatefulSet"))
+        .map(set -> of(InstallationKind.POD, set, shell))
         .orElse(this);
   }
 
@@ -230,11 +241,8 @@ public record Installation(
     if (!isHere(step)) {
       return step;
     }
-    List<String> command =
-        step.command().stream()
-            .map(word -> dataDirectory.isEmpty() ? word : word.replace(DATA_DIR, dataDirectory))
-            .toList();
-    return step.withCommand(command).on(shell.present() ? null : step.node());
+    Step filled = dataDirectory.text().isEmpty() ? step : step.fill(DATA_DIR, dataDirectory);
+    return filled.on(shell.present() ? null : step.node());
   }
 
   boolean isHere(Step step) {
@@ -243,15 +251,15 @@ public record Installation(
 
   private boolean isInPod(Step step) {
     return kind == InstallationKind.POD
-        && String.valueOf(step.node()).startsWith(statefulSet() + "-");
+        && String.valueOf(step.node()).matches(Pattern.quote(statefulSet()) + "-\\d+(\\..*)?");
   }
 
   String namespace() {
-    return service.substring(0, Math.max(service.indexOf('/'), 0));
+    return service.text().substring(0, Math.max(service.text().indexOf('/'), 0));
   }
 
   String statefulSet() {
-    return service.substring(service.indexOf('/') + 1);
+    return service.text().substring(service.text().indexOf('/') + 1);
   }
 
   private List<Step> check(Step step) {
@@ -277,37 +285,37 @@ public record Installation(
 
   private Step readLog(Step step) {
     if (isInPod(step)) {
-      return inPod(step, "kubectl logs --tail 50 --namespace NAMESPACE MEMBER");
+      // This changes nothing, so the names may be from the members.
+      return new Step(
+          step.text(),
+          List.of("kubectl", "logs", "--tail", "50", "--namespace", namespace(), pod(step)));
     }
     return isHere(step) && !log.isEmpty() ? step.withCommand(log).as(null) : step;
   }
 
   private Step liftPodLimits(Step step) {
+    Step empty =
+        Step.of("Remove the pod's limits, also from any kubeadm patch. This restarts etcd")
+            .on(member);
     return Optional.ofNullable(kind == InstallationKind.KUBEADM && isHere(step) ? flags : null)
-        .flatMap(FlagFile::removeLimits)
-        .map(edit ->
-            new Step(
-                    "Remove the pod's limits, also from any kubeadm patch. This restarts etcd",
-                    edit)
-                .on(member))
+        .flatMap(file -> file.removeLimits(empty))
         .orElse(step);
   }
 
   private Step stop(Step step) {
     boolean alone = kind == InstallationKind.SYSTEMD || kind == InstallationKind.DOCKER;
     return alone && isHere(step)
-        ? new Step(
-            step.text().replaceFirst("\\.$", ""),
-            fill(kind.restart().replace("restart", "stop"), member),
-            null,
-            step.node())
+        ? run(
+            Step.of(step.text().replaceFirst("\\.$", "")).on(step.node()),
+            kind.restart().replace("restart", "stop"),
+            member)
         : step;
   }
 
   private Step start(Step step) {
     Step command = step.withText(step.text().replaceFirst("\\.$", "")).as(null);
     if (isInPod(step)) {
-      return inPod(command, kind.restart());
+      return run(command.on(null), kind.restart(), pod(step));
     }
     if (!isHere(step) || kind.restart().isEmpty()) {
       return step;
@@ -315,31 +323,29 @@ public record Installation(
     // A manifest is moved out of its directory to stop the member.
     return kind == InstallationKind.KUBEADM
             && flags != null
-            && !flags.path().contains("/manifests/")
-        ? command.words("sudo mv").value(flags.path()).value("/etc/kubernetes/manifests/")
-        : command.withCommand(fill(kind.restart(), member));
+            && !flags.path().text().contains("/manifests/")
+        ? command.words("sudo mv").value(flags.path(), "FILE").words("/etc/kubernetes/manifests/")
+        : run(command, kind.restart(), member);
+  }
+
+  /** Returns the pod of a step. A member that never started has only its DNS name. */
+  private static String pod(Step step) {
+    return String.valueOf(step.node()).replaceFirst("\\..*", "");
   }
 
   /**
-   * Returns a step that runs kubectl from here. A member that never started has only its DNS name.
+   * Appends a command of the table, with this installation's names.
+   *
+   * @param pod selects one of etcd's own pods
    */
-  private Step inPod(Step step, String template) {
-    return new Step(
-        step.text(),
-        fill(template, Objects.requireNonNullElse(step.node(), "POD").replaceFirst("\\..*", "")));
-  }
-
-  /** Returns a command of the table, with this installation's names. */
-  List<String> fill(String template, String name) {
-
-    Step command = Step.of("");
-    for (String word : template.split(" ", -1)) {
-      String filled =
-          word.replace("NAMESPACE", namespace())
-              .replace("SERVICE", statefulSet())
-              .replace("MEMBER", name);
-      command = filled.equals(word) ? command.words(word) : command.value(filled);
-    }
-    return command.command();
+  Step run(Step step, String template, String pod) {
+    Step call =
+        Step.of(step.text())
+            .script(template)
+            .fill("NAMESPACE", service.with(namespace()))
+            .fill("SERVICE", service.with(statefulSet()))
+            .fill("MEMBER", service.with(pod));
+    return step.withText(call.text())
+        .withCommand(Stream.concat(step.command().stream(), call.command().stream()).toList());
   }
 }

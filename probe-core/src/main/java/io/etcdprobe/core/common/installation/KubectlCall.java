@@ -1,9 +1,9 @@
 package io.etcdprobe.core.common.installation;
 
+import io.etcdprobe.core.common.text.Argument.Trusted;
 import io.etcdprobe.core.common.text.Step;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -53,20 +53,21 @@ record KubectlCall(Installation here) {
   }
 
   private Step plugin(Step step, List<String> words) {
-    Step call = Step.run(step.text(), KUBECTL).as(step.action());
-    List<String> command = new ArrayList<>(call.command());
-    command.addAll(words);
+    List<String> command = new ArrayList<>(words);
     // explain reads logs, and has no credentials.
     here.shell().options().stream()
         .takeWhile(
             word -> !words.contains("explain") || !word.matches("--(cacert|cert|server-name|user)"))
         .forEach(command::add);
-    call = call.withCommand(command);
+    Step call = new Step(step.text(), command).as(step.action());
     String node = step.node();
     boolean lacksMember =
         words.get(1).equals("can-stop")
             && words.stream().skip(2).allMatch(word -> word.startsWith("-"));
-    return lacksMember ? call.value(node == null || node.contains(" ") ? "MEMBER" : node) : call;
+    if (lacksMember) {
+      call = call.reported(node == null || node.contains(" ") ? "MEMBER" : node);
+    }
+    return call.withCommand(Stream.concat(Stream.of(KUBECTL), call.command().stream()).toList());
   }
 
   /** Adds the user's --context and --kubeconfig, so that the command reaches the same cluster. */
@@ -90,14 +91,11 @@ record KubectlCall(Installation here) {
     Step call =
         Step.run(text, "kubectl exec")
             .words(variables.containsKey("ETCDCTL_USER") ? "-it --namespace" : "--namespace")
-            .value(here.kind() == InstallationKind.POD ? here.namespace() : "kube-system")
-            .value(here.etcdctl())
+            .value(
+                new Trusted(here.kind() == InstallationKind.POD ? here.namespace() : "kube-system"))
+            .value(new Trusted(here.etcdctl()))
             .words("-- etcdctl");
-    for (Map.Entry<String, String> variable : variables.entrySet()) {
-      call =
-          call.words(variable.getKey().replace("ETCDCTL_", "--").toLowerCase(Locale.ROOT))
-              .value(variable.getValue());
-    }
+    call = EtcdctlCall.withOptions(call, variables);
     return call.withCommand(Stream.concat(call.command().stream(), arguments.stream()).toList());
   }
 }

@@ -1,5 +1,9 @@
 package io.etcdprobe.core.common.stall;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import io.etcdprobe.core.common.text.Argument;
+import io.etcdprobe.core.common.text.Argument.Trusted;
+import io.etcdprobe.core.common.text.Argument.Untrusted;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,17 +16,29 @@ import org.jspecify.annotations.Nullable;
  *     empty
  * @param backlog whether a slow device had more requests in flight than one process's syncs cause
  * @param owner what sets the limit; null if nothing does
+ * @param measured whether this process read it from the kernel or a supervisor. JSON cannot claim
+ *     that
  */
 public record WaitDetail(
-    String place, String limit, String reset, boolean backlog, @Nullable LimitOwner owner) {
-  /** Creates a detail that is not about a device. */
+    String place,
+    String limit,
+    String reset,
+    boolean backlog,
+    @Nullable LimitOwner owner,
+    @JsonIgnore boolean measured) {
+  /** Creates a measured detail that is not about a device. */
   public WaitDetail(String place, String limit, String reset) {
-    this(place, limit, reset, false, null);
+    this(place, limit, reset, false, null, true);
   }
 
   /** Returns a copy with the owner of the limit. */
   public WaitDetail with(@Nullable LimitOwner found) {
-    return new WaitDetail(place, limit, reset, backlog, found);
+    return new WaitDetail(place, limit, reset, backlog, found, measured);
+  }
+
+  /** Returns a part of this detail or of its owner, for use in a command. */
+  public Argument argument(String part) {
+    return measured ? new Trusted(part) : new Untrusted(part, "another process measured this");
   }
 
   /** Returns whether this is a limit that covers other processes too. */

@@ -1,7 +1,10 @@
 package io.etcdprobe.core.common.text;
 
+import com.google.errorprone.annotations.CompileTimeConstant;
 import io.etcdprobe.core.common.json.Advice;
 import io.etcdprobe.core.common.json.Keyed;
+import io.etcdprobe.core.common.text.Argument.Trusted;
+import io.etcdprobe.core.common.text.Argument.Untrusted;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -96,13 +99,13 @@ public record Step(
   }
 
   /** Creates a step that runs etcd-probe. The command is written as for {@link #words}. */
-  public static Step run(String text, String constant) {
+  public static Step run(String text, @CompileTimeConstant String constant) {
     return of(text).words(constant);
   }
 
   /** Creates a step that runs another program. */
   public static Step run(String text, HostCommand command) {
-    return of(text).words(command.line());
+    return of(text).script(command.line());
   }
 
   /** Creates a step that runs {@code check} on a node. It is left out if that is what just ran. */
@@ -112,7 +115,7 @@ public record Step(
 
   /** Creates a step that runs etcdctl against the endpoint that etcd-probe used. */
   public static Step etcdctl(String text, String arguments) {
-    return of(text).words("etcdctl " + arguments).as(Action.ETCDCTL);
+    return of(text).callEtcdctl(arguments);
   }
 
   /**
@@ -120,10 +123,11 @@ public record Step(
    * rejects a flag whose variable is set in the user's shell.
    */
   public static Step etcdctl(String text, String endpoint, String arguments) {
-    return run(text, "env")
-        .value(ENDPOINTS + endpoint)
-        .words("etcdctl " + arguments)
-        .as(Action.ETCDCTL);
+    return run(text, "env").literal(ENDPOINTS + endpoint).callEtcdctl(arguments);
+  }
+
+  private Step callEtcdctl(String arguments) {
+    return words("etcdctl").append(split(arguments).map(Step::noOperator)).as(Action.ETCDCTL);
   }
 
   /** Creates a step that shows a member's log. */
@@ -203,21 +207,85 @@ public record Step(
    *
    * @param constant words separated by spaces. A word that has spaces is in single quotes
    */
-  public Step words(String constant) {
-    return append(
-        WORD.matcher(constant)
-            .results()
-            .map(word -> Objects.requireNonNullElse(word.group(1), word.group())));
+  public Step words(@CompileTimeConstant String constant) {
+    return script(constant);
   }
 
   /**
-   * Appends untrusted text, such as a member's name, as one word that is neither an option nor an
-   * operator. Quotes and backslashes become {@code ?}, because shells differ in how they escape
-   * them.
+   * Works like {@link #words}, for a command from one of our tables. {@code LayersTest} lists its
+   * callers.
    */
-  public Step value(String untrusted) {
-    String word = OneLine.of(untrusted).replaceAll("^-|['`\\\\]", "?");
-    return append(Stream.of(OPERATORS.contains(word) ? "?" : word));
+  public Step script(String line) {
+    return append(split(line));
+  }
+
+  private static Stream<String> split(String line) {
+    return WORD.matcher(line)
+        .results()
+        .map(word -> Objects.requireNonNullElse(word.group(1), word.group()));
+  }
+
+  /**
+   * Appends a value as one word that is neither an option nor an operator. Quotes and backslashes
+   * become {@code ?}, because shells differ in how they escape them.
+   */
+  public Step value(Trusted value) {
+    return literal(value.text());
+  }
+
+  /** Appends a value if it is trusted. Otherwise, appends the placeholder and says why. */
+  public Step value(Argument value, @CompileTimeConstant String placeholder) {
+    return switch (value) {
+      case Trusted trusted -> value(trusted);
+      case Untrusted untrusted -> words(placeholder).without(untrusted);
+    };
+  }
+
+  /**
+   * Replaces a placeholder in the command if the value is trusted. Otherwise, says why it stays.
+   */
+  public Step fill(String placeholder, Argument value) {
+    if (command.stream().noneMatch(word -> word.contains(placeholder))) {
+      return this;
+    }
+    return switch (value) {
+      case Trusted(String known) ->
+          withCommand(
+              command.stream().map(word -> word.replace(placeholder, harmless(known))).toList());
+      case Untrusted untrusted -> without(untrusted);
+    };
+  }
+
+  private Step without(Untrusted value) {
+    String note = " (fill in the words in capitals, because " + value.reason() + ")";
+    return text.contains(note) ? this : withText(text + note);
+  }
+
+  /**
+   * Appends what a member or its sidecar has reported, such as a name or an ID. Only etcdctl and
+   * etcd-probe take that, because the members control their cluster anyway.
+   *
+   * @throws IllegalStateException if the command runs any other program
+   */
+  public Step reported(String untrusted) {
+    String program = command.stream().dropWhile("sudo"::equals).findFirst().orElse("");
+    if ((action != Action.ETCDCTL && !program.equals("etcd-probe"))
+        || command.stream().anyMatch(OPERATORS::contains)) {
+      throw new IllegalStateException(command + " needs a trusted value");
+    }
+    return literal(untrusted);
+  }
+
+  private Step literal(String value) {
+    return append(Stream.of(harmless(value)));
+  }
+
+  private static String harmless(String value) {
+    return noOperator(OneLine.of(value).replaceAll("^-|['`\\\\]", "?"));
+  }
+
+  private static String noOperator(String word) {
+    return OPERATORS.contains(word) ? "?" : word;
   }
 
   private Step append(Stream<String> words) {

@@ -28,7 +28,8 @@ public final class FlagError {
 
   /** The flags without which a member would start with another identity, address or security. */
   private static final Pattern ESSENTIAL =
-      Pattern.compile(".*(url|cluster|name|dir|cert|tls|auth|cipher|key|ca-file).*");
+      Pattern.compile(
+          ".*(url|cluster|name|dir|cert|tls|auth|cipher|key|ca-file|crl|allowed|cors|whitelist).*");
 
   private static final Pattern NAME =
       Pattern.compile("(?<![\\w-])(?:--?|ETCD_|configYAML\\.(?:Config\\.)?)([a-zA-Z][\\w-]*)");
@@ -58,7 +59,9 @@ public final class FlagError {
     // The two defaults fit each other.
     boolean oneTiming = flags.size() == 1 && TIMING.contains(flags.getFirst());
     return Step.concat(
-        List.of(advice.getFirst(), Step.of("See " + Step.name(file.path()) + ", " + lines + ".")),
+        List.of(
+            advice.getFirst(),
+            Step.of("See " + Step.name(file.path().text()) + ", " + lines + ".")),
         oneTiming
             ? List.of(
                 Step.changeFlags(

@@ -1,7 +1,9 @@
 package io.etcdprobe.core.watch.pod;
 
+import com.google.errorprone.annotations.CompileTimeConstant;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.WaitReason;
+import io.etcdprobe.core.common.text.Argument.Trusted;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
@@ -55,7 +57,7 @@ record PodAdvice(PodReadings readings, PodState pod) {
           kubectl(
                   "See whether a NetworkPolicy blocks its peer port",
                   "describe networkpolicies --namespace")
-              .value(readings.namespace());
+              .value(new Trusted(readings.namespace()));
       return finding.withAdvice(Step.concat(List.of(policies), finding.advice()));
     }
     if (finding.cause() == Cause.UNRESPONSIVE) {
@@ -83,7 +85,7 @@ record PodAdvice(PodReadings readings, PodState pod) {
     steps.addAll(sidecar("why the disk is slow"));
     steps.add(
         kubectl("To see what else runs on its node", "get pods --all-namespaces --field-selector")
-            .value("spec.nodeName=" + pod.node()));
+            .value(new Trusted("spec.nodeName=" + pod.node())));
     return finding.withAdvice(steps);
   }
 
@@ -133,7 +135,7 @@ record PodAdvice(PodReadings readings, PodState pod) {
                 "patch pod",
                 pod.name())
             .words("--subresource resize --patch")
-            .value(patch),
+            .value(new Trusted(patch)),
         Step.of("When all members are up, raise it in the chart or StatefulSet too."));
   }
 
@@ -154,15 +156,15 @@ record PodAdvice(PodReadings readings, PodState pod) {
     }
     return List.of(
         Step.etcdctl("If it should be a member, add it again", "member add")
-            .value(pod.member())
+            .reported(pod.member())
             .words("--peer-urls")
-            .value(pod.peerUrl().isEmpty() ? "PEER_URL" : pod.peerUrl()),
+            .reported(pod.peerUrl().isEmpty() ? "PEER_URL" : pod.peerUrl()),
         inNamespace(
                 "Then delete its old data, so that it joins (needs"
                     + " ETCD_INITIAL_CLUSTER_STATE=existing)",
                 "delete --wait=false",
                 "pvc/" + volume.claim())
-            .value("pod/" + pod.name()));
+            .value(new Trusted("pod/" + pod.name())));
   }
 
   /** Returns the steps that double the pod's claim, if it has one. */
@@ -179,24 +181,29 @@ record PodAdvice(PodReadings readings, PodState pod) {
                 : inNamespace(text, "patch pvc", volume.claim())
                     .words("--patch")
                     .value(
-                        "{\"spec\":{\"resources\":{\"requests\":{\"storage\":\"%dGi\"}}}}"
-                            .formatted(Math.ceilDiv(2 * volume.bytes(), 1L << 30))),
+                        new Trusted(
+                            "{\"spec\":{\"resources\":{\"requests\":{\"storage\":\"%dGi\"}}}}"
+                                .formatted(Math.ceilDiv(2 * volume.bytes(), 1L << 30)))),
             Step.of("Otherwise, replace the member with one that has a larger claim.")));
   }
 
   /** Returns the step that gives each member a pod. */
   Step scale(int members) {
     return inNamespace(
-        "Give each member a pod again",
-        "scale --replicas=" + members,
-        "statefulset/" + readings.statefulSet());
+            "Give each member a pod again",
+            "scale --replicas=COUNT",
+            "statefulset/" + readings.statefulSet())
+        .fill("COUNT", new Trusted(String.valueOf(members)));
   }
 
-  private Step inNamespace(String text, String verb, String name) {
-    return kubectl(text, verb + " --namespace").value(readings.namespace()).value(name);
+  private Step inNamespace(String text, @CompileTimeConstant String verb, String name) {
+    return kubectl(text, verb)
+        .words("--namespace")
+        .value(new Trusted(readings.namespace()))
+        .value(new Trusted(name));
   }
 
-  private static Step kubectl(String text, String arguments) {
-    return Step.run(text, "kubectl " + arguments);
+  private static Step kubectl(String text, @CompileTimeConstant String arguments) {
+    return Step.run(text, "kubectl").words(arguments);
   }
 }

@@ -58,9 +58,9 @@ public final class Absence {
                 .formatted(urls, String.join(",", member.peerUrls()));
         steps.add(
             Advice.etcdctl("If its address has changed, tell the cluster", cluster, "member update")
-                .value(id)
+                .reported(id)
                 .words("--peer-urls")
-                .value(urls));
+                .reported(urls));
       }
       steps.add(Step.start("If it should run, start it.", null));
     }
@@ -125,6 +125,6 @@ public final class Absence {
                     + " docs/runbook.md.")
             : Advice.etcdctl(
                     "Only if it is gone for good, remove it", facts.window(), "member remove")
-                .value(id));
+                .reported(id));
   }
 }

@@ -96,6 +96,6 @@ public final class Advice {
 
   /** Returns a step that asks whether a member can be stopped. */
   public static Step canStop(String text, String member) {
-    return Step.run(text, "sudo etcd-probe can-stop").value(member);
+    return Step.run(text, "sudo etcd-probe can-stop").reported(member);
   }
 }

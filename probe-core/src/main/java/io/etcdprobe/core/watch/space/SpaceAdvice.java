@@ -186,7 +186,7 @@ public record SpaceAdvice(
                 (growing ? "To gain time, delete" : "Delete")
                     + " the events, which are only for information",
                 "del --command-timeout 5m --prefix")
-            .value(stored.kubernetesPrefix() + "/" + events.name().replace("*", "")),
+            .reported(stored.kubernetesPrefix() + "/" + events.name().replace("*", "")),
         Step.run("Free their space" + andDisarm(), COMPACT),
         Step.of(
             "To keep it from filling again, "

@@ -2,6 +2,8 @@ package io.etcdprobe.core.common.installation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.common.text.Argument.Trusted;
+import io.etcdprobe.core.common.text.Step;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,11 +30,13 @@ class FlagFileTest {
       },
       ignoreLeadingAndTrailingWhitespace = false)
   void isEditedInTheSameWayWithoutItsValues(FlagFile.Syntax syntax, String text) {
-    FlagFile file = new FlagFile("/etc/etcd", syntax, text.replace('~', '\n'), Set.of());
+    FlagFile file =
+        new FlagFile(new Trusted("/etc/etcd"), syntax, text.replace('~', '\n'), Set.of());
     List<Flag> change = List.of(new Flag("quota-backend-bytes", "2"));
 
     assertThat(file.withoutValues().text()).doesNotContain("hidden");
-    assertThat(file.withoutValues().edit(change)).isEqualTo(file.edit(change));
+    assertThat(file.withoutValues().edit(Step.of(""), change))
+        .isEqualTo(file.edit(Step.of(""), change));
   }
 
   @ParameterizedTest
@@ -45,10 +49,15 @@ class FlagFileTest {
     String manifest = "  resources:\n%s    requests:\n      cpu: 100m\n  name: etcd\n";
     Path path = Files.writeString(directory.resolve("etcd.yaml"), manifest.formatted(limits));
     List<String> command =
-        new FlagFile(path.toString(), FlagFile.Syntax.MANIFEST, Files.readString(path), Set.of())
+        new FlagFile(
+                new Trusted(path.toString()),
+                FlagFile.Syntax.MANIFEST,
+                Files.readString(path),
+                Set.of())
             .withoutValues()
-            .removeLimits()
-            .orElseThrow();
+            .removeLimits(Step.of(""))
+            .orElseThrow()
+            .command();
 
     for (int run = 0; run < 2; run++) {
       assertThat(new ProcessBuilder(command.subList(1, command.size())).start().waitFor()).isZero();

@@ -7,9 +7,11 @@ import static io.etcdprobe.core.common.installation.InstallationKind.SYSTEMD;
 import static io.etcdprobe.core.common.text.Step.EACH_MEMBER;
 import static java.util.function.Predicate.not;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.etcdprobe.core.common.installation.FlagFile.Syntax;
 import io.etcdprobe.core.common.installation.Shell.User;
+import io.etcdprobe.core.common.text.Argument.Trusted;
 import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
@@ -44,7 +46,15 @@ class InstallationTest {
   private static Installation installed(
       InstallationKind kind, @Nullable FlagFile flags, String etcdctl, Shell shell) {
     return new Installation(
-            kind, "m1", "etcd", List.of("sudo", "log"), flags, "/data", etcdctl, false, shell)
+            kind,
+            "m1",
+            new Trusted("etcd"),
+            List.of("sudo", "log"),
+            flags,
+            new Trusted("/data"),
+            etcdctl,
+            false,
+            shell)
         .measuring(null, List.of());
   }
 
@@ -241,7 +251,11 @@ class InstallationTest {
   @Test
   void doesNotSetAVariableWhoseFlagIsInTheUnit() {
     FlagFile file =
-        new FlagFile("/etc/default/etcd", Syntax.VARIABLES, "A=b", Set.of("quota-backend-bytes"));
+        new FlagFile(
+            new Trusted("/etc/default/etcd"),
+            Syntax.VARIABLES,
+            "A=b",
+            Set.of("quota-backend-bytes"));
 
     assertThat(Steps.flat(installed(SYSTEMD, file, "", shell(User.SUDO)).fit(List.of(QUOTA))))
         .isEqualTo(
@@ -276,7 +290,7 @@ class InstallationTest {
           YAML      | "size": 1                | --size=8
           """)
   void namesTheFileInsteadOfEditingItByHalves(Syntax syntax, String lines, String flag) {
-    FlagFile file = new FlagFile("/file", syntax, lines.replace(';', '\n'), Set.of());
+    FlagFile file = new FlagFile(new Trusted("/file"), syntax, lines.replace(';', '\n'), Set.of());
 
     assertThat(
             Steps.flat(
@@ -286,7 +300,7 @@ class InstallationTest {
   }
 
   private static FlagFile file(String path, Syntax syntax) {
-    return new FlagFile(path, syntax, "- etcd", Set.of());
+    return new FlagFile(new Trusted(path), syntax, "- etcd", Set.of());
   }
 
   private String edited(Syntax syntax, String before, String... flags) throws Exception {
@@ -294,12 +308,44 @@ class InstallationTest {
     List<Step> steps =
         installed(
                 OTHER,
-                new FlagFile(file.toString(), syntax, before, Set.of()),
+                new FlagFile(new Trusted(file.toString()), syntax, before, Set.of()),
                 "",
                 shell(User.ROOT))
             .fit(List.of(Step.changeFlags("Change", "m1", List.of(flags))));
     assertThat(new ProcessBuilder(steps.getFirst().command()).inheritIO().start().waitFor())
         .isZero();
     return Files.readString(file);
+  }
+
+  @Test
+  void keepsPlaceholdersForAStatefulSetThatOnlyTheMembersName() {
+    Installation pods =
+        Installation.without(shell(User.ROOT))
+            .measuring(null, List.of("http://db-0.db.shop.svc:2379"));
+
+    List<Step> steps = pods.fit(List.of(Step.start("Start it.", "db-1"), QUOTA));
+
+    assertThat(steps)
+        .hasSize(2)
+        .allSatisfy(step ->
+            assertThat(step.command())
+                .contains("NAMESPACE")
+                .noneMatch(word -> word.contains("db")));
+    assertThat(pods.fit(steps)).isEqualTo(steps);
+  }
+
+  @Test
+  void blocksNoPortThatAMemberHasChosen() {
+    assertThat(ClientPort.block("Block", "m1", "http://m1:8080").command())
+        .noneMatch(word -> word.contains("8080"));
+    assertThat(ClientPort.block("Block", "m1", "http://m1:2379").command()).contains("2379");
+  }
+
+  @Test
+  void refusesAReportedValueForAnotherProgram() {
+    assertThatIllegalStateException()
+        .isThrownBy(() -> Step.run("Stop", "sudo systemctl stop").reported("m1"));
+    assertThatIllegalStateException()
+        .isThrownBy(() -> Step.run("Stop", "etcd-probe can-stop && systemctl stop").reported("m1"));
   }
 }

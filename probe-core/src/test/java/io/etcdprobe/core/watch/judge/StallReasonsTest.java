@@ -2,6 +2,7 @@ package io.etcdprobe.core.watch.judge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.common.json.Json;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.WaitDetail;
 import io.etcdprobe.core.common.stall.WaitReason;
@@ -9,6 +10,7 @@ import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
+import io.etcdprobe.core.finding.Remedies;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.watch.rule.Suspicion;
@@ -147,7 +149,8 @@ class StallReasonsTest {
     Map<WaitReason, Long> waited = Map.of(WaitReason.DEVICE, 1L);
     StallReason slow = new StallReason(WaitReason.DEVICE, WaitDetail.at("vda"), 1, waited);
     StallReason full =
-        new StallReason(WaitReason.DEVICE, new WaitDetail("vda", "", "", true, null), 1, waited);
+        new StallReason(
+            WaitReason.DEVICE, new WaitDetail("vda", "", "", true, null, true), 1, waited);
 
     assertThat(slow.withBusyDevice(false).kind()).isEqualTo(WaitReason.DEVICE);
     assertThat(slow.withBusyDevice(true).kind()).isEqualTo(WaitReason.BUSY_DEVICE);
@@ -158,5 +161,22 @@ class StallReasonsTest {
   void waitsForACpuAloneAreNoProblem() {
     assertThat(judge(Samples.follower("m2").healthy(25).waited(20, WaitReason.CPU_WAIT, null)))
         .isEmpty();
+  }
+
+  @Test
+  void takesNoCommandFromADetailThatCameAsJson() throws Exception {
+    WaitDetail sent =
+        Json.mapper()
+            .readValue(
+"""
+{"place": "/sent", "limit": "", "reset": "sent", "measured": true}\
+""",
+                WaitDetail.class);
+
+    for (WaitReason kind : WaitReason.values()) {
+      assertThat(Remedies.of("m1", new StallReason(kind, sent, 1, Map.of())))
+          .flatMap(Step::command)
+          .noneMatch(word -> word.contains("sent"));
+    }
   }
 }

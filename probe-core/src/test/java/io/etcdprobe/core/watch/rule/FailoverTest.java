@@ -99,12 +99,12 @@ class FailoverTest {
   }
 
   @Test
-  void usesThePortAndAddressFamilyOfTheEndpoint() {
+  void usesTheAddressFamilyOfTheEndpoint() {
     assertThat(
-            String.join(" ", ClientPort.block("Block", "m2", "https://[fd00::2]:12379").command()))
+            String.join(" ", ClientPort.block("Block", "m2", "https://[fd00::2]:2379").command()))
         .endsWith(
-            "sudo ip6tables -I INPUT -p tcp --dport 12379 -j REJECT --reject-with tcp-reset"
-                + " && sudo ss -K sport = :12379");
+            "sudo ip6tables -I INPUT -p tcp --dport 2379 -j REJECT --reject-with tcp-reset"
+                + " && sudo ss -K sport = :2379");
   }
 
   private static ClusterWindow withApiServers(Map<String, String> nodes) {

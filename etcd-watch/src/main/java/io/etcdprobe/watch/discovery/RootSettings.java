@@ -1,0 +1,118 @@
+package io.etcdprobe.watch.discovery;
+
+import io.etcdprobe.core.common.text.Argument;
+import io.etcdprobe.core.common.text.Argument.Trusted;
+import io.etcdprobe.core.common.text.Argument.Untrusted;
+import io.etcdprobe.core.common.text.OneLine;
+import io.etcdprobe.fsync.host.ForeignFiles;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Decides which of a member's paths a step may change. The member's account can put any path on a
+ * command line, so a path counts only if root has configured it (decision 0079).
+ *
+ * @param unit the member's unit, without its suffix. It need not exist
+ */
+record RootSettings(EtcdFinder finder, String unit) {
+  private static final List<String> UNIT_DIRECTORIES =
+      List.of("/etc/systemd/system/", "/usr/lib/systemd/system/", "/lib/systemd/system/");
+  private static final Pattern ENVIRONMENT_FILE = Pattern.compile("(?m)^EnvironmentFile=-?(/\\S+)");
+  private static final Pattern CONFIG_FILE = setting("config-file", "ETCD_CONFIG_FILE");
+  private static final Pattern DATA_DIR = setting("data-dir", "ETCD_DATA_DIR");
+
+  private static Pattern setting(String flag, String variable) {
+    return Pattern.compile(
+        "(?m)^[^#\\n]*(?:%s|%s)[=: ]+[\"']?(/[\\w./@+:-]+)(?![^\\s\"'])".formatted(flag, variable));
+  }
+
+  /** Returns the unit's file, or an empty string if it has none. */
+  String unitText() {
+    return UNIT_DIRECTORIES.stream()
+        .flatMap(directory -> Stream.ofNullable(finder.text(directory + unit + ".service")))
+        .findFirst()
+        .orElse("");
+  }
+
+  /** Returns the first environment file that the unit names, or an empty string. */
+  String environmentFile() {
+    return values(ENVIRONMENT_FILE, List.of(unitText())).findFirst().orElse("");
+  }
+
+  /**
+   * Returns a data directory with its origin.
+   *
+   * @param fromRoot whether a process of root or of our own user uses it
+   */
+  Argument dataDirectory(Path path, boolean fromRoot) {
+    Stream<String> usual =
+        finder
+            .installedLayouts()
+            .flatMap(layout -> Stream.ofNullable(layout.defaults().get("data-dir")));
+    return vouch(path, fromRoot || has(Stream.concat(usual, values(DATA_DIR, texts())), path));
+  }
+
+  /** Works like {@link #dataDirectory}, for the value of {@code --config-file}. */
+  Argument configFile(Path path, boolean fromRoot) {
+    return vouch(path, fromRoot || has(values(CONFIG_FILE, texts()), path));
+  }
+
+  /** Returns a file that a layout or the unit names, with its origin. */
+  Argument settingsFile(String file) {
+    return vouch(finder.path(file), true).with(file);
+  }
+
+  /** The kernel shows the path of an open file without its links. */
+  private boolean has(Stream<String> configured, Path path) {
+    return configured
+        .map(finder::path)
+        .anyMatch(
+            each -> each.equals(path) || vouch(each, true).equals(new Trusted(path.toString())));
+  }
+
+  private static Argument vouch(Path path, boolean configured) {
+    String text = OneLine.of(path.toString());
+    try {
+      return configured
+          ? new Trusted(ForeignFiles.stable(path).toString())
+          : new Untrusted(text, "no file that only root can change names this path");
+    } catch (IOException foreign) {
+      return new Untrusted(text, OneLine.of(String.valueOf(foreign.getMessage())));
+    }
+  }
+
+  /** Returns the content of those files with etcd's settings that only root can change. */
+  private List<String> texts() {
+    List<String> texts = new ArrayList<>(read(finder.installedLayouts().map(finder::settingsFile)));
+    texts.addAll(read(UNIT_DIRECTORIES.stream().flatMap(this::unitFiles)));
+    texts.addAll(read(values(ENVIRONMENT_FILE, texts)));
+    texts.addAll(read(values(CONFIG_FILE, texts)));
+    return texts;
+  }
+
+  private Stream<String> unitFiles(String directory) {
+    String file = directory + unit + ".service";
+    Stream<String> dropIns =
+        Stream.ofNullable(finder.path(file + ".d").toFile().list())
+            .flatMap(Stream::of)
+            .filter(name -> name.endsWith(".conf"));
+    return Stream.concat(Stream.of(file), dropIns.map(name -> file + ".d/" + name));
+  }
+
+  private List<String> read(Stream<String> files) {
+    return files
+        .filter(file -> ForeignFiles.isProtected(finder.path(file)))
+        .flatMap(file -> Stream.ofNullable(finder.text(file)))
+        .toList();
+  }
+
+  private Stream<String> values(Pattern setting, List<String> texts) {
+    return texts.stream()
+        .flatMap(text -> setting.matcher(text).results())
+        .map(each -> each.group(1).replace("%p", unit));
+  }
+}
