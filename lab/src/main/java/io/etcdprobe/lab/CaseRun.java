@@ -52,8 +52,8 @@ import java.util.stream.Stream;
 final class CaseRun {
 
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final int WRITES_PER_SECOND = 2;
-  private static final int READS_PER_SECOND = 1;
+  static final int WRITES_PER_SECOND = 2;
+  static final int READS_PER_SECOND = 1;
   private static final int VALUE_BYTES = 1024;
   private static final int POLL_MILLIS = 250;
   private static final int COMMAND_SECONDS = 90;
@@ -170,7 +170,7 @@ final class CaseRun {
     Process sidecar =
         group.start(
             command(node.node(), words, access),
-            withoutSettings().redirectErrorStream(true).redirectOutput(log.toFile()));
+            NodeView.withoutSettings().redirectErrorStream(true).redirectOutput(log.toFile()));
     String url = "http://" + address;
     double started = now();
     do {
@@ -200,12 +200,6 @@ final class CaseRun {
     return Stream.of(view.prefix(), List.of(options.earlier().probe()), plugin, words, access)
         .flatMap(List::stream)
         .toList();
-  }
-
-  private static ProcessBuilder withoutSettings() {
-    ProcessBuilder builder = new ProcessBuilder();
-    builder.environment().keySet().removeIf(key -> key.startsWith("ETCD"));
-    return builder;
   }
 
   private Set<Cluster.Feature> features() {
@@ -318,13 +312,13 @@ final class CaseRun {
     return injected.add(new Observation.Injected(fault, member.name(), from, now()));
   }
 
-  private static Future<?> start(Callable<?> work) {
+  static Future<?> start(Callable<?> work) {
     FutureTask<?> task = new FutureTask<>(work);
     Thread.ofPlatform().daemon().start(task);
     return task;
   }
 
-  private static void await(Future<?> work) throws IOException, InterruptedException {
+  static void await(Future<?> work) throws IOException, InterruptedException {
     try {
       work.get();
     } catch (ExecutionException failed) {
@@ -401,7 +395,7 @@ final class CaseRun {
       List<String> command = new ArrayList<>(command(view, words, access));
       command.add("--trace=" + directory.resolve(name + ".trace"));
       ProcessBuilder builder =
-          withoutSettings().redirectOutput(out(name).toFile()).redirectError(err.toFile());
+          NodeView.withoutSettings().redirectOutput(out(name).toFile()).redirectError(err.toFile());
       if (drawn.source() == Case.Source.PODS) {
         Path kubectl = directory.resolve(name + "-kubectl");
         Kubectl.install(

@@ -210,8 +210,9 @@ public record Case(
         : fault instanceof Fault.MoveLeader || ofNetwork(fault) ? 2 : 1;
   }
 
+  /** Returns one of the choices. */
   @SafeVarargs
-  private static <T> T pick(Random random, T... choices) {
+  public static <T> T pick(Random random, T... choices) {
     return choices[random.nextInt(choices.length)];
   }
 

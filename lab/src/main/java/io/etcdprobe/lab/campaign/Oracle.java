@@ -30,12 +30,14 @@ public final class Oracle {
   public static final int SINCE_SECONDS = 10;
 
   /** For how long after its end an action can still harm clients or cause an election. */
-  private static final double AFTERMATH_SECONDS = 5;
+  public static final double AFTERMATH_SECONDS = 5;
 
   /** This many slow requests through one member within {@link #STEADY_SECONDS} are damage too. */
   private static final int STEADY_REQUESTS = 12;
 
-  private static final double STEADY_SECONDS = 5;
+  /** The period in which slow requests are counted. */
+  public static final double STEADY_SECONDS = 5;
+
   private static final double STEAL = 0.1;
   private static final double PRESSURE = 0.8;
   private static final double LATE_SECONDS = 0.1;
@@ -97,12 +99,21 @@ public final class Oracle {
 
   /** Returns whether the machine disturbed a case. The answers have no part in this. */
   public static boolean disturbed(Observation seen) {
-    Observation.Machine machine = seen.machine();
-    return machine.steal() >= STEAL
-        || machine.pressure() >= PRESSURE
-        || machine.late() >= LATE_SECONDS
+    return disturbed(seen.machine())
         || incidents(seen)
             .anyMatch(at -> seen.injected().stream().noneMatch(action -> follows(action, at)));
+  }
+
+  /** Returns whether the machine was short of CPU. */
+  public static boolean disturbed(Observation.Machine machine) {
+    return machine.steal() >= STEAL
+        || machine.pressure() >= PRESSURE
+        || machine.late() >= LATE_SECONDS;
+  }
+
+  /** Returns whether any fault can have this effect on the cluster, so that it blames nobody. */
+  public static boolean consequence(Cause cause) {
+    return CONSEQUENCES.contains(cause);
   }
 
   /** Returns when a request was harmed or a leader changed. */
@@ -112,15 +123,18 @@ public final class Oracle {
         seen.leaders().stream().skip(1).map(Leader::at));
   }
 
-  private static boolean severe(Harm harm) {
+  /** Returns whether one request is damage by itself. */
+  public static boolean severe(Harm harm) {
     return harm.failed() || harm.took() >= DAMAGE_SECONDS;
   }
 
-  private static double noticed(Harm harm) {
+  /** Returns when a request ended or had waited long enough to be damage. */
+  public static double noticed(Harm harm) {
     return harm.sent() + Math.min(harm.took(), DAMAGE_SECONDS);
   }
 
-  private static boolean follows(Injected action, double at) {
+  /** Returns whether an action can explain what happened at a time. */
+  public static boolean follows(Injected action, double at) {
     return at >= action.from() && at <= action.to() + AFTERMATH_SECONDS;
   }
 
@@ -204,7 +218,8 @@ public final class Oracle {
         && latest.stream().anyMatch(first -> steady(first, latest));
   }
 
-  private static boolean steady(Harm first, List<Harm> harm) {
+  /** Returns whether a request is the first of enough slow ones to be damage. */
+  public static boolean steady(Harm first, List<Harm> harm) {
     return harm.stream()
             .filter(each -> each.member().equals(first.member()))
             .filter(each -> each.sent() >= first.sent())

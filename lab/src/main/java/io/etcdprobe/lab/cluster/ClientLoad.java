@@ -71,6 +71,18 @@ public final class ClientLoad implements AutoCloseable {
     return load;
   }
 
+  /** Rewrites keys in one transaction per second, which gives compactions work at little cost. */
+  public static ClientLoad churn(Gateway gateway, List<String> urls, int keys) {
+    List<String> puts = new ArrayList<>();
+    for (int k = 0; k < keys; k++) {
+      puts.add("{\"request_put\":{\"key\":\"" + Gateway.base64("/lab/churn-" + k) + "\"}}");
+    }
+    String body = "{\"success\":[" + String.join(",", puts) + "]}";
+    ClientLoad load = new ClientLoad(gateway, urls);
+    load.start(1, "/v3/kv/txn", k -> body);
+    return load;
+  }
+
   /** Starts a client that writes or reads one key through one member, and records each request. */
   public static ClientLoad recorded(Gateway gateway, String url, int rate, boolean writes) {
     String key = "{\"key\":\"" + Gateway.base64("/lab/recorded") + "\"}";

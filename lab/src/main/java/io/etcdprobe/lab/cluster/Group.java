@@ -54,6 +54,11 @@ public final class Group implements AutoCloseable {
     return process.command(joined).start();
   }
 
+  /** Makes a running process share the disk limits, but not the limits of CPU and memory. */
+  public void shareDisk(long pid) throws IOException {
+    Files.writeString(blkio.resolve("cgroup.procs"), Long.toString(pid));
+  }
+
   /** Moves a running process into these cgroups. */
   public void admit(long pid) throws IOException {
     Files.writeString(blkio.resolve("cgroup.procs"), Long.toString(pid));
@@ -91,6 +96,11 @@ public final class Group implements AutoCloseable {
     Files.writeString(cpu.resolve("cpu.cfs_period_us"), Integer.toString(PERIOD_MICROS));
     Files.writeString(
         cpu.resolve("cpu.cfs_quota_us"), Integer.toString(PERIOD_MICROS * percent / 100));
+  }
+
+  /** Gives all groups of the run together the CPU weight of several processes, instead of one. */
+  public void weighRun(int processes) throws IOException {
+    Files.writeString(cpu.resolveSibling("cpu.shares"), Integer.toString(1024 * processes));
   }
 
   public void freeCpu() throws IOException {

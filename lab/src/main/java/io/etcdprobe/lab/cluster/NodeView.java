@@ -63,8 +63,20 @@ public final class NodeView {
         "nsenter", namespace, "unshare", "--mount-proc", "sh", "-c", MOUNTS, root.toString());
   }
 
+  /** Returns a builder whose environment has no settings of etcd or etcd-probe. */
+  public static ProcessBuilder withoutSettings() {
+    ProcessBuilder builder = new ProcessBuilder();
+    builder.environment().keySet().removeIf(key -> key.startsWith("ETCD"));
+    return builder;
+  }
+
+  /** Returns the directory that the node sees as {@code /var/lib}. */
+  public Path state() {
+    return root.resolve("lib");
+  }
+
   /** Waits until a process has a child, and returns it. */
-  static ProcessHandle child(Process parent) throws IOException {
+  public static ProcessHandle child(Process parent) throws IOException {
     long deadline = System.nanoTime() + START_WITHIN_NANOS;
     while (parent.isAlive() && deadline - System.nanoTime() > 0) {
       Optional<ProcessHandle> child = parent.children().findAny();

@@ -23,6 +23,7 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
   @JsonSubTypes.Type(value = Fault.DiskNeighbour.class, name = "disk-neighbour"),
   @JsonSubTypes.Type(value = Fault.Pause.class, name = "pause"),
   @JsonSubTypes.Type(value = Fault.Kill.class, name = "kill"),
+  @JsonSubTypes.Type(value = Fault.Stop.class, name = "stop"),
   @JsonSubTypes.Type(value = Fault.Restart.class, name = "restart"),
   @JsonSubTypes.Type(value = Fault.Replace.class, name = "replace"),
   @JsonSubTypes.Type(value = Fault.CpuQuota.class, name = "cpu-quota"),
@@ -118,6 +119,9 @@ public sealed interface Fault {
    * then.
    */
   record Kill() implements Fault {}
+
+  /** Stops the member gracefully, and starts it again when the fault ends. */
+  record Stop() implements Fault {}
 
   /** Stops the etcd process with SIGTERM and restarts it immediately. */
   record Restart() implements Fault {

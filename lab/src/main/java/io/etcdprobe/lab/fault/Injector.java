@@ -77,6 +77,10 @@ public final class Injector {
         member.kill();
         yield () -> cluster.restart(member);
       }
+      case Fault.Stop stop -> {
+        member.stop();
+        yield () -> cluster.restart(member);
+      }
       case Fault.Restart restart -> {
         member.stop();
         cluster.restart(member);
