@@ -16,7 +16,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -24,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
 /** The lab command, which runs fault scenarios and prints the scoreboard. */
@@ -67,7 +65,21 @@ public final class Lab {
     return scenario.layout().kubernetes() ? ControlPlane.missing() : Optional.empty();
   }
 
+  /** Checks that this machine can run a cluster, and cleans up after earlier runs. */
+  static void prepareMachine(LabOptions options) throws IOException {
+    Optional<String> missing = missing();
+    if (missing.isPresent()) {
+      throw new IOException(missing.get());
+    }
+    for (String leftover : Scratch.removeLeftovers(options.disks())) {
+      System.err.println("lab: removed " + leftover + ", left by a run that was killed");
+    }
+  }
+
   private static int run(LabOptions options) throws IOException, InterruptedException {
+    if (options.nights() != null) {
+      return new Nights(options).run(options.nights()) ? EXIT_OK : EXIT_RUN_FAILED;
+    }
     List<Scenario> scenarios =
         options.baseline()
             ? List.of()
@@ -85,24 +97,13 @@ public final class Lab {
       }
       return EXIT_OK;
     }
-    Optional<String> missing = missing();
-    if (missing.isPresent()) {
-      throw new IOException(missing.get());
-    }
-    for (String leftover : Scratch.removeLeftovers(options.disks())) {
-      System.err.println("lab: removed " + leftover + ", left by a run that was killed");
-    }
+    prepareMachine(options);
     if (options.defragMib() > 0) {
       Optional<String> lacking = ControlPlane.missing();
       if (lacking.isPresent()) {
         throw new IOException("--defrag " + lacking.get());
       }
       System.out.print(new DefragComparison(options, options.defragMib(), System.err).run().text());
-      return EXIT_OK;
-    }
-    if (options.soakMinutes() > 0) {
-      SidecarSoak soak = new SidecarSoak(options, new Random(1), System.err);
-      System.out.print(soak.run(Duration.ofMinutes(options.soakMinutes())).text());
       return EXIT_OK;
     }
     if (options.campaign() != null || options.baseline()) {

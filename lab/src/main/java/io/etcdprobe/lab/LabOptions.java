@@ -28,10 +28,11 @@ import org.jspecify.annotations.Nullable;
  *     measures the effect of that option. If it is null, the lab scores the monitoring tool's
  *     findings.
  * @param defragMib the database size for the comparison of defragmentations, or 0 for none
- * @param soakMinutes the length of the sidecars' soak, or 0 for none
+ * @param nights the seeds of the nights to run or to score again, or null for none
  * @param campaign the seeds of a random campaign, or null to run scenarios
  * @param baseline whether to record the cases of the baseline
- * @param parallel how many cases of a campaign or of the baseline may run at the same time
+ * @param parallel how many nights, or cases of a campaign or of the baseline, may run at the same
+ *     time
  * @param output the files to keep from each run
  * @param list whether to list the scenarios instead of running them
  * @param earlier the results of earlier runs to evaluate instead of running scenarios
@@ -49,7 +50,7 @@ public record LabOptions(
     int settleSeconds,
     @Nullable String protect,
     int defragMib,
-    int soakMinutes,
+    @Nullable Seeds nights,
     @Nullable Seeds campaign,
     boolean baseline,
     int parallel,
@@ -64,7 +65,7 @@ public record LabOptions(
    * @param keep the directory for saving the members' logs and the monitoring tool's output
    * @param prometheus the directory that contains the Prometheus executable
    * @param alertRules a file of alerting rules that this Prometheus evaluates in Kubernetes
-   *     scenarios
+   *     scenarios and in nights
    * @param traces the directory for saving each run's measurements and expected findings
    */
   public record PlayOutput(
@@ -84,13 +85,13 @@ public record LabOptions(
    */
   public record EarlierPlays(List<Path> explained, String probe) {}
 
-  /** The cases of a random campaign. */
+  /** The seeds of a random campaign or of nights. */
   public record Seeds(int first, int last) {
 
-    private static Seeds parse(String range) {
+    private static Seeds parse(String option, String range) {
       String[] ends = range.split("-", 2);
-      int first = number("--campaign", ends[0], 1);
-      return new Seeds(first, number("--campaign", ends[ends.length - 1], first));
+      int first = number(option, ends[0], 1);
+      return new Seeds(first, number(option, ends[ends.length - 1], first));
     }
   }
 
@@ -120,7 +121,7 @@ public record LabOptions(
     Path alertRules = null;
     String protect = null;
     int defragMib = 0;
-    int soakMinutes = 0;
+    Seeds nights = null;
     String campaign = null;
     boolean baseline = false;
     int parallel = 1;
@@ -153,7 +154,7 @@ public record LabOptions(
         }
         case "--protect" -> protect = value;
         case "--defrag" -> defragMib = number(option, value, 2);
-        case "--soak" -> soakMinutes = number(option, value, 1);
+        case "--night" -> nights = Seeds.parse(option, value);
         case "--campaign" -> campaign = value;
         case "--record" -> {
           baseline = true;
@@ -179,7 +180,11 @@ public record LabOptions(
         default -> throw new IllegalArgumentException("unknown option " + option);
       }
     }
-    if (alertRules != null && (prometheus == null || !Files.isRegularFile(alertRules))) {
+    if (nights != null && keep == null) {
+      throw new IllegalArgumentException("--night needs --keep");
+    }
+    if (alertRules != null
+        && ((prometheus == null && nights == null) || !Files.isRegularFile(alertRules))) {
       throw new IllegalArgumentException("--alert-rules needs an existing file, and --prometheus");
     }
     if (protect != null && (!List.of("off", "dry-run", "on").contains(protect) || keep == null)) {
@@ -198,8 +203,8 @@ public record LabOptions(
         settle,
         protect,
         defragMib,
-        soakMinutes,
-        campaign == null ? null : Seeds.parse(campaign),
+        nights,
+        campaign == null ? null : Seeds.parse("--campaign", campaign),
         baseline,
         parallel,
         new PlayOutput(json, keep, prometheus, alertRules, traces),
