@@ -2,8 +2,10 @@ package io.etcdprobe.lab.night.score;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.etcdprobe.lab.night.Entry;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,16 +14,18 @@ import java.util.Optional;
 /** Compares the incidents on a node's last status page with the troubles. */
 final class IncidentJudge {
 
+  private static final DateTimeFormatter ID = DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmssX");
+
   /** An incident with at least one warning. */
   private record Listed(String id, List<Blame> warnings) {
 
-    /** Returns for how long its warnings fit a trouble, or -1 if none does. */
-    double fit(Entry.Happened trouble) {
-      return warnings.stream()
-          .filter(each -> each.fits(trouble))
-          .mapToDouble(each -> each.span().shared(Truth.reportable(trouble)))
-          .max()
-          .orElse(-1);
+    /** Returns when the sidecar opened it. Its findings can date back to an earlier trouble. */
+    Instant opened() {
+      return OffsetDateTime.parse(id, ID).toInstant();
+    }
+
+    boolean fits(Entry.Happened trouble) {
+      return warnings.stream().anyMatch(each -> each.fits(trouble));
     }
 
     String text() {
@@ -35,19 +39,16 @@ final class IncidentJudge {
     List<Flaw> flaws = new ArrayList<>();
     Map<Entry.Happened, List<String>> byTrouble = new HashMap<>();
     for (Listed incident : incidents(night, node)) {
+      double opened = night.seconds(incident.opened());
       Optional<Entry.Happened> best =
           truth.troubles().stream()
-              .filter(each -> incident.fit(each) >= 0)
-              .max(Comparator.comparingDouble(incident::fit));
+              .filter(each -> opened <= Truth.reportable(each).to() && incident.fits(each))
+              .findFirst()
+              .or(() -> truth.latest(opened).filter(incident::fits));
       if (best.isPresent()) {
         byTrouble.computeIfAbsent(best.get(), _ -> new ArrayList<>()).add(incident.text());
       } else {
-        flaws.add(
-            new Flaw(
-                Flaw.Kind.INVENTED,
-                node,
-                incident.warnings().getFirst().span().from(),
-                incident.text()));
+        flaws.add(new Flaw(Flaw.Kind.INVENTED, node, opened, incident.text()));
       }
     }
     for (Entry.Happened trouble : truth.troubles()) {

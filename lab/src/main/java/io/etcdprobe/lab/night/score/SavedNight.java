@@ -2,6 +2,7 @@ package io.etcdprobe.lab.night.score;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.etcdprobe.lab.night.Entry;
 import io.etcdprobe.lab.night.Journal;
 import io.etcdprobe.lab.trace.Recording;
@@ -50,6 +51,10 @@ public record SavedNight(List<Entry> entries) {
     for (Entry entry : entries) {
       switch (entry) {
         case Entry.Asked _, Entry.Page _, Entry.Notification _, Entry.Pending _ -> {}
+        case Entry.Sample(String node, double at, long kib, ObjectNode json) ->
+            lines.add(
+                JSON.writeValueAsString(
+                    new Entry.Sample(node, at, kib, json.deepCopy().retain("time", "status"))));
         default -> lines.add(JSON.writeValueAsString(entry));
       }
     }

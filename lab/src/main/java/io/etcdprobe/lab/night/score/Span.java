@@ -26,13 +26,8 @@ record Span(double from, double to) {
     return time >= from && time <= to;
   }
 
-  /** Returns the seconds in both periods, which are negative if they are apart. */
-  double shared(Span other) {
-    return Math.min(to, other.to) - Math.max(from, other.from);
-  }
-
   boolean overlaps(Span other) {
-    return shared(other) >= 0;
+    return from <= other.to && other.from <= to;
   }
 
   double length() {

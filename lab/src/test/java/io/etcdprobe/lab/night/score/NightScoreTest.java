@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.etcdprobe.lab.campaign.Observation.Injected;
 import io.etcdprobe.lab.campaign.Observation.Machine;
 import io.etcdprobe.lab.fault.Fault;
@@ -92,6 +93,13 @@ class NightScoreTest {
   void incidentOfAnotherMemberIsInventedAndMissesTheTrouble() {
     lists(incident("m1", 105, 210));
     assertCounts(Map.of(Kind.MISSED, 1, Kind.INVENTED, 1));
+  }
+
+  @Test
+  void backdatedIncidentDoesNotBelongToAnOlderTrouble() {
+    ObjectNode late = (ObjectNode) incident("m2", 105, 390);
+    lists(incident("m2", 105, 210), late.put("id", "19700101T000620Z"));
+    assertCounts(Map.of(Kind.INVENTED, 1));
   }
 
   @Test
@@ -252,6 +260,8 @@ class NightScoreTest {
   private static JsonNode incident(String member, int from, int to) {
     return json(
         Map.of(
+            "id",
+            time(from).replaceAll("[-:]", ""),
             "findings",
             List.of(Map.of("finding", finding(member), "from", time(from), "to", time(to)))));
   }
