@@ -116,7 +116,6 @@ public final class EtcdFinder {
    * Returns why the server at an address must not answer as a sidecar, or null if it may. On this
    * machine, it must run as a user that may run the member, or that root has given the history to.
    *
-   * @param address an address that has just accepted a connection
    * @param history the sidecar's usual history directory
    */
   public @Nullable String distrust(InetSocketAddress address, Path history) {
@@ -155,7 +154,9 @@ public final class EtcdFinder {
       try {
         users.add(
             Integer.toUnsignedLong(
-                (int) Files.getAttribute(dataDirectory(settings(layout)), "unix:uid")));
+                (int)
+                    Files.getAttribute(
+                        ForeignFiles.stable(dataDirectory(settings(layout))), "unix:uid")));
       } catch (IOException | InvalidPathException notInstalled) {
         // Try the next layout.
       }
@@ -177,6 +178,7 @@ public final class EtcdFinder {
       Path data = member.etcd.running() ? null : member.etcd.dataDirectory();
       return Optional.ofNullable(data)
           .flatMap(processes::using)
+          .filter(process -> !process.mayBeForged())
           .map(process -> read(process, null))
           .orElse(member);
     }
@@ -206,7 +208,9 @@ public final class EtcdFinder {
             .flatMap(each ->
                 Stream.ofNullable(read(each, null))
                     .filter(it ->
-                        !each.isStray() || processes.owns(each, ClientUrl.of(it.etcd.endpoint()))))
+                        !each.mayBeForged()
+                            || it.obstacle != null
+                            || processes.owns(each, ClientUrl.of(it.etcd.endpoint()))))
             .toList();
     Found installed = installed(processes);
     LOG.debug("Running on this node: {}. Installed: {}", found, installed);

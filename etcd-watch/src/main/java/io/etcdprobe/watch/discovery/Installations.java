@@ -76,7 +76,11 @@ public final class Installations {
         .with(Installation.Trait.AUTO_COMPACTS, flags.autoCompacts())
         .with(
             Installation.Trait.STRAY_PROCESS,
-            !etcd.running() && finder.processes().ofNode().stream().anyMatch(EtcdProcess::isStray));
+            !etcd.running()
+                && finder.processes().ofNode().stream()
+                    .anyMatch(each ->
+                        each.isStray()
+                            || (each.mayBeForged() && !Objects.equals(each.unit(), unit))));
   }
 
   /** Returns the installation of a member that has never stored anything, if there is one. */
@@ -142,7 +146,10 @@ public final class Installations {
         data == null
             ? new Trusted("")
             : root.dataDirectory(
-                data, process != null && process.hasOurRights() && process.usesData(data)),
+                process == null && kind == InstallationKind.SYSTEMD
+                    ? root.insteadOfDefault(data)
+                    : data,
+                process != null && process.hasOurRights() && process.usesData(data)),
         etcdctl(process),
         false,
         shell);

@@ -49,11 +49,22 @@ record RootSettings(EtcdFinder finder, String unit) {
    * @param fromRoot whether a process of root or of our own user uses it
    */
   Argument dataDirectory(Path path, boolean fromRoot) {
-    Stream<String> usual =
-        finder
-            .installedLayouts()
-            .flatMap(layout -> Stream.ofNullable(layout.defaults().get("data-dir")));
-    return vouch(path, fromRoot || has(Stream.concat(usual, values(DATA_DIR, texts())), path));
+    return vouch(path, fromRoot || has(Stream.concat(defaults(), values(DATA_DIR, texts())), path));
+  }
+
+  /**
+   * Replaces a layout's default data directory with the one in the unit's files, if they have one.
+   */
+  Path insteadOfDefault(Path data) {
+    return has(defaults(), data)
+        ? values(DATA_DIR, texts()).reduce((_, last) -> last).map(finder::path).orElse(data)
+        : data;
+  }
+
+  private Stream<String> defaults() {
+    return finder
+        .installedLayouts()
+        .flatMap(layout -> Stream.ofNullable(layout.defaults().get("data-dir")));
   }
 
   /** Works like {@link #dataDirectory}, for the value of {@code --config-file}. */
@@ -85,10 +96,13 @@ record RootSettings(EtcdFinder finder, String unit) {
     }
   }
 
-  /** Returns the content of those files with etcd's settings that only root can change. */
+  /**
+   * Returns the content of those files with etcd's settings that only root can change. The last one
+   * wins.
+   */
   private List<String> texts() {
     List<String> texts = new ArrayList<>(read(finder.installedLayouts().map(finder::settingsFile)));
-    texts.addAll(read(UNIT_DIRECTORIES.stream().flatMap(this::unitFiles)));
+    texts.addAll(read(UNIT_DIRECTORIES.reversed().stream().flatMap(this::unitFiles)));
     texts.addAll(read(values(ENVIRONMENT_FILE, texts)));
     texts.addAll(read(values(CONFIG_FILE, texts)));
     return texts;
@@ -99,7 +113,8 @@ record RootSettings(EtcdFinder finder, String unit) {
     Stream<String> dropIns =
         Stream.ofNullable(finder.path(file + ".d").toFile().list())
             .flatMap(Stream::of)
-            .filter(name -> name.endsWith(".conf"));
+            .filter(name -> name.endsWith(".conf"))
+            .sorted();
     return Stream.concat(Stream.of(file), dropIns.map(name -> file + ".d/" + name));
   }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.installation.InstallationKind;
 import io.etcdprobe.core.common.installation.Shell;
+import io.etcdprobe.core.common.text.Argument.Trusted;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Remedies;
 import java.io.IOException;
@@ -73,5 +74,20 @@ class InstallationsTest {
             .formatted(flag));
     EtcdFinder finder = new EtcdFinder(root);
     return new Installations(finder, Shell.UNKNOWN).of(requireNonNull(finder.ofNode()).etcd());
+  }
+
+  @Test
+  void takesTheDataDirectoryFromTheConfigurationFileOfADropIn(@TempDir Path root)
+      throws IOException {
+    Files.createDirectories(root.resolve("var/lib/etcd"));
+    Path dropIns = Files.createDirectories(root.resolve("etc/systemd/system/etcd.service.d"));
+    Files.writeString(
+        dropIns.resolveSibling("etcd.service"), "Environment=ETCD_DATA_DIR=/var/lib/etcd\n");
+    Files.writeString(
+        dropIns.resolve("override.conf"), "ExecStart=/usr/bin/etcd --config-file /etc/e.yml\n");
+    Files.writeString(root.resolve("etc/e.yml"), "data-dir: /volume/d\n");
+
+    assertThat(new Installations(new EtcdFinder(root), Shell.UNKNOWN).withoutData().dataDirectory())
+        .isEqualTo(new Trusted(root.toRealPath() + "/volume/d"));
   }
 }

@@ -49,6 +49,11 @@ public final class CommandText {
         + timing.election().toMillis();
   }
 
+  /** Returns a step that shows {@link #etcdFlags} in place of a command. */
+  public static Step flagsStep(String text, ElectionTiming timing) {
+    return Step.of(text).script(etcdFlags(timing));
+  }
+
   /** Returns a step that runs this command. */
   public Step step(String text) {
     return new Step(text, words);

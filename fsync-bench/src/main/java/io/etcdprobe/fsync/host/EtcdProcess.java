@@ -401,9 +401,17 @@ public final class EtcdProcess {
    * its log then say nothing about root's installation.
    */
   public boolean isStray() {
+    return mayBeForged() && unit() == null;
+  }
+
+  /**
+   * Returns whether only its account or its unit's name makes this the node's member. A backup job
+   * can have both, so such a process must listen too.
+   */
+  public boolean mayBeForged() {
     return ofNode
+        && isInspectable()
         && !hasOurRights()
-        && unit() == null
         && systemCgroups().lines().allMatch(group -> Place.of(group).container() == null);
   }
 

@@ -3,51 +3,22 @@ package io.etcdprobe.lab.runbook;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.lab.deploy.Tool;
-import io.etcdprobe.lab.path.Namespaces;
-import io.etcdprobe.testing.MemoryDirectory;
-import io.etcdprobe.testing.Require;
-import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests that neither etcd's account nor another user chooses root's steps, under a real systemd.
  */
-class UntrustedUsersIT {
+class UntrustedUsersIT extends OneNode {
   private static final String AS_ETCD = "setpriv --reuid=111 --regid=111 --clear-groups ";
   private static final String AS_STRANGER = "setpriv --reuid=61001 --regid=61001 --clear-groups ";
   private static final String DENY_ACCESS =
       "systemctl stop etcd && chown -R root: /var/lib/etcd/. && ! systemctl start etcd";
 
-  @TempDir(factory = MemoryDirectory.class)
-  private Path directory;
-
-  private Namespaces network;
-  private Node node;
-
-  @BeforeAll
-  static void requireTools() {
-    Require.root();
-    Require.programs(
-        "ip", "ss", "nft", "unshare", "nsenter", "setpriv", "systemctl", "etcd", "etcdctl");
-  }
-
   @BeforeEach
   void startMember() throws Exception {
-    network = new Namespaces("a");
-    Path etcd = Path.of(Tool.run("sh", "-c", "command -v etcd").output().strip());
-    node = new Node(network, directory, etcd.resolveSibling("."), 1, false);
-    node.configure("ETCD_INITIAL_CLUSTER=m1=http://10.99.1.2:2380");
+    boot(false);
     node.run("systemctl start etcd");
-  }
-
-  @AfterEach
-  void shutDown() {
-    network.close();
-    node.close();
   }
 
   @Test
@@ -62,7 +33,13 @@ class UntrustedUsersIT {
         .doesNotContain("/srv/other");
 
     node.run(
-        "systemctl stop etcd-probe && mv /var/lib/etcd/member /var/lib/fast && chown 0"
+        "systemctl stop etcd-probe && chmod -R a+rX /var/lib/etcd && systemd-run --unit etcd-backup"
+            + " --uid etcd --service-type exec env /tmp/etcd -c 'exec"
+            + " 5</var/lib/etcd/member/snap/db; sleep 600; :'");
+    assertThat(check()).contains("chown -R etcd: /var/lib/etcd ", "not trusted");
+
+    node.run(
+        "systemctl stop etcd-backup && mv /var/lib/etcd/member /var/lib/fast && chown 0"
             + " /var/lib/fast && chown 111 /var/lib/etcd");
     node.run(AS_ETCD + "ln -s /var/lib/fast /var/lib/etcd/default");
     node.configure("ETCD_DATA_DIR=/var/lib/etcd/default");

@@ -46,8 +46,8 @@ public interface NameService {
   }
 
   /**
-   * Returns why no HTTP request may be sent to a server that has accepted a connection, or null if
-   * it may.
+   * Returns why no HTTP request may be sent to a server if it accepts a connection, or null if it
+   * may.
    */
   default @Nullable String distrust(InetSocketAddress server) {
     return null;

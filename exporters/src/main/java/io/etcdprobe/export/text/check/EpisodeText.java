@@ -189,11 +189,10 @@ record EpisodeText(Episode episode, Instant now) {
         recorded == null
             ? TIMELINE
             : TIMELINE
-                .words(
-                    "--from "
-                        + MINUTE.format(Objects.requireNonNull(episode.from()).minusSeconds(30)))
-                .words(
-                    "--to " + MINUTE.format(Objects.requireNonNull(episode.to()).plusSeconds(90))));
+                .words("--from")
+                .reported(MINUTE.format(Objects.requireNonNull(episode.from()).minusSeconds(30)))
+                .words("--to")
+                .reported(MINUTE.format(Objects.requireNonNull(episode.to()).plusSeconds(90))));
     steps.add(CONFIRM);
     return steps;
   }

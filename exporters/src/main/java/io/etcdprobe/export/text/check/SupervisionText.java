@@ -341,7 +341,8 @@ public record SupervisionText(CheckReport present, Supervision node, Installatio
     // With a colon, chown takes the user's login group, which a number does not have.
     return Optional.ofNullable(node.unit())
         .flatMap(Unit::account)
-        .map(user -> step.fill(user.text().matches("\\d+") ? "USER:" : "USER", user))
+        .map(user ->
+            step.fill(user.text().matches("\\d+") ? "USER:" : "USER", user).fill("USER", user))
         .orElse(step);
   }
 

@@ -283,9 +283,8 @@ public final class DiskAdvice {
       return List.of();
     }
     return List.of(
-        Step.run(
-            "Until then, these etcd flags on all members avoid elections",
-            CommandText.etcdFlags(advised)));
+        CommandText.flagsStep(
+            "Until then, these etcd flags on all members avoid elections", advised));
   }
 
   private List<Step> measureLonger() {

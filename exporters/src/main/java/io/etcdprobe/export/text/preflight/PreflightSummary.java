@@ -121,8 +121,8 @@ public final class PreflightSummary {
     ElectionTiming advised = report.advice().timing();
     return advised == null
         ? Step.of("Changing etcd's timing won't help: " + report.advice().reason() + ".")
-        : Step.run(
+        : CommandText.flagsStep(
             "Because " + report.advice().reason() + ", set these etcd flags on all members",
-            CommandText.etcdFlags(advised));
+            advised);
   }
 }

@@ -29,7 +29,7 @@ public final class FlagError {
   /** The flags without which a member would start with another identity, address or security. */
   private static final Pattern ESSENTIAL =
       Pattern.compile(
-          ".*(url|cluster|name|dir|cert|tls|auth|cipher|key|ca-file|crl|allowed|cors|whitelist).*");
+          ".*(url|cluster|name|dir|cert|tls|auth|cipher|key|ca-file|crl|allowed|cors|whitelist|config|discovery|bcrypt).*");
 
   private static final Pattern NAME =
       Pattern.compile("(?<![\\w-])(?:--?|ETCD_|configYAML\\.(?:Config\\.)?)([a-zA-Z][\\w-]*)");

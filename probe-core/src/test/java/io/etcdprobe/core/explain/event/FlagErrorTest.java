@@ -27,6 +27,8 @@ class FlagErrorTest {
   @ValueSource(
       strings = {
         "flag provided but not defined: -datadir",
+        "flag provided but not defined: -config-file",
+        "flag provided but not defined: -client-crl-file",
         "flag provided but not defined: -client-cert-auht",
         "flag provided but not defined: -a;b",
         "invalid value \"x\" for flag -listen-peer-urls: URL scheme must be http"
