@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 /** Finds the test requests that failed or were slow, but not from planned work or a late probe. */
 public final class HarmedRequests {
 
+  private static final int MOST_SECONDS = 4;
+
   private HarmedRequests() {}
 
   /** Returns those of the last 20s through a member. */
@@ -29,14 +31,41 @@ public final class HarmedRequests {
   }
 
   /**
-   * Returns whether a request through a member has just taken 1s. That rules out OK even if an
-   * earlier problem, a busy machine or our own link may explain it.
+   * Returns whether a request through a member has just taken 1s, or has been waiting for that
+   * long. That rules out OK even if an earlier problem, a busy machine or our own link may explain
+   * it.
    */
   public static boolean justNow(MemberWindow member, Facts facts) {
+    long now = facts.window().nowNanos();
+    long waiting = facts.of(member).waitNanos();
+    if (waiting >= Lookback.SECOND
+        && !planned(ReadResult.answered(now - waiting, now, 0L), member, facts)) {
+      return true;
+    }
     return of(member, facts)
         .anyMatch(each ->
-            each.nanos() >= Lookback.SECOND
-                && facts.window().nowNanos() - each.endNanos() <= Thresholds.FRESH_NANOS);
+            each.nanos() >= Lookback.SECOND && now - each.endNanos() <= Thresholds.FRESH_NANOS);
+  }
+
+  /**
+   * Returns whether requests were harmed in four of the last five seconds, some through this
+   * member. Packet loss spares too many for five in a row, and one hiccup delays many in the same
+   * second.
+   */
+  public static boolean often(MemberWindow member, Facts facts) {
+    return secondsAgo(member, facts).findAny().isPresent()
+        && facts.window().members().stream()
+                .flatMap(each -> secondsAgo(each, facts))
+                .distinct()
+                .count()
+            >= MOST_SECONDS;
+  }
+
+  private static Stream<Long> secondsAgo(MemberWindow member, Facts facts) {
+    return of(member, facts)
+        .map(each -> facts.window().nowNanos() - each.endNanos())
+        .filter(age -> age < Thresholds.FRESH_NANOS)
+        .map(age -> age / Lookback.SECOND);
   }
 
   /** Skips the first requests, which include the time to connect and to log in. */

@@ -2,22 +2,16 @@ package io.etcdprobe.core.watch.judge;
 
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
-import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.judge.Evaluation.Fired;
-import io.etcdprobe.core.watch.judge.Evaluation.Suppressed;
 import io.etcdprobe.core.watch.rule.Rule;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Turns the data that the probe has read from one cluster into findings. It derives the {@link
@@ -71,7 +65,7 @@ public final class ClusterJudge {
   public Evaluation evaluate(ClusterWindow window) {
     forgetProvisionalNames(window);
     Facts facts = Facts.of(window);
-    List<Fired> fired = fire(rules, facts, tracker.recent(), between);
+    List<Fired> fired = fire(rules, facts, tracker.open(), tracker.ended(), between);
     List<Finding> explained =
         tracker.update(remaining(fired, facts), window.nowNanos(), window.now()).stream()
             .map(finding -> LatestStall.add(finding, facts, tracker.suspectedNanos(finding)))
@@ -147,9 +141,11 @@ public final class ClusterJudge {
    * Runs all diagnosis rules and collects the problems that they suspect. A problem is marked as
    * suppressed (hidden) if another problem explains it.
    *
-   * @param recent the findings that are still open or have ended recently
+   * @param open the findings that are being reported
+   * @param ended the findings that have ended recently
    */
-  static List<Fired> fire(List<Rule> rules, Facts facts, List<Finding> recent, Runnable between) {
+  static List<Fired> fire(
+      List<Rule> rules, Facts facts, List<Finding> open, List<Finding> ended, Runnable between) {
     List<Fired> fired = new ArrayList<>();
     for (Rule rule : rules) {
       between.run();
@@ -158,32 +154,11 @@ public final class ClusterJudge {
               suspicion -> fired.add(new Fired(rule.getClass().getSimpleName(), suspicion, null)));
     }
     List<Suspicion> present = fired.stream().map(Fired::suspicion).toList();
-    List<Suspicion> past =
-        recent.stream()
-            .map(found -> Suspicion.of(found.member(), found.cause(), found.severity()))
-            .toList();
+    Suppressor suppressor = new Suppressor(present, open, ended, facts);
     return fired.stream()
         .map(each ->
-            new Fired(
-                each.rule(), each.suspicion(), suppression(each.suspicion(), present, past, facts)))
+            new Fired(each.rule(), each.suspicion(), suppressor.of(each.suspicion()).orElse(null)))
         .toList();
-  }
-
-  private static @Nullable Suppressed suppression(
-      Suspicion effect, List<Suspicion> present, List<Suspicion> past, Facts facts) {
-    Stream<Suppressed> now = matches(effect, present, false, facts);
-    Stream<Suppressed> earlier =
-        matches(effect, past, true, facts).filter(match -> match.row().lingers());
-    return Stream.concat(now, earlier).findFirst().orElse(null);
-  }
-
-  private static Stream<Suppressed> matches(
-      Suspicion effect, List<Suspicion> causes, boolean recent, Facts facts) {
-    return SuppressionTable.ROWS.stream()
-        .flatMap(row ->
-            causes.stream()
-                .filter(cause -> row.applies(cause, effect, facts))
-                .map(cause -> new Suppressed(cause, recent, row)));
   }
 
   /**
@@ -194,18 +169,7 @@ public final class ClusterJudge {
    * needs a higher severity.
    */
   static List<Suspicion> remaining(List<Fired> fired, Facts facts) {
-    Set<Suspicion> escalated = new HashSet<>();
-    for (Fired effect : fired) {
-      Suppressed suppressed = effect.suppressed();
-      if (suppressed != null && effect.suspicion().severity() == Severity.CRITICAL) {
-        escalated.add(suppressed.by());
-      }
-    }
-    return fired.stream()
-        .filter(each -> each.suppressed() == null)
-        .map(Fired::suspicion)
-        .map(cause -> escalated.contains(cause) ? cause.withSeverity(Severity.CRITICAL) : cause)
-        .map(cause -> ImpactJudge.escalate(cause, facts))
+    return Suppressor.shown(fired, facts).stream()
         .map(cause -> unprovable(cause, facts) ? cause.after(Long.MAX_VALUE) : cause)
         .toList();
   }

@@ -38,7 +38,6 @@ final class Doubts {
   private static final Set<Cause> UNAVAILABLE =
       EnumSet.of(
           Cause.DEFRAGMENTATION,
-          Cause.MAINTENANCE,
           Cause.NOT_REACHABLE,
           Cause.NOT_SERVING,
           Cause.NOT_STARTED,
@@ -60,7 +59,9 @@ final class Doubts {
       if (growsFast(member)) {
         doubts.add(new Doubt(Doubt.Kind.GROWING, member.name()));
       }
-      if (tested && explained(member.name(), findings)) {
+      if (tested
+          && (explained(member.name(), findings)
+              || harmlessMaintenance(member, findings, evaluation.facts()))) {
         continue;
       }
       if (starved && waitedLong(member, window)) {
@@ -76,7 +77,7 @@ final class Doubts {
                     : Doubt.Kind.TESTS_FAIL,
                 member.name()));
       } else if (testsSlow(member, window)
-          || HarmedRequests.justNow(member, evaluation.facts())
+          || harmed(member, evaluation.facts())
           || keepsStalling(member, evaluation.facts())) {
         doubts.add(new Doubt(Doubt.Kind.TESTS_SLOW, member.name()));
       }
@@ -100,6 +101,20 @@ final class Doubts {
               name.equals(Finding.CLUSTER) ? Doubt.Kind.TOO_EARLY : Doubt.Kind.WAITING, name));
     }
     return doubts.stream().distinct().toList();
+  }
+
+  /** A snapshot or a compaction may delay the probe's other requests, but not the clients. */
+  private static boolean harmlessMaintenance(
+      MemberWindow member, List<Finding> findings, Facts facts) {
+    return findings.stream()
+            .anyMatch(
+                found -> found.member().equals(member.name()) && found.cause() == Cause.MAINTENANCE)
+        && !harmed(member, facts)
+        && !testsSlow(member, facts.window());
+  }
+
+  private static boolean harmed(MemberWindow member, Facts facts) {
+    return HarmedRequests.justNow(member, facts) || HarmedRequests.often(member, facts);
   }
 
   /** Returns whether a recent request took as long as a stall that triggers an election. */

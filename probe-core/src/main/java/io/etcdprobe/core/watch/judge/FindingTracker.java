@@ -117,9 +117,19 @@ public final class FindingTracker {
 
   /** Returns the open findings, and the ended findings that are still remembered. */
   public List<Finding> recent() {
-    List<Finding> recent = reported(ended);
-    recent.addAll(reported(states));
+    List<Finding> recent = ended();
+    recent.addAll(open());
     return recent;
+  }
+
+  /** Returns the open findings. */
+  List<Finding> open() {
+    return reported(states);
+  }
+
+  /** Returns the ended findings that are still remembered. */
+  List<Finding> ended() {
+    return reported(ended);
   }
 
   /**

@@ -598,7 +598,8 @@ public final class Samples {
    */
   public static List<Suspicion> judge(ClusterWindow cluster, List<Finding> recent) {
     Facts facts = Facts.of(cluster);
-    return ClusterJudge.remaining(ClusterJudge.fire(Rules.ALL, facts, recent, () -> {}), facts);
+    return ClusterJudge.remaining(
+        ClusterJudge.fire(Rules.ALL, facts, List.of(), recent, () -> {}), facts);
   }
 
   public static ClusterWindow cluster(Samples... members) {

@@ -7,11 +7,14 @@ import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.rule.Suspicion;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class SuppressionTest {
 
@@ -21,6 +24,18 @@ class SuppressionTest {
               Samples.leader().healthy(5),
               Samples.follower("m2").healthy(5),
               Samples.follower("m3").healthy(5)));
+
+  private static final Facts HARMED =
+      Facts.of(
+          Samples.cluster(
+              harmed(Samples.leader()),
+              harmed(Samples.follower("m2")),
+              harmed(Samples.follower("m3"))));
+  private static final List<Suspicion> ALL = allSuspicions();
+
+  private static Samples harmed(Samples member) {
+    return member.healthy(20).second(1500 * Samples.MS, 1500 * Samples.MS, Samples.MS, Samples.MS);
+  }
 
   private static List<Suspicion> allSuspicions() {
     List<Suspicion> all = new ArrayList<>();
@@ -94,5 +109,70 @@ class SuppressionTest {
   @Test
   void everySuppressionRuleHasAReason() {
     assertThat(SuppressionTable.ROWS).extracting(Suppression::reason).doesNotContain("");
+  }
+
+  static List<Suppression> rows() {
+    return SuppressionTable.ROWS;
+  }
+
+  /**
+   * Covers a cause that is present, unconfirmed or over, and an effect that is reported or does
+   * harm.
+   */
+  @ParameterizedTest
+  @MethodSource("rows")
+  void noRowMakesAReportedOrHarmfulProblemMilder(Suppression row) {
+    int pairs = 0;
+    for (Suspicion effect :
+        ALL.stream()
+            .filter(
+                each -> row.effects().contains(each.cause()) && each.severity() != Severity.INFO)
+            .toList()) {
+      for (Suspicion cause :
+          ALL.stream().filter(each -> row.applies(each, effect, FACTS)).toList()) {
+        pairs++;
+        List<Finding> open = List.of(finding(effect));
+        List<Finding> ended = List.of(finding(cause));
+        assertThat(
+                List.of(
+                    worst(FACTS, open, List.of(), cause, effect),
+                    worst(FACTS, open, List.of(), cause.after(1), effect),
+                    worst(FACTS, open, ended, effect),
+                    worst(HARMED, List.of(), List.of(), cause, effect),
+                    worst(HARMED, List.of(), ended, effect)))
+            .as("%s behind %s", effect, cause)
+            .allMatch(shown -> shown.compareTo(effect.severity()) >= 0);
+      }
+    }
+    assertThat(pairs).isPositive();
+  }
+
+  @Test
+  void aCompactionExcusesOnlyWhatIsNewAndHarmless() {
+    Suspicion compaction = Suspicion.of("m2", Cause.MAINTENANCE, Severity.INFO);
+    Suspicion disk = Suspicion.of("m2", Cause.DISK_SLOW, Severity.WARNING);
+    Suspicion requests = Suspicion.of(Finding.CLUSTER, Cause.SLOW_REQUESTS, Severity.WARNING);
+
+    assertThat(worst(FACTS, List.of(), List.of(), compaction, disk)).isEqualTo(Severity.INFO);
+    // The disk would hide the requests, and the compaction the disk.
+    assertThat(worst(FACTS, List.of(finding(requests)), List.of(), compaction, disk, requests))
+        .isEqualTo(Severity.WARNING);
+  }
+
+  private static Finding finding(Suspicion of) {
+    return new Finding(
+        of.member(), of.cause(), of.severity(), Instant.EPOCH, "", List.of(), List.of());
+  }
+
+  /** Returns the highest severity that is reported at once. */
+  private static Severity worst(
+      Facts facts, List<Finding> open, List<Finding> ended, Suspicion... present) {
+    return ClusterJudge.remaining(
+            ClusterJudge.fire(List.of(_ -> List.of(present)), facts, open, ended, () -> {}), facts)
+        .stream()
+        .filter(each -> each.afterNanos() == 0)
+        .map(Suspicion::severity)
+        .max(Comparator.naturalOrder())
+        .orElse(Severity.INFO);
   }
 }
