@@ -221,7 +221,7 @@ public enum Cause implements Keyed {
               "Change one member at a time, and first ask whether that is safe",
               "sudo etcd-probe can-stop")
           .on(Step.EACH_MEMBER),
-      Remedies.compactHourly("If yes, turn on hourly compaction")),
+      Remedies.compactHourly("If yes, turn on hourly compaction").as(Step.Action.AUTO_COMPACT)),
   /** Members return different data. */
   DATA_DIVERGED(
       "data differs between members",

@@ -10,6 +10,11 @@ import org.jspecify.annotations.Nullable;
  * @param unsafe whether the member runs with {@code --unsafe-no-fsync}
  * @param walDir whether the member runs with {@code --wal-dir}
  * @param name the value of {@code --name}, or null if it is not set
+ * @param autoCompacts whether {@code --auto-compaction-retention} is set
  */
 public record FlagsReading(
-    @Nullable ElectionTiming timing, boolean unsafe, boolean walDir, @Nullable String name) {}
+    @Nullable ElectionTiming timing,
+    boolean unsafe,
+    boolean walDir,
+    @Nullable String name,
+    boolean autoCompacts) {}

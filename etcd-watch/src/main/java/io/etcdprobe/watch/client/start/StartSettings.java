@@ -235,7 +235,8 @@ public final class StartSettings {
         timing(),
         unsafe != null && TRUE.contains(unsafe),
         wal != null && !wal.isEmpty(),
-        value("name"));
+        value("name"),
+        autoCompacts());
   }
 
   /**

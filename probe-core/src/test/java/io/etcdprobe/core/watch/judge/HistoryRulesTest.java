@@ -6,9 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.member.DataHash;
 import io.etcdprobe.core.member.EtcdMetric;
+import io.etcdprobe.core.member.FlagsReading;
 import io.etcdprobe.core.member.RevisionRead;
+import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.rule.database.CompactionRule;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.DataComparison;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import io.etcdprobe.core.watch.window.MemberWindow.LocalReadings;
 import io.etcdprobe.testing.RecordBuilder;
 import java.util.HashMap;
 import java.util.List;
@@ -138,5 +143,31 @@ class HistoryRulesTest {
             .healthy(2);
 
     assertThat(String.join("; ", found(member))).isEqualTo(expected);
+  }
+
+  @Test
+  void waitsForTheFirstAutomaticCompaction() {
+    ClusterWindow window =
+        Samples.cluster(
+            leader()
+                .value(EtcdMetric.COMPACT_REVISION, -1)
+                .value(EtcdMetric.KEYS, 100)
+                .value(EtcdMetric.DB_IN_USE, 1e6)
+                .value(EtcdMetric.REVISION, 9000)
+                .healthy(2)
+                .value(EtcdMetric.REVISION, 9001)
+                .healthy(2));
+    MemberWindow member = window.members().getFirst();
+    LocalReadings local =
+        RecordBuilder.from(member.local())
+            .with("start", new FlagsReading(null, false, false, null, true))
+            .build();
+    ClusterWindow scheduled =
+        RecordBuilder.from(window)
+            .with("members", List.of(RecordBuilder.from(member).with("local", local).build()))
+            .build();
+
+    assertThat(new CompactionRule().suspect(Facts.of(window))).isNotEmpty();
+    assertThat(new CompactionRule().suspect(Facts.of(scheduled))).isEmpty();
   }
 }

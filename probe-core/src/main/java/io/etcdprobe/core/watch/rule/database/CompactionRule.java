@@ -1,11 +1,13 @@
 package io.etcdprobe.core.watch.rule.database;
 
 import io.etcdprobe.core.common.latency.ValueText;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.member.EtcdMetric;
+import io.etcdprobe.core.member.FlagsReading;
 import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.Facts;
@@ -15,6 +17,7 @@ import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Reports a cluster whose history has never been compacted and keeps growing. etcd does not compact
@@ -34,7 +37,27 @@ public final class CompactionRule implements Rule {
                 member -> cluster.nowNanos() - member.metrics().getLast().endNanos()))
         .map(member ->
             suspect(Lookback.responses(member.metrics(), cluster.nowNanos(), Long.MAX_VALUE)))
+        .map(found -> scheduled(cluster) ? tooLate(found) : found)
         .orElse(List.of());
+  }
+
+  private static boolean scheduled(ClusterWindow cluster) {
+    return cluster.members().stream()
+        .flatMap(member -> Stream.ofNullable(member.local().start()))
+        .anyMatch(FlagsReading::autoCompacts);
+  }
+
+  /**
+   * The first automatic compaction runs after one retention period. That matters only near the
+   * quota.
+   */
+  private static List<Suspicion> tooLate(List<Suspicion> found) {
+    Step lower =
+        Step.of("Auto-compaction is on, but has not run yet. Lower --auto-compaction-retention.");
+    return found.stream()
+        .filter(each -> each.severity() != Severity.INFO)
+        .map(each -> each.advice(lower))
+        .toList();
   }
 
   private static List<Suspicion> suspect(List<MetricsReading> pages) {
