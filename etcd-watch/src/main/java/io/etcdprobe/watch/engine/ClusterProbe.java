@@ -54,6 +54,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -415,6 +416,18 @@ public final class ClusterProbe implements AutoCloseable {
               judged.findings().stream()
                   .map(found -> KeyEvidence.addStored(found, counted))
                   .toList()));
+    }
+  }
+
+  /**
+   * Changes the latest report's findings, to add those of another source. The status never becomes
+   * milder.
+   */
+  public void amend(UnaryOperator<List<Finding>> change) {
+    List<Finding> changed = change.apply(judged.findings());
+    if (!changed.equals(judged.findings())) {
+      judged = judged.withFindings(changed);
+      publish(judged);
     }
   }
 

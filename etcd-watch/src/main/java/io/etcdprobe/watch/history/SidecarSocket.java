@@ -25,7 +25,7 @@ import java.util.function.Supplier;
  */
 public final class SidecarSocket implements Closeable {
 
-  /** How long a client waits for the response. */
+  /** How long a client waits for a response that spares it from measuring. */
   public static final Duration LIMIT = Duration.ofMillis(500);
 
   private static final String NAME = "socket";
@@ -76,10 +76,11 @@ public final class SidecarSocket implements Closeable {
   }
 
   /**
-   * Asks the sidecar that owns a directory. The response is empty if there is no such sidecar, if
-   * {@link ForeignFiles} does not trust it, or if it takes longer than {@link #LIMIT}.
+   * Asks the sidecar that owns a directory. The result fails with an {@link IOException} if there
+   * is no such sidecar or {@link ForeignFiles} does not trust it, and with a timeout after the
+   * limit.
    */
-  public static CompletableFuture<byte[]> ask(Path directory) {
+  public static CompletableFuture<byte[]> ask(Path directory, Duration limit) {
     CompletableFuture<byte[]> response = new CompletableFuture<>();
     Thread reader =
         Thread.ofPlatform()
@@ -89,11 +90,11 @@ public final class SidecarSocket implements Closeable {
               try (SocketChannel sidecar = ForeignFiles.connect(directory.resolve(NAME))) {
                 response.complete(Channels.newInputStream(sidecar).readNBytes(MAX_BYTES));
               } catch (IOException none) {
-                response.complete(new byte[0]);
+                response.completeExceptionally(none);
               }
             });
     return response
-        .completeOnTimeout(new byte[0], LIMIT.toMillis(), TimeUnit.MILLISECONDS)
+        .orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS)
         .whenComplete((_, _) -> reader.interrupt());
   }
 

@@ -35,14 +35,16 @@ class SidecarSocketTest {
     }
 
     assertThat(deep).isEmptyDirectory();
-    assertThat(SidecarSocket.ask(deep).join()).isEmpty();
+    assertThat(SidecarSocket.ask(deep, SidecarSocket.LIMIT).exceptionally(_ -> null).join())
+        .isNull();
   }
 
   @Test
   void givesUpOnASidecarThatHangsAndReplacesItsSocketLater() throws IOException {
     try (ServerSocketChannel hanging = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
       hanging.bind(UnixDomainSocketAddress.of(directory.resolve("socket")));
-      assertThat(SidecarSocket.ask(directory).join()).isEmpty();
+      assertThat(SidecarSocket.ask(directory, SidecarSocket.LIMIT).exceptionally(_ -> null).join())
+          .isNull();
     }
     try (var _ = new SidecarSocket(directory, () -> RESPONSE)) {
       awaitResponse(directory);
@@ -93,6 +95,11 @@ class SidecarSocketTest {
 
   private static void awaitResponse(Path directory) {
     Waits.await("a response")
-        .untilAsserted(() -> assertThat(SidecarSocket.ask(directory).join()).isEqualTo(RESPONSE));
+        .untilAsserted(() ->
+            assertThat(
+                    SidecarSocket.ask(directory, SidecarSocket.LIMIT)
+                        .exceptionally(_ -> null)
+                        .join())
+                .isEqualTo(RESPONSE));
   }
 }

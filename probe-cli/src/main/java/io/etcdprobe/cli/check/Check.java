@@ -5,8 +5,9 @@ import io.etcdprobe.cli.common.Interrupt;
 import io.etcdprobe.cli.common.StopSignals;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.common.Version;
+import io.etcdprobe.cli.node.NodeReport;
 import io.etcdprobe.cli.node.NodeSidecar;
-import io.etcdprobe.cli.node.SteadyReport;
+import io.etcdprobe.cli.node.SidecarFindings;
 import io.etcdprobe.cli.settings.HistoryOption;
 import io.etcdprobe.cli.settings.SidecarAddress;
 import io.etcdprobe.cli.settings.StoppedMember;
@@ -85,6 +86,7 @@ final class Check {
   private final Interrupt interrupt;
   private volatile @Nullable ClusterProbe running;
   private @Nullable Installation withoutEngine;
+  private boolean askedSidecar;
 
   /** The name of this node's member if its sidecar has measured it, or else null. */
   private @Nullable String measuredMember;
@@ -154,12 +156,27 @@ final class Check {
                     .reportKillsFor(past == null ? Duration.ZERO : past.period().recent()))) {
       running = probe;
       probe.awaitVerdict(request.duration(), interrupt::requested);
+      String remark = target.local() != null || probe.onNode() ? addSidecar(probe, target) : "";
       if (request.keys()) {
         probe.explainSpace(interrupt::requested);
       }
-      CheckReport present = new ClusterChecklist(report(probe)).report(tool(), place);
+      CheckReport present =
+          new ClusterChecklist(report(probe)).report(tool(), place).withRemark(remark);
       return past == null ? present : past.lookBack(present, probe);
     }
+  }
+
+  /**
+   * Adds the findings of this node's sidecar, which sees trends too. Returns why it was not used.
+   */
+  private String addSidecar(ClusterProbe probe, Target target)
+      throws UsageException, InterruptedException {
+    LocalEtcd local = target.local();
+    SidecarFindings sidecar =
+        SidecarFindings.ask(history, environment)
+            .about(probe.latest(), local != null && local.ofNode());
+    probe.amend(sidecar::addTo);
+    return sidecar.note(askedSidecar);
   }
 
   private WatchReport report(ClusterProbe probe) {
@@ -191,8 +208,8 @@ final class Check {
       throws UsageException, ProbeException, InterruptedException {
     try {
       PastCheck past = past(target);
-      Optional<SteadyReport> healthy =
-          sidecar.about(target, environment).filter(SteadyReport::healthy);
+      askedSidecar = sidecar.asked();
+      Optional<NodeReport> healthy = sidecar.about(target, environment).filter(NodeReport::healthy);
       CheckReport report =
           healthy.isPresent()
               ? from(healthy.get(), target, past)
@@ -214,7 +231,7 @@ final class Check {
     return besideStopped(new Target.Stopped(target.settings(), target.local()));
   }
 
-  private CheckReport from(SteadyReport sidecar, Target.Running target, @Nullable PastCheck past)
+  private CheckReport from(NodeReport sidecar, Target.Running target, @Nullable PastCheck past)
       throws InterruptedException {
     WatchReport watch =
         request.localOnly() ? sidecar.watch().of(sidecar.member()) : sidecar.watch();
@@ -258,7 +275,7 @@ final class Check {
         supervised(present, target, null).down(PastCheck.log(environment, log, request.bundle()));
     Step stray =
         Step.run(
-            "An etcd process that no unit started was not trusted. To see it",
+            "A process named etcd outside of etcd's unit was not trusted. To see it",
             HostCommand.ETCD_PROCESSES);
     return installation(target).traits().contains(Installation.Trait.STRAY_PROCESS)
         ? down.withNext(Step.concat(down.next(), List.of(stray)))

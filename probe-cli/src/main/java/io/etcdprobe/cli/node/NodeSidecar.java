@@ -2,12 +2,9 @@ package io.etcdprobe.cli.node;
 
 import io.etcdprobe.cli.common.Environment;
 import io.etcdprobe.cli.common.UsageException;
-import io.etcdprobe.cli.common.Version;
 import io.etcdprobe.cli.settings.HistoryOption;
 import io.etcdprobe.cli.settings.Target;
-import io.etcdprobe.core.common.json.Json;
 import io.etcdprobe.watch.history.SidecarSocket;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
@@ -22,9 +19,9 @@ public final class NodeSidecar {
   public static final NodeSidecar NONE =
       new NodeSidecar(CompletableFuture.completedFuture(Optional.empty()));
 
-  private final CompletableFuture<Optional<SteadyReport>> response;
+  private final CompletableFuture<Optional<NodeReport>> response;
 
-  private NodeSidecar(CompletableFuture<Optional<SteadyReport>> response) {
+  private NodeSidecar(CompletableFuture<Optional<NodeReport>> response) {
     this.response = response;
   }
 
@@ -36,27 +33,28 @@ public final class NodeSidecar {
       return NONE;
     }
     Instant asked = environment.now();
-    return new NodeSidecar(SidecarSocket.ask(directory).thenApply(json -> parse(json, asked)));
+    return new NodeSidecar(
+        SidecarSocket.ask(directory, SidecarSocket.LIMIT)
+            .thenApply(json -> parse(json, asked))
+            .exceptionally(_ -> Optional.empty()));
   }
 
-  /** Returns the report if it is from this build and network, and newer than the request. */
-  static Optional<SteadyReport> parse(byte[] json, Instant asked) {
-    if (json.length == 0) {
-      return Optional.empty();
-    }
-    try {
-      String origin = SteadyReport.origin(Version.text());
-      return Optional.ofNullable(Json.mapper().readValue(json, SteadyReport.class))
-          .filter(report -> report.origin().equals(origin))
-          .filter(report -> report.watch().time().isAfter(asked));
-    } catch (IOException unreadable) {
-      return Optional.empty();
-    }
+  /**
+   * Returns the report if it is steady, from this build and network, and newer than the request.
+   */
+  static Optional<NodeReport> parse(byte[] json, Instant asked) {
+    return NodeReport.parse(json)
+        .filter(report -> report.steady() && report.origin().equals(NodeReport.ORIGIN))
+        .filter(report -> report.watch().time().isAfter(asked));
+  }
+
+  /** Returns whether a request was sent. */
+  public boolean asked() {
+    return !equals(NONE);
   }
 
   /** Waits for the report. It is empty unless it answers all that was asked about the target. */
-  public Optional<SteadyReport> about(Target target, Environment environment)
-      throws UsageException {
+  public Optional<NodeReport> about(Target target, Environment environment) throws UsageException {
     // Each of several endpoints must be tried, because one may be wrong.
     return target instanceof Target.Running member && member.settings().endpoints().size() == 1
         ? response

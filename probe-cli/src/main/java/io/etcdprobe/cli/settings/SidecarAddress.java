@@ -9,6 +9,7 @@ import io.etcdprobe.watch.client.access.Credentials;
 import io.etcdprobe.watch.client.access.NameService;
 import io.etcdprobe.watch.client.http.SidecarHttp;
 import io.etcdprobe.watch.client.parse.SourceException;
+import io.etcdprobe.watch.discovery.LocalMachine;
 import io.etcdprobe.watch.trace.Input;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -111,9 +112,16 @@ public final class SidecarAddress {
    * free port.
    */
   private static NameService names(Credentials credentials, URI url, AccessOptions access) {
-    if (ClientUrl.of(url).secure() && credentials.access().verifiesServer()) {
-      return NameService.SYSTEM;
-    }
+    return ClientUrl.of(url).secure() && credentials.access().verifiesServer()
+        ? NameService.SYSTEM
+        : byOwner(access.machine());
+  }
+
+  /**
+   * Returns a name service that trusts a server on this machine only if its owner may run the
+   * sidecar.
+   */
+  public static NameService byOwner(LocalMachine machine) {
     return new NameService() {
       @Override
       public List<InetAddress> addresses(String host) throws UnknownHostException {
@@ -122,7 +130,7 @@ public final class SidecarAddress {
 
       @Override
       public @Nullable String distrust(InetSocketAddress server) {
-        return access.machine().finder().distrust(server, STATE_DIRECTORY);
+        return machine.finder().distrust(server, STATE_DIRECTORY);
       }
     };
   }

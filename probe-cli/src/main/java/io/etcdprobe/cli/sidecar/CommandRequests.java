@@ -1,6 +1,6 @@
 package io.etcdprobe.cli.sidecar;
 
-import io.etcdprobe.cli.node.SteadyReport;
+import io.etcdprobe.cli.node.NodeReport;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.watch.engine.ClusterProbe;
 import io.etcdprobe.watch.history.SidecarSocket;
@@ -13,39 +13,48 @@ import org.jspecify.annotations.Nullable;
 /** Passes the requests of commands on this node from the sidecar's socket to its main loop. */
 final class CommandRequests {
 
-  private static final byte[] NOTHING = {};
-
-  private final AtomicReference<@Nullable CompletableFuture<byte[]>> waiting =
+  private final AtomicReference<@Nullable CompletableFuture<NodeReport>> waiting =
       new AtomicReference<>();
   private final EvaluationTimer timer;
   private boolean prepared;
+  private volatile @Nullable NodeReport latest;
 
   CommandRequests(EvaluationTimer timer) {
     this.timer = timer;
   }
 
-  /** Waits for the main loop, and returns a {@link SteadyReport} as JSON, or nothing. */
+  /**
+   * Returns a {@link NodeReport} as JSON, or nothing before the first one. If the main loop is
+   * busy, it is the latest one.
+   */
   byte[] request() {
-    CompletableFuture<byte[]> response = new CompletableFuture<>();
+    NodeReport known = latest;
+    if (known == null) {
+      return new byte[0];
+    }
+    CompletableFuture<NodeReport> response = new CompletableFuture<>();
     waiting.set(response);
     timer.wake();
     return response
-        .completeOnTimeout(NOTHING, SidecarSocket.LIMIT.toMillis(), TimeUnit.MILLISECONDS)
-        .join();
+        .completeOnTimeout(known, SidecarSocket.LIMIT.toMillis(), TimeUnit.MILLISECONDS)
+        .join()
+        .json();
   }
 
   /** Runs an evaluation. If a command waits, this polls the members first, and then responds. */
   WatchReport around(ClusterProbe cluster, Supplier<WatchReport> evaluation)
       throws InterruptedException {
-    CompletableFuture<byte[]> response = waiting.getAndSet(null);
+    CompletableFuture<NodeReport> response = waiting.getAndSet(null);
     boolean fresh = response != null && cluster.steady() && cluster.watch().pollNow();
     WatchReport report = evaluation.get();
+    NodeReport usual = NodeReport.of(cluster, report, false);
     if (response != null) {
-      response.complete(fresh && cluster.steady() ? SteadyReport.json(cluster, report) : NOTHING);
+      response.complete(fresh && cluster.steady() ? NodeReport.of(cluster, report, true) : usual);
     } else if (!prepared && cluster.steady()) {
       // The first conversion to JSON takes longer than a command waits.
-      prepared = SteadyReport.json(cluster, report).length > 0;
+      prepared = NodeReport.of(cluster, report, true).json().length > 0;
     }
+    latest = usual;
     return report;
   }
 }

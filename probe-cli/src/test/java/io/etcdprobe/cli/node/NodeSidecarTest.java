@@ -2,7 +2,6 @@ package io.etcdprobe.cli.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.cli.common.Version;
 import io.etcdprobe.core.common.json.Json;
 import io.etcdprobe.core.finding.WatchReport;
 import java.io.IOException;
@@ -18,24 +17,17 @@ class NodeSidecarTest {
 
   private static final Instant ASKED = Instant.parse("2026-06-01T12:00:00Z");
 
-  private static Optional<SteadyReport> parse(String build, int secondsLater) throws IOException {
+  private static Optional<NodeReport> parse(String build, int secondsLater) throws IOException {
     WatchReport watch = WatchReport.unknown(ASKED.plusSeconds(secondsLater));
-    SteadyReport report =
-        new SteadyReport(
-            SteadyReport.origin(build),
-            "http://127.0.0.1:2379",
-            "m1",
-            watch,
-            List.of(),
-            true,
-            true);
+    NodeReport report =
+        new NodeReport(build, "http://127.0.0.1:2379", "m1", watch, true, List.of(), true, true);
     return NodeSidecar.parse(Json.mapper().writeValueAsBytes(report), ASKED);
   }
 
   @Test
   void acceptsOnlyANewReportFromTheSameBuild() throws IOException {
-    assertThat(parse(Version.text(), 1)).isPresent();
-    assertThat(parse(Version.text(), -1)).isEmpty();
+    assertThat(parse(NodeReport.ORIGIN, 1)).isPresent();
+    assertThat(parse(NodeReport.ORIGIN, -1)).isEmpty();
     assertThat(parse("etcd-probe 0.0.9", 1)).isEmpty();
   }
 

@@ -51,6 +51,25 @@ public record CheckReport(
         tool, watch.time(), watch.status(), "", subject, List.of(), "", List.of(), watch, null);
   }
 
+  /**
+   * Returns a copy with another sentence on what was checked. It may be empty, and has no final
+   * period.
+   */
+  public CheckReport withRemark(String sentence) {
+    return new CheckReport(
+        tool,
+        time,
+        status,
+        headline,
+        sentence.isEmpty() ? subject : subject + ". " + sentence,
+        items,
+        impact,
+        next,
+        watch,
+        disk,
+        earlier);
+  }
+
   /** Returns a copy with other steps. */
   public CheckReport withNext(List<Step> steps) {
     return withLead(headline, impact, steps);

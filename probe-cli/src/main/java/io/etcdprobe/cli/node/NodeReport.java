@@ -17,57 +17,80 @@ import io.etcdprobe.watch.discovery.LocalMachine;
 import io.etcdprobe.watch.discovery.LocalMembers;
 import io.etcdprobe.watch.engine.ClusterProbe;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What a sidecar gives a command on its node, so that the command need not watch a steady cluster
- * again (decision 0078). Only the same build reads it.
+ * What a sidecar gives a command on its node, so that the command is never milder, and need not
+ * watch a steady cluster again (decision 0078).
  *
- * @param origin the sidecar's {@linkplain #origin(String) origin}
+ * @param origin the sidecar's build and network namespace
  * @param endpoint the client URL of the sidecar's member
  * @param member the name of that member
- * @param watch a report that was made for this command
- * @param totals the members' counters
+ * @param watch the sidecar's latest report
+ * @param steady whether the cluster is steady, and was polled for this command
+ * @param totals the members' counters; empty unless it is steady
  * @param seesFlags whether the sidecar sees its member's process. In a pod, it usually does not
  * @param healthy whether there is nothing to report or to wait for, apart from notes on the setup
  */
-public record SteadyReport(
+public record NodeReport(
     String origin,
     String endpoint,
     String member,
     WatchReport watch,
+    boolean steady,
     List<ProcessTotals> totals,
     boolean seesFlags,
     boolean healthy) {
 
-  /** Returns the JSON for a probe's latest report, or no bytes if /proc is not readable. */
-  public static byte[] json(ClusterProbe cluster, WatchReport report) {
+  /** Names this build and its network namespace, within which a URL identifies a member. */
+  static final String ORIGIN = Version.text() + " " + network();
+
+  /** Describes a probe's latest report. */
+  public static NodeReport of(ClusterProbe cluster, WatchReport report, boolean steady) {
+    return new NodeReport(
+        ORIGIN,
+        cluster.endpoint().toString(),
+        cluster.watch().localMember(),
+        report,
+        steady,
+        steady ? PastJudge.totals(report, cluster.pastMetrics()) : List.of(),
+        cluster.watch().seesFlags(),
+        steady
+            && report.status() == Status.OK
+            && report.doubts().isEmpty()
+            && cluster.watch().suspectsOnly(Cause::permanent));
+  }
+
+  static Optional<NodeReport> parse(byte[] json) {
     try {
-      return Json.mapper()
-          .writeValueAsBytes(
-              new SteadyReport(
-                  origin(Version.text()),
-                  cluster.endpoint().toString(),
-                  cluster.watch().localMember(),
-                  report,
-                  PastJudge.totals(report, cluster.pastMetrics()),
-                  cluster.watch().seesFlags(),
-                  report.status() == Status.OK
-                      && report.doubts().isEmpty()
-                      && cluster.watch().suspectsOnly(Cause::permanent)));
-    } catch (IOException noProc) {
-      return new byte[0];
+      return Optional.ofNullable(Json.mapper().readValue(json, NodeReport.class));
+    } catch (IOException unreadable) {
+      return Optional.empty();
     }
   }
 
-  /** Names a build and this process's network namespace, within which a URL identifies a member. */
-  static String origin(String build) throws IOException {
-    return build + " " + Files.readSymbolicLink(Path.of("/proc/self/ns/net"));
+  /** Returns this report as JSON. */
+  public byte[] json() {
+    try {
+      return Json.mapper().writeValueAsBytes(this);
+    } catch (IOException impossible) {
+      throw new UncheckedIOException(impossible);
+    }
+  }
+
+  private static String network() {
+    try {
+      return Files.readSymbolicLink(Path.of("/proc/self/ns/net")).toString();
+    } catch (IOException noProc) {
+      return "unknown to process " + ProcessHandle.current().pid();
+    }
   }
 
   /** Returns whether this is about a local member, whose process and files add no problem. */
