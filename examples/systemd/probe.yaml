@@ -1,7 +1,6 @@
 # Configures the sidecar for an etcd member installed from a package. To list all keys: etcd-probe sidecar --help-all
-# If etcd uses TLS, use https:// here, and pass the certificates to the unit as shown in tls.conf.
-# Write IPv6 addresses in brackets and quotes: endpoints: "http://[::1]:2379", listen: "[::1]:9579"
-endpoints: http://127.0.0.1:2379
+# The sidecar finds the member, its address and its certificates by itself.
+# Write IPv6 addresses in brackets and quotes: listen: "[::1]:9579"
 # The sidecar keeps a hidden directory here while etcd runs, and removes it when etcd stops.
 probe-dir: /var/lib/etcd
 listen: 127.0.0.1:9579
