@@ -28,6 +28,9 @@
       @if(page.stale())
         <p class="hangs">The last report is ${LatencyText.span(page.age())} old. <a href="runbook#etcdprobeblind">Runbook</a></p>
       @endif
+      @if(report.self().afterCrash())
+        <p class="hangs">This sidecar was restarted after it crashed or was killed, so its history has a gap. Check the log of the previous process.</p>
+      @endif
       @if(report.self().historyProblem() != null)
         <p class="hangs">A restart will lose the history: <bdi>${report.self().historyProblem()}</bdi>.</p>
       @endif

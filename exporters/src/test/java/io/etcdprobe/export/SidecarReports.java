@@ -283,6 +283,7 @@ public final class SidecarReports {
         3 * MILLI,
         0,
         null,
+        false,
         startSeconds);
   }
 

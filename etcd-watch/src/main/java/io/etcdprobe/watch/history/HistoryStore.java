@@ -74,6 +74,7 @@ public final class HistoryStore implements AutoCloseable {
   private final Semaphore work = new Semaphore(0);
   private final Thread thread;
   private volatile boolean closing;
+  private volatile boolean afterCrash;
   private volatile @Nullable String failure;
 
   /** When the store's thread began to save, or null while it waits. */
@@ -93,6 +94,8 @@ public final class HistoryStore implements AutoCloseable {
   // Only the store's thread uses these.
   private @Nullable HistoryWriter writer;
   private boolean loaded;
+  private boolean marked;
+  private boolean everMarked;
   private String brokenTrace = "";
   private String openTrace = "";
 
@@ -170,6 +173,13 @@ public final class HistoryStore implements AutoCloseable {
   /** Returns the trace files by incident ID, as they were after the last write. */
   public Map<String, Path> traces() {
     return traces;
+  }
+
+  /**
+   * Returns whether the previous sidecar in this directory crashed or was killed, without a reboot.
+   */
+  public boolean afterCrash() {
+    return afterCrash;
   }
 
   /** Returns why the history cannot be saved, or null if it can or is only in memory. */
@@ -279,9 +289,10 @@ public final class HistoryStore implements AutoCloseable {
       if (opened) {
         open.serve(response);
       }
+      mark(open);
       boolean wrote = saveRecords(open);
       boolean ended = saveTraces(open);
-      if (loaded && (opened || wrote || ended)) {
+      if (loaded && (opened || failure != null || wrote || ended)) {
         open.prune(clock.instant(), recorder.incidentIds());
         traces = target.traces();
       }
@@ -292,7 +303,8 @@ public final class HistoryStore implements AutoCloseable {
       }
       return true;
     } catch (IOException failed) {
-      closeWriter();
+      // The writer stays open, so that check still reaches this sidecar.
+      abandonTrace();
       dropTraces();
       boolean first = failure == null;
       failure = "cannot write to " + target.directory() + ": " + TraceWriter.reason(failed);
@@ -303,6 +315,19 @@ public final class HistoryStore implements AutoCloseable {
                 + " directory.");
       }
       return false;
+    }
+  }
+
+  private void mark(HistoryWriter open) throws IOException {
+    if (closing) {
+      open.markStopped();
+    } else if (!marked) {
+      if (open.markRunning() && !everMarked) {
+        afterCrash = true;
+        notices.accept("the previous sidecar crashed or was killed, so the history has a gap");
+      }
+      marked = true;
+      everMarked = true;
     }
   }
 
@@ -336,18 +361,38 @@ public final class HistoryStore implements AutoCloseable {
     return any;
   }
 
-  private boolean saveTraces(HistoryWriter open) throws IOException {
+  private boolean saveTraces(HistoryWriter open) {
     boolean ended = false;
     for (Traced next = traced.poll(); next != null; next = traced.poll()) {
-      if (next.readings == null) {
-        open.endTrace();
-        ended = true;
-      } else if (!next.id.equals(brokenTrace)) {
-        openTrace = next.id;
-        open.trace(next.id, next.readings);
+      try {
+        if (next.readings == null) {
+          open.endTrace();
+          ended = true;
+        } else if (!next.id.equals(brokenTrace)) {
+          openTrace = next.id;
+          open.trace(next.id, next.readings);
+        }
+      } catch (IOException | RuntimeException failed) {
+        abandonTrace();
+        notices.accept(
+            "cannot save the trace of incident "
+                + next.id
+                + ": "
+                + (failed instanceof IOException io ? TraceWriter.reason(io) : failed));
       }
     }
     return ended;
+  }
+
+  private void abandonTrace() {
+    brokenTrace = openTrace;
+    try {
+      if (writer != null) {
+        writer.endTrace();
+      }
+    } catch (IOException failed) {
+      // The lines before the failure can be replayed.
+    }
   }
 
   private void dropTraces() {
@@ -359,6 +404,7 @@ public final class HistoryStore implements AutoCloseable {
   private void closeWriter() {
     HistoryWriter open = writer;
     writer = null;
+    marked = false;
     // A new writer would replace what has been written of this trace.
     brokenTrace = openTrace;
     if (open != null) {

@@ -56,6 +56,8 @@ final class HistoryWriter implements Closeable {
   private static final FileAttribute<?> PRIVATE_DIRECTORY =
       PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
 
+  private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
+
   private record Trace(String id, FileChannel file, OutputStream gzip, TraceEncoder encoder) {}
 
   private final HistoryFiles files;
@@ -99,6 +101,31 @@ final class HistoryWriter implements Closeable {
     } catch (IOException unsupported) {
       // Some file systems have no sockets. The commands then measure by themselves.
     }
+  }
+
+  /**
+   * Marks this sidecar as running, and returns whether one since the last boot has not {@linkplain
+   * #markStopped stopped}.
+   */
+  boolean markRunning() throws IOException {
+    ByteBuffer boot = ByteBuffer.wrap(Files.readAllBytes(BOOT_ID));
+    try (FileChannel mark = open(runningFile(), StandardOpenOption.CREATE)) {
+      ByteBuffer earlier = ByteBuffer.allocate(boot.remaining());
+      mark.read(earlier, 0);
+      if (earlier.flip().equals(boot)) {
+        return true;
+      }
+      mark.write(boot, 0);
+      return false;
+    }
+  }
+
+  void markStopped() throws IOException {
+    Files.deleteIfExists(runningFile());
+  }
+
+  private Path runningFile() {
+    return files.directory().resolve("running");
   }
 
   private Path lockFile() {
@@ -222,9 +249,9 @@ final class HistoryWriter implements Closeable {
       trace = open;
     }
     if (open.file.position() < TRACE_BYTES) {
-      open.gzip.write(open.encoder.encode(readings));
+
       // The lines so far can be replayed even if this process is killed.
-      open.gzip.flush();
+      open.encoder.encode(readings, open.gzip);
     }
   }
 

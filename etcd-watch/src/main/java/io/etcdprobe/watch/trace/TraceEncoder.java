@@ -3,9 +3,8 @@ package io.etcdprobe.watch.trace;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.etcdprobe.core.watch.window.WatchReadings;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.io.OutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,19 +30,18 @@ public final class TraceEncoder {
   private @Nullable WatchReadings previous;
 
   /**
-   * Returns the next line in UTF-8, including the line feed. The first call puts the header before
-   * the line.
+   * Writes the next line in UTF-8, including the line feed, and flushes it. The first call puts the
+   * header before the line. That line has minutes of readings, so it is never held in memory.
    */
-  public byte[] encode(WatchReadings readings) throws IOException {
-    ByteArrayOutputStream line = new ByteArrayOutputStream();
-    if (previous == null) {
-      line.write(HEADER.getBytes(StandardCharsets.UTF_8));
-    }
-    try (JsonGenerator out = JSON.createGenerator(line)) {
+  public void encode(WatchReadings readings, OutputStream file) throws IOException {
+    try (JsonGenerator out =
+        JSON.createGenerator(file)
+            .disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET)
+            .disable(JsonGenerator.Feature.AUTO_CLOSE_JSON_CONTENT)) {
+      out.writeRaw(previous == null ? HEADER : "");
       READINGS.write(out, previous, readings);
+      out.writeRaw('\n');
     }
-    line.write('\n');
     previous = readings;
-    return line.toByteArray();
   }
 }

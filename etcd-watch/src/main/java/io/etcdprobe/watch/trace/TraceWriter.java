@@ -4,7 +4,7 @@ import io.etcdprobe.core.watch.window.WatchReadings;
 import io.etcdprobe.fsync.host.ForeignFiles;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
@@ -106,7 +106,7 @@ public final class TraceWriter implements AutoCloseable {
         channel = begin(file);
         encoder = new TraceEncoder();
       }
-      append(ByteBuffer.wrap(encoder.encode(readings)));
+      append(readings);
     } catch (IOException failed) {
       closeFile();
       notices.accept("stopped writing " + file + ": " + reason(failed) + ". The watch continues.");
@@ -117,12 +117,10 @@ public final class TraceWriter implements AutoCloseable {
    * Appends a line. If the write fails, the partial line is removed so that the trace can still be
    * replayed.
    */
-  private void append(ByteBuffer line) throws IOException {
+  private void append(WatchReadings readings) throws IOException {
     long complete = channel.position();
     try {
-      while (line.hasRemaining()) {
-        channel.write(line);
-      }
+      encoder.encode(readings, Channels.newOutputStream(channel));
     } catch (IOException failed) {
       channel.truncate(complete);
       throw failed;

@@ -272,4 +272,33 @@ class HistoryStoreTest {
         .isEqualTo(ids.subList(1, 40));
     assertThat(ids).filteredOn(id -> Files.exists(files.trace(id))).isEqualTo(ids.subList(12, 40));
   }
+
+  @Test
+  void tellsACrashFromAStopAndAReboot() throws IOException {
+    recordAStall();
+    try (HistoryWriter writer = new HistoryWriter(new HistoryFiles(directory()))) {
+      assertThat(writer.markRunning()).as("after a stop").isFalse();
+      Files.writeString(directory().resolve("running"), "another boot");
+      assertThat(writer.markRunning()).as("after a reboot").isFalse();
+    }
+
+    Waits.await("the crash is noticed").until(open(directory())::afterCrash);
+  }
+
+  @Test
+  void losesOnlyTheTraceThatCannotBeSaved() throws IOException {
+    HistoryStore store = open(directory());
+    cluster.healthy(20);
+    for (int second = 0; second < 10; second++) {
+      String id = cluster.now().plusSeconds(second).toString().replaceAll("[-:]|\\.\\d+", "");
+      Files.createDirectories(new HistoryFiles(directory()).trace(id).resolve("in-the-way"));
+    }
+
+    cluster.stall(1.5);
+
+    Waits.await("the notice").until(() -> !notices.isEmpty());
+    assertThat(store.problem()).isNull();
+    store.close();
+    awaitSaved(store);
+  }
 }

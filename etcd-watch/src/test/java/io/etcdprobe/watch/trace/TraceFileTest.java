@@ -63,7 +63,7 @@ class TraceFileTest {
     Path file = directory.resolve(name);
     try (OutputStream out = Files.newOutputStream(file)) {
       for (WatchReadings each : readings) {
-        out.write(encoder.encode(each));
+        encoder.encode(each, out);
       }
     }
     return file;

@@ -326,6 +326,10 @@ public enum MetricCatalog {
       "etcd_probe_self_history_failing",
       GAUGE,
       "1 while the history cannot be saved, so that a restart would lose it."),
+  SELF_AFTER_CRASH(
+      "etcd_probe_self_restarted_after_crash",
+      GAUGE,
+      "1 if the previous sidecar on this node crashed or was killed. It needs the history."),
   SELF_ANONYMOUS_MEMORY(
       "etcd_probe_self_anonymous_memory_bytes", GAUGE, "Anonymous resident memory of etcd-probe."),
   SELF_THREADS("etcd_probe_self_threads", GAUGE, "Threads of etcd-probe."),

@@ -16,6 +16,7 @@ record SelfSeries(MetricFamilies families) {
     families.put(MetricCatalog.SELF_GC_COLLECTIONS, self.gcCount());
     families.put(MetricCatalog.SELF_DROPPED_EVENTS, self.droppedEvents());
     families.put(MetricCatalog.SELF_HISTORY_FAILING, self.historyProblem() == null ? 0 : 1);
+    families.put(MetricCatalog.SELF_AFTER_CRASH, self.afterCrash() ? 1 : 0);
     families.put(MetricCatalog.SELF_ANONYMOUS_MEMORY, self.anonymousBytes());
     families.put(MetricCatalog.SELF_THREADS, self.threads());
     families.putSeconds(MetricCatalog.PROCESS_CPU, self.cpuNanos());

@@ -68,8 +68,9 @@ public final class SelfReader {
    * @param droppedEvents the number of events that the sidecar could not write. It is copied into
    *     the result
    * @param historyProblem why the sidecar cannot save its history, or null. It is copied too
+   * @param afterCrash whether the previous sidecar crashed. It is copied too
    */
-  public SelfReading read(long droppedEvents, @Nullable String historyProblem) {
+  public SelfReading read(long droppedEvents, @Nullable String historyProblem, boolean afterCrash) {
     Kernel kernel = latest;
     if (kernel == null || System.nanoTime() - kernel.atNanos >= FRESH_NANOS) {
       kernel = kernel();
@@ -86,6 +87,7 @@ public final class SelfReader {
         pauses.longestDelayNanos(),
         droppedEvents,
         historyProblem,
+        afterCrash,
         startSeconds);
   }
 

@@ -8,7 +8,7 @@
  * try (PauseWatch pauses = PauseWatch.start()) {
  *   SelfReader self = new SelfReader(pauses);
  *   HostReading machine = host.read();
- *   SelfReading ourselves = self.read(0, null);
+ *   SelfReading ourselves = self.read(0, null, false);
  * }
  * }
  */

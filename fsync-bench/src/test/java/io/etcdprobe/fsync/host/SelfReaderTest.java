@@ -18,7 +18,7 @@ class SelfReaderTest {
   void readsResourceUsageOfOwnProcess() {
     double now = System.currentTimeMillis() / 1000.0;
     try (PauseWatch pauses = PauseWatch.start()) {
-      SelfReading reading = new SelfReader(pauses).read(7, null);
+      SelfReading reading = new SelfReader(pauses).read(7, null, false);
 
       assertThat(reading.cpuNanos()).isPositive();
       assertThat(reading.anonymousBytes()).isBetween(1L << 20, reading.residentBytes());
@@ -27,7 +27,7 @@ class SelfReaderTest {
       assertThat(reading.droppedEvents()).isEqualTo(7);
       assertThat(reading.startSeconds()).isBetween(now - 3600, now + 1);
       System.gc();
-      SelfReading later = new SelfReader(pauses).read(7, null);
+      SelfReading later = new SelfReader(pauses).read(7, null, false);
       assertThat(later.gcCount()).isGreaterThan(reading.gcCount());
       assertThat(later.gcNanos()).isGreaterThanOrEqualTo(reading.gcNanos());
       assertThat(later.cpuNanos()).isGreaterThanOrEqualTo(reading.cpuNanos());
@@ -38,22 +38,23 @@ class SelfReaderTest {
   void countsNewlyOpenedFileDescriptor(@TempDir Path directory) throws Exception {
     try (PauseWatch pauses = PauseWatch.start()) {
       SelfReader reader = new SelfReader(pauses);
-      reader.read(0, null);
-      int before = new SelfReader(pauses).read(0, null).openDescriptors();
+      reader.read(0, null, false);
+      int before = new SelfReader(pauses).read(0, null, false).openDescriptors();
       try (var open = Files.newOutputStream(directory.resolve("file"))) {
-        assertThat(new SelfReader(pauses).read(0, null).openDescriptors()).isEqualTo(before + 1);
+        assertThat(new SelfReader(pauses).read(0, null, false).openDescriptors())
+            .isEqualTo(before + 1);
         open.write(1);
       }
       // This second read uses cached kernel values. But droppedEvents must not be cached, so it
       // must equal the new argument.
-      assertThat(reader.read(3, null).droppedEvents()).isEqualTo(3);
+      assertThat(reader.read(3, null, false).droppedEvents()).isEqualTo(3);
     }
   }
 
   @Test
   void returnsZeroForUnavailableMetrics(@TempDir Path empty) {
     try (PauseWatch pauses = PauseWatch.start()) {
-      SelfReading reading = new SelfReader(pauses, empty).read(0, null);
+      SelfReading reading = new SelfReader(pauses, empty).read(0, null, false);
 
       assertThat(reading.cpuNanos()).isZero();
       assertThat(reading.residentBytes()).isZero();

@@ -27,7 +27,7 @@ class HeapIT {
 
   /**
    * The first heap size to try, which is too small for the sidecar to start. The test then tries
-   * larger sizes, up to the sidecar's normal heap size.
+   * larger sizes, until it starts.
    */
   private static final int SMALLEST_MIB = 10;
 
@@ -76,7 +76,7 @@ class HeapIT {
     return Tool.run(
         "timeout",
         Integer.toString(TIMEOUT_SECONDS),
-        withHeap(heapMib + "m", directory.resolve("heap-" + heapMib)).toString(),
+        Tool.launcherWith("-Xmx" + heapMib + "m", directory.resolve("heap-" + heapMib)).toString(),
         "sidecar",
         "--listen=127.0.0.1:0",
         "--interval=200ms",
@@ -96,24 +96,5 @@ class HeapIT {
     return IntStream.rangeClosed(1, MEMBERS)
         .mapToObj(host -> "http://127.0.0." + host + ":1")
         .collect(Collectors.joining(","));
-  }
-
-  /**
-   * Creates a copy of the launcher with a different heap limit for the sidecar, and returns its
-   * path.
-   */
-  private static Path withHeap(String maxHeap, Path directory) throws IOException {
-    Path distribution = Tool.distribution();
-    Files.createDirectories(directory.resolve("bin"));
-    for (String part : List.of("lib", "runtime")) {
-      Files.createSymbolicLink(directory.resolve(part), distribution.resolve(part));
-    }
-    String launcher = Files.readString(distribution.resolve("bin/etcd-probe"));
-    String limited = launcher.replace(" -jar ", " -Xmx" + maxHeap + " -jar ");
-    assertThat(limited).isNotEqualTo(launcher);
-    Path program = directory.resolve("bin/etcd-probe");
-    Files.writeString(program, limited);
-    assertThat(program.toFile().setExecutable(true)).isTrue();
-    return program;
   }
 }

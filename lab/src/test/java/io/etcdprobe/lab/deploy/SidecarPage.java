@@ -261,6 +261,7 @@ final class SidecarPage implements AutoCloseable {
         2 * MILLI,
         scrape,
         null,
+        false,
         (double) Instant.now().getEpochSecond());
   }
 

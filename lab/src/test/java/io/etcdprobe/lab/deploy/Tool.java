@@ -1,5 +1,7 @@
 package io.etcdprobe.lab.deploy;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.etcdprobe.lab.cluster.Shell;
 import io.etcdprobe.testing.Require;
 import io.etcdprobe.testing.SilentEndpoint;
@@ -71,5 +73,21 @@ public final class Tool {
     Process process = command.start();
     String output = Shell.finish(process, TIMEOUT, String.join(" ", command.command()));
     return new Result(process.exitValue(), output);
+  }
+
+  /** Creates a copy of the launcher with more JVM flags, and returns its path. */
+  static Path launcherWith(String flags, Path directory) throws IOException {
+    Path distribution = distribution();
+    Files.createDirectories(directory.resolve("bin"));
+    for (String part : List.of("lib", "runtime")) {
+      Files.createSymbolicLink(directory.resolve(part), distribution.resolve(part));
+    }
+    String launcher = Files.readString(distribution.resolve("bin/etcd-probe"));
+    String changed = launcher.replace(" -jar ", " " + flags + " -jar ");
+    assertThat(changed).isNotEqualTo(launcher);
+    Path program = directory.resolve("bin/etcd-probe");
+    Files.writeString(program, changed);
+    assertThat(program.toFile().setExecutable(true)).isTrue();
+    return program;
   }
 }

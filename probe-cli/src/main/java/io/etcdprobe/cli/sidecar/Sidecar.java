@@ -249,7 +249,10 @@ public final class Sidecar implements AutoCloseable {
             probe,
             reading.answer(),
             host.waitTotals(),
-            self.read(components.events().dropped(), components.history().problem()),
+            self.read(
+                components.events().dropped(),
+                components.history().problem(),
+                components.history().afterCrash()),
             cluster.watch().quiet());
     metrics.update(report);
     metrics.updateWrites(components.history().writeNanos());

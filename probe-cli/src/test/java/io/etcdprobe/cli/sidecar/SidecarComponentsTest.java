@@ -70,7 +70,7 @@ class SidecarComponentsTest {
         probe,
         null,
         Map.of(),
-        new SelfReader(pauses).read(0, null),
+        new SelfReader(pauses).read(0, null, false),
         false);
   }
 

@@ -273,4 +273,9 @@ public final class Buckets {
     }
     return Double.POSITIVE_INFINITY;
   }
+
+  /** Returns the number of buckets. */
+  public int size() {
+    return cumulative.length;
+  }
 }

@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Discovery {
 
+  /** Limits the memory. etcd recommends at most seven members. */
+  private static final int MAX_WATCHED = 12;
+
   /** The delay before retrying an address that led to the wrong member. */
   private static final long MISLED_NANOS = Duration.ofMinutes(10).toNanos();
 
@@ -96,7 +99,8 @@ final class Discovery {
     stay.stream().map(ids::get).filter(Objects::nonNull).forEach(found::add);
     List<URI> join = new ArrayList<>();
     for (MemberInfo member : listed) {
-      if (!found.contains(member.id())
+      if (stay.size() < MAX_WATCHED
+          && !found.contains(member.id())
           && stay.stream().noneMatch(at -> serves(member, at) && !taken(at, member, listed, ids))) {
         Optional<URI> endpoint =
             endpoints(member)
@@ -143,6 +147,12 @@ final class Discovery {
                 member,
                 UnwatchedMember.Kind.NOT_GIVEN,
                 "only the given endpoints are watched (--no-discover)"));
+      } else if (watched.size() >= MAX_WATCHED) {
+        unwatched.add(
+            of(
+                member,
+                UnwatchedMember.Kind.NOT_GIVEN,
+                "only " + MAX_WATCHED + " members are watched, unless --endpoints names more"));
       } else if (endpoints(member).findAny().isEmpty()) {
         unwatched.add(of(member, UnwatchedMember.Kind.NO_ADDRESS, reason(member)));
       } else if (endpoints(member)

@@ -126,4 +126,12 @@ final class History<T> {
     ReadResult<T> latest = latest();
     return latest != null && !latest.ok();
   }
+
+  /** Drops all but the newest results. */
+  synchronized void keepLast(int count) {
+    while (outcomes.size() > count) {
+      outcomes.removeFirst();
+      copy = null;
+    }
+  }
 }

@@ -1,15 +1,29 @@
 package io.etcdprobe.watch.live.loop;
 
+import io.etcdprobe.core.member.Buckets;
 import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.watch.timer.SleepClock;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Requests one member's metrics, and makes sure that they can be compared with the earlier
  * responses. This class is not thread-safe.
  */
 final class MetricsRequest {
+
+  /**
+   * The memory for one member's labels and buckets. Usual pages of seven members fit for the whole
+   * five minutes.
+   */
+  private static final int BUDGET_BYTES = 4 << 20;
+
+  private static final int FEWEST_PAGES = 4;
+
+  /** A string, a boxed value and their place in a map. */
+  private static final int ENTRY_BYTES = 72;
 
   private final SleepClock clock;
   private final MemberSource source;
@@ -41,6 +55,10 @@ final class MetricsRequest {
     if (before || suspended) {
       member.forgetMetrics();
     }
+    MetricsReading latest = outcome.answer();
+    if (latest != null) {
+      member.metrics.keepLast(Math.max(FEWEST_PAGES, BUDGET_BYTES / Math.max(1, bytes(latest))));
+    }
     MetricsReading earlier = member.metrics.last();
     // Reuse the unchanged parts of the previous response to save memory, because many similar
     // responses are kept.
@@ -67,5 +85,21 @@ final class MetricsRequest {
                     + ", not from this member, "
                     + id
                     + ". Check --metrics-endpoints"));
+  }
+
+  /** Estimates the part of a page that the member can make larger, if none of it is shared. */
+  private static int bytes(MetricsReading page) {
+    int labels =
+        Stream.<Map<String, ?>>concat(
+                page.byLabel().values().stream(), page.histogramsByLabel().values().stream())
+            .flatMap(family -> family.keySet().stream())
+            .mapToInt(label -> ENTRY_BYTES + label.length())
+            .sum();
+    int buckets =
+        Stream.concat(Stream.of(page.histograms()), page.histogramsByLabel().values().stream())
+            .flatMap(family -> family.values().stream())
+            .mapToInt(Buckets::size)
+            .sum();
+    return labels + Long.BYTES * buckets;
   }
 }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -224,5 +225,18 @@ class DiscoveryTest {
 
   private static MemberInfo member(String id, String... urls) {
     return new MemberInfo(id, id, List.of(urls), List.of(), false);
+  }
+
+  @Test
+  void watchesAtMostTwelveMembersAndNamesTheRest() {
+    List<MemberInfo> many =
+        IntStream.range(0, 30)
+            .mapToObj(n -> member("n" + n, "http://10.0.1." + n + ":2379"))
+            .toList();
+
+    follow(many.toArray(MemberInfo[]::new));
+
+    assertThat(watched).hasSize(12);
+    assertThat(discovery.unwatched(many, watched, ids, true)).hasSize(19);
   }
 }

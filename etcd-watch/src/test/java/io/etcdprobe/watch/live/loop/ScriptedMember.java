@@ -105,6 +105,9 @@ public final class ScriptedMember implements PollingOnlySource {
   /** The revision of the last compaction. */
   volatile long compacted;
 
+  /** Replaces the metrics page if it is set. */
+  volatile @Nullable MetricsReading page;
+
   /** The results of all hash requests. Each takes one second. */
   final List<ReadResult<DataHash>> hashes = new CopyOnWriteArrayList<>();
 
@@ -306,6 +309,9 @@ public final class ScriptedMember implements PollingOnlySource {
   @SuppressWarnings("NonAtomicVolatileUpdate") // Only one thread runs at a time.
   public ReadResult<MetricsReading> metrics() {
     metricsReads++;
+    if (page != null) {
+      return answered(page);
+    }
     RecordedPages pages = recorded;
     if (pages != null) {
       return answered(pages.metrics(hangsForSeconds()));

@@ -11,6 +11,8 @@ import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.UnwatchedMember;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.MemberInfo;
+import io.etcdprobe.core.member.MetricsReading;
+import io.etcdprobe.core.watch.window.MemberWindow;
 import io.etcdprobe.testing.Steps;
 import io.etcdprobe.watch.timer.ScriptedClock;
 import java.io.IOException;
@@ -20,9 +22,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeSet;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -668,5 +673,21 @@ class WatchByScriptTest {
 
   private int requestCount() {
     return members.values().stream().mapToInt(member -> member.requestCount).sum();
+  }
+
+  @Test
+  void keepsFewerPagesOfAMemberWhosePagesAreHuge() {
+    Map<String, Double> peers =
+        IntStream.range(0, 5000).boxed().collect(Collectors.toMap(n -> "peer" + n, _ -> 1.0));
+    member("1").page =
+        new MetricsReading(Map.of(), Map.of("family", peers), Map.of(), Map.of(), null);
+    member("3").die();
+
+    seconds(30);
+
+    List<MemberWindow> windows = Objects.requireNonNull(watch.readings()).window().members();
+    assertThat(windows.get(0).metrics()).hasSizeLessThan(13);
+    assertThat(windows.get(1).metrics()).hasSizeGreaterThan(13);
+    assertThat(found(1)).contains("m3 member-down");
   }
 }

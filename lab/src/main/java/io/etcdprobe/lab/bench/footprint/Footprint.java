@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
  * member of a real three-member cluster. For comparison, the etcd member and node_exporter (if
  * installed) are measured at the same time. All are scraped every 15s, as Prometheus would do.
  *
- * <p>The sidecar should use at most 80 MB of anonymous memory.
+ * <p>The sidecar should use at most 110 MB of anonymous memory.
  */
 @Command(
     name = "footprint",

@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  *     nanoseconds. It shows a pause of this process or its machine
  * @param droppedEvents the number of events that could not be written
  * @param historyProblem why the history cannot be saved; null if it can, or is off
+ * @param afterCrash whether the previous sidecar crashed or was killed. It is false without a
+ *     history
  * @param startSeconds when the process started, in seconds since the epoch; null if unknown
  */
 public record SelfReading(
@@ -29,4 +31,5 @@ public record SelfReading(
     long longestDelayNanos,
     long droppedEvents,
     @Nullable String historyProblem,
+    boolean afterCrash,
     @Nullable Double startSeconds) {}

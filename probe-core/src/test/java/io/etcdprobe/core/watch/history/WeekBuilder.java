@@ -88,9 +88,7 @@ public final class WeekBuilder {
             findings[0].since().toString().replaceAll("[-:]", ""),
             "c1",
             true,
-            Stream.of(findings)
-                .map(each -> RecordedFinding.of(each, each.since().plusSeconds(30)))
-                .toList(),
+            recorded(findings),
             List.of()));
     return this;
   }
@@ -118,5 +116,12 @@ public final class WeekBuilder {
             all.add(
                 new HistoryInterval(from, from.plus(HistoryInterval.LENGTH), "c1", members, null)));
     return new History(at(hours), all, incidents).last(History.WEEK);
+  }
+
+  /** Returns the records of findings that lasted 30s. */
+  public static List<RecordedFinding> recorded(Finding... findings) {
+    return Stream.of(findings)
+        .map(each -> RecordedFinding.of(each, each.since().plusSeconds(30)))
+        .toList();
   }
 }
