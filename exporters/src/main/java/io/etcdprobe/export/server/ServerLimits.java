@@ -6,9 +6,9 @@ import java.util.Map;
  * Defines limits that apply to all clients together, so that untrusted clients cannot exhaust the
  * heap.
  *
- * <p>Clients get a share of the heap of at most 15 MB. Half of it is for connection buffers, and
- * one eighth is for responses that are being sent. The rest is for garbage that has not been
- * collected yet.
+ * <p>Clients get a sixth of the heap, which is 16 MB in a sidecar. Half of it is for connection
+ * buffers, and one eighth is for responses that are being sent. The rest is for garbage that has
+ * not been collected yet.
  *
  * @param exchanges the maximum number of concurrent requests. A request is in progress from the
  *     client's first byte until the last byte of the response. See {@link ExchangeExecutor}.
@@ -25,11 +25,8 @@ record ServerLimits(int exchanges, int idle, long answerBytes) {
    */
   private static final int CONNECTION_BYTES = 160 << 10;
 
-  /** The heap bytes that a quiet sidecar uses while no HTTP client is connected. */
-  private static final int OWN_BYTES = 9 << 20;
-
-  /** The rest of a larger heap is for the readings of a long incident. */
-  private static final int SHARE_BYTES = 15 << 20;
+  /** The rest of the heap is for the readings of a long incident. */
+  private static final int HEAP_PARTS = 6;
 
   /**
    * The number of connections that can always have buffers, even if the heap is very small. This is
@@ -54,7 +51,7 @@ record ServerLimits(int exchanges, int idle, long answerBytes) {
    * @param heapBytes the maximum heap size, in bytes
    */
   static ServerLimits of(long heapBytes) {
-    long left = Math.clamp(heapBytes - OWN_BYTES, 0, SHARE_BYTES);
+    long left = heapBytes / HEAP_PARTS;
     long buffered = Math.max(MIN_BUFFERED, left / 2 / CONNECTION_BYTES);
     long idle = Math.min(MAX_IDLE, buffered / 4);
     return new ServerLimits((int) Math.min(CONNECTIONS, buffered - idle), (int) idle, left / 8);
