@@ -286,9 +286,7 @@ public final class HistoryStore implements AutoCloseable {
       boolean opened = writer == null;
       HistoryWriter open = writer == null ? new HistoryWriter(target) : writer;
       writer = open;
-      if (opened) {
-        open.serve(response);
-      }
+      open.serve(response);
       mark(open);
       boolean wrote = saveRecords(open);
       boolean ended = saveTraces(open);

@@ -97,9 +97,9 @@ final class HistoryWriter implements Closeable {
   /** Responds to the commands on this node for as long as the directory is locked. */
   void serve(Supplier<byte[]> response) {
     try {
-      socket = new SidecarSocket(files.directory(), response);
+      socket = socket != null ? socket : new SidecarSocket(files.directory(), response);
     } catch (IOException unsupported) {
-      // Some file systems have no sockets. The commands then measure by themselves.
+      // The disk is full, or has no sockets. The commands then measure by themselves.
     }
   }
 

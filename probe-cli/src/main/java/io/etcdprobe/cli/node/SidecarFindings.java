@@ -62,23 +62,21 @@ public record SidecarFindings(@Nullable WatchReport watch, String obstacle) {
         environment
             .inputs()
             .readOrNull(
-                INPUT, () -> directory == null ? NONE : atSocket(directory, environment.machine()));
+                INPUT,
+                () ->
+                    (directory == null ? NONE : atSocket(directory))
+                        .orAtPort(environment.machine()));
     return Objects.requireNonNullElse(found, NONE);
   }
 
-  private static SidecarFindings atSocket(Path directory, LocalMachine machine)
-      throws InterruptedException {
+  private static SidecarFindings atSocket(Path directory) throws InterruptedException {
     try {
       return parse(SidecarSocket.ask(directory, LIMIT).get(), Instant.now());
     } catch (ExecutionException failed) {
-      if (failed.getCause() instanceof TimeoutException) {
-        return new SidecarFindings(null, "did not respond");
-      }
-      if (LocalEndpoint.isListening(ClientUrl.of(USUAL_ADDRESS))) {
-        return atPort(machine);
-      }
+
       return switch (failed.getCause()) {
         case NoSuchFileException _ -> NONE;
+        case TimeoutException _ -> new SidecarFindings(null, "did not respond");
         case AccessDeniedException _ -> new SidecarFindings(null, "answers only root");
         case SocketException _ -> new SidecarFindings(null, "is not running");
         case null, default -> new SidecarFindings(null, "has a directory that is not trusted");
@@ -86,7 +84,10 @@ public record SidecarFindings(@Nullable WatchReport watch, String obstacle) {
     }
   }
 
-  private static SidecarFindings atPort(LocalMachine machine) throws InterruptedException {
+  private SidecarFindings orAtPort(LocalMachine machine) throws InterruptedException {
+    if (watch != null || !LocalEndpoint.isListening(ClientUrl.of(USUAL_ADDRESS))) {
+      return this;
+    }
     try {
       return new SidecarFindings(
           SidecarHttp.lastVerdict(
@@ -99,8 +100,10 @@ public record SidecarFindings(@Nullable WatchReport watch, String obstacle) {
               .watch(),
           "is reachable only at its port");
     } catch (SourceException | AccessException failed) {
-      return new SidecarFindings(
-          null, "gave no trusted report (see --sidecar " + USUAL_ADDRESS.getAuthority() + ")");
+      return obstacle.isEmpty()
+          ? new SidecarFindings(
+              null, "gave no trusted report (see --sidecar " + USUAL_ADDRESS.getAuthority() + ")")
+          : this;
     }
   }
 

@@ -196,6 +196,11 @@ public final class Sidecar implements AutoCloseable {
     if (local != null && local.running() && !read.settings().changes(target.settings()).isEmpty()) {
       reload(known);
       logDiscovery();
+    } else if (target instanceof Target.None before
+        && read instanceof Target.None(_, String reason)
+        && !reason.equals(before.reason())) {
+      target = new Target.None(before.settings(), reason);
+      logDiscovery();
     }
     if (!known && followed.found()) {
       // A cluster that responded before the member was found does not count.

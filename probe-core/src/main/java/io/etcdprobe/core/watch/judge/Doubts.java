@@ -36,12 +36,9 @@ final class Doubts {
 
   /** The causes that account for failed requests even if they need no action. */
   private static final Set<Cause> UNAVAILABLE =
-      EnumSet.of(
-          Cause.DEFRAGMENTATION,
-          Cause.NOT_REACHABLE,
-          Cause.NOT_SERVING,
-          Cause.NOT_STARTED,
-          Cause.FOLLOWER_LAGGING);
+      EnumSet.of(Cause.DEFRAGMENTATION, Cause.NOT_REACHABLE, Cause.NOT_SERVING, Cause.NOT_STARTED);
+
+  private static final Set<Cause> ROUTINE = EnumSet.of(Cause.MAINTENANCE, Cause.FOLLOWER_LAGGING);
 
   private Doubts() {}
 
@@ -61,7 +58,7 @@ final class Doubts {
       }
       if (tested
           && (explained(member.name(), findings)
-              || harmlessMaintenance(member, findings, evaluation.facts()))) {
+              || harmlessRoutine(member, findings, evaluation.facts()))) {
         continue;
       }
       if (starved && waitedLong(member, window)) {
@@ -103,12 +100,14 @@ final class Doubts {
     return doubts.stream().distinct().toList();
   }
 
-  /** A snapshot or a compaction may delay the probe's other requests, but not the clients. */
-  private static boolean harmlessMaintenance(
-      MemberWindow member, List<Finding> findings, Facts facts) {
+  /**
+   * A snapshot, a compaction or catching up may delay the probe's other requests, but not the
+   * clients.
+   */
+  private static boolean harmlessRoutine(MemberWindow member, List<Finding> findings, Facts facts) {
     return findings.stream()
             .anyMatch(
-                found -> found.member().equals(member.name()) && found.cause() == Cause.MAINTENANCE)
+                found -> found.member().equals(member.name()) && ROUTINE.contains(found.cause()))
         && !harmed(member, facts)
         && !testsSlow(member, facts.window());
   }
