@@ -275,10 +275,12 @@ class HostCommandsIT {
       }
     }
     // SupervisorIT runs the steps for systemd. steps.md says how the one for Docker was checked.
+    // The echo writes to a cgroup file.
     assertThat(programs)
         .contains("etcd-probe")
         .filteredOn(program -> !program.equals("etcd-probe"))
-        .containsExactlyInAnyOrder("journalctl", "systemctl", "systemctl", "docker");
+        .containsExactlyInAnyOrder(
+            "journalctl", "systemctl", "systemctl", "systemctl", "systemctl", "docker", "echo");
   }
 
   @Test

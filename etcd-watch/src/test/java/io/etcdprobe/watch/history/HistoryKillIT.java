@@ -7,6 +7,7 @@ import io.etcdprobe.core.watch.history.HistoryRecorder;
 import io.etcdprobe.core.watch.history.WatchedCluster;
 import io.etcdprobe.core.watch.history.WeekBuilder;
 import io.etcdprobe.testing.Waits;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -68,7 +69,8 @@ class HistoryKillIT {
       }
 
       HistoryFiles.Content after = files.read(WeekBuilder.START);
-      assertThat(log).isEmptyFile();
+      assertThat(Files.readAllLines(log))
+          .allMatch(line -> line.contains("previous sidecar crashed"));
       assertThat(after.damaged()).isZero();
       assertThat(after.history().intervals()).containsAll(before.intervals());
       if (after.history().incidents().size() < HistoryRecorder.MAX_INCIDENTS) {

@@ -269,6 +269,7 @@ class EtcdFinderIT {
   void rejectsKeyThatEtcdProcessOwnerCannotRead() throws Exception {
     kubeadmFiles();
     etcdAccount();
+    listener(OTHER_UID);
     process(50, OTHER_UID, KUBEADM, "", "/var/lib/etcd");
     assertThatThrownBy(this::find).hasMessageContaining("none of its own can be used");
 
@@ -294,6 +295,7 @@ class EtcdFinderIT {
   void picksDirectoryThatEtcdUserCanWriteToButCannotReplaceWithASymlink() throws Exception {
     etcdAccount();
     process(50, OTHER_UID, "etcd", "", "/srv/home/data");
+    listener(OTHER_UID);
     assertThat(find().usableWalDirectory()).isNull();
 
     chmod(at("/srv/home"), "rwxrwxrwx");
