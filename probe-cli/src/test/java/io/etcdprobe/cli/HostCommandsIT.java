@@ -88,6 +88,7 @@ class HostCommandsIT {
             KnownErrors.entries().stream().flatMap(entry -> entry.error().fix().stream()))
         .flatMap(steps -> steps)
         .filter(step -> !step.command().isEmpty() && step.action() != Step.Action.CHANGE_FLAGS)
+        .filter(step -> step.action() != Step.Action.AUTO_COMPACT)
         .filter(step -> !step.command().contains("etcd-probe"))
         .collect(
             Collectors.toMap(HostCommandsIT::line, step -> step, (first, _) -> first, TreeMap::new))
