@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 class ServiceIT extends OneNode {
   private static final String METRICS = "curl -s 127.0.0.1:9579/metrics | grep ";
   private static final String LEADS =
-      "curl -s 127.0.0.1:9579/api/v1/status | jq -e '.members[0].reachable and .cluster.term =="
-          + " %d'";
+      "curl -s 127.0.0.1:9579/api/v1/status | jq '.members[0].reachable and .cluster.term =="
+          + " %d' | grep true";
 
   @Test
   void findsTheCertificatesFollowsTheirRotationAndReportsACrash() throws Exception {
@@ -33,6 +33,7 @@ ETCD_PEER_AUTO_TLS=true\
     restartWithANewCa();
     node.eventually(LEADS.formatted(3));
 
+    node.eventually("test -s /var/lib/etcd-probe/history/running");
     node.run("systemctl kill -s KILL etcd-probe");
     node.eventually(METRICS + "'^etcd_probe_self_restarted_after_crash 1'");
     assertThat(node.run("curl -s 127.0.0.1:9579/")).contains("crashed");
