@@ -14,6 +14,7 @@ import io.etcdprobe.core.watch.history.HistoryInterval;
 import io.etcdprobe.core.watch.history.HistoryRecorder;
 import io.etcdprobe.core.watch.history.RecordedIncident;
 import io.etcdprobe.core.watch.history.WeekBuilder;
+import io.etcdprobe.lab.bench.parts.ProcessUsage;
 import io.etcdprobe.testing.EtcdCluster;
 import io.etcdprobe.testing.FreePorts;
 import io.etcdprobe.testing.MemoryDirectory;
@@ -47,6 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LongIncidentIT {
   private static final List<String> MEMBERS =
       IntStream.rangeClosed(1, 7).mapToObj(number -> "m" + number).toList();
+  private static final long BUDGET_BYTES = 110_000_000;
   private static final Pattern AFTER_FULL_GC = Pattern.compile("Pause Full.*->(\\d+)M");
   private static final Pattern SCRAPES =
       Pattern.compile("promhttp_metric_handler_requests_total\\{code=\"200\"} (\\d+)");
@@ -56,8 +58,10 @@ class LongIncidentIT {
 
   @TempDir private Path scratch;
 
+  private long peakKib;
+
   @Test
-  void needsAtMostHalfOfItsHeap() throws Exception {
+  void staysWithinItsBudgetAndHalfOfItsHeap() throws Exception {
     Path log = scratch.resolve("log");
     Path collections = scratch.resolve("gc");
     HistoryFiles history = new HistoryFiles(Files.createDirectory(scratch.resolve("history")));
@@ -96,6 +100,7 @@ class LongIncidentIT {
                       "-c",
                       "kill -STOP $0; sleep 0.7; kill -CONT $0",
                       String.valueOf(cluster.member(6).pid())));
+              sampleMemory(sidecar);
               return !sidecar.isAlive() || largest(SCRAPES, get(cluster.url(1) + "/metrics")) > 400;
             });
         cluster.member(5).kill();
@@ -105,18 +110,24 @@ class LongIncidentIT {
                     || get("http://" + address + "/api/v1/history").contains("member-down"));
         assertThat(sidecar.isAlive()).as(Files.readString(log)).isTrue();
         assertThat(get("http://" + address + "/")).contains("m6");
-        System.out.println(
-            Tool.run("grep", "RssAnon", "/proc/" + sidecar.pid() + "/status").output());
+        sampleMemory(sidecar);
       } finally {
         sidecar.destroyForcibly().waitFor();
       }
     }
     assertThat(history.traces()).isNotEmpty();
     int liveMib = largest(AFTER_FULL_GC, Files.readString(collections));
-    System.out.println("largest live set: " + liveMib + " MiB");
+    System.out.println("largest live set: " + liveMib + " MiB; peak RssAnon: " + peakKib + " KiB");
+    assertThat(1024 * peakKib).isLessThanOrEqualTo(BUDGET_BYTES);
     assertThat(2 * liveMib)
         .isLessThanOrEqualTo(
             largest(Pattern.compile("Heap Max Capacity: (\\d+)M"), Files.readString(collections)));
+  }
+
+  private void sampleMemory(Process sidecar) throws IOException {
+    if (sidecar.isAlive()) {
+      peakKib = Math.max(peakKib, ProcessUsage.of(sidecar.pid()).anonymousKib());
+    }
   }
 
   private static int largest(Pattern number, String text) {

@@ -61,6 +61,7 @@ public final class Sidecar implements AutoCloseable {
   private final SidecarMetrics metrics;
   private final String version = Version.number();
   private final String revision = Version.revision();
+  private final SoftHeapLimit heap = SoftHeapLimit.ofThisProcess();
   private final ServiceLoop loop = new ServiceLoop();
   private final Thread end = Thread.ofPlatform().daemon().name("end").unstarted(Sidecar::endLate);
   private final SidecarComponents components;
@@ -275,6 +276,7 @@ public final class Sidecar implements AutoCloseable {
     }
     logCredentials(cluster.credentialProblems());
     probeLog.update(components.options().probe().directory(), probe, reading.answer());
+    heap.enforce();
   }
 
   /** Returns the etcd name of the member at an endpoint, or an empty string while it is unknown. */
