@@ -43,9 +43,6 @@ public final class Sidecar implements AutoCloseable {
 
   private static final long SECOND_NANOS = 1_000_000_000L;
 
-  /** The interval between evaluations while nothing is unusual. */
-  private static final long QUIET_NANOS = 2 * SECOND_NANOS;
-
   /** A source of settings, which is read at startup and on every reload. */
   public interface Configuration {
     Settings read();
@@ -114,8 +111,7 @@ public final class Sidecar implements AutoCloseable {
     logListener();
     StartCache.warning().ifPresent(warning -> log.write("cache", warning));
     warnAboutReadableSecrets();
-    loop.run(
-        this::look, () -> components.cluster().watch().ease() ? QUIET_NANOS : SECOND_NANOS, log);
+    loop.run(this::look, () -> components.cluster().watch().evaluationNanos(), log);
   }
 
   /**

@@ -114,6 +114,14 @@ public record RaftReading(
         vote);
   }
 
+  /**
+   * Returns the last committed index that all members have confirmed. Only the leader knows of a
+   * member that is behind, so on other members this is the commit index.
+   */
+  public long replicated() {
+    return match.values().stream().reduce(commit, Math::min);
+  }
+
   /** Returns whether the member is the leader. */
   public boolean leads() {
     return state.equals("StateLeader");

@@ -82,16 +82,20 @@ record MemberIntervals(
 
   /**
    * Returns the polling intervals for a member on another machine. That member has its own sidecar.
-   * So while no problem is found, only its Raft state is polled often. The Raft state is enough to
-   * detect a member that is down, paused, partitioned or slow to write.
+   * So while nothing is unusual, only its Raft state is polled often. The Raft states are enough to
+   * notice a member that is down, paused, slow to write or behind a bad link.
    *
    * <p>The Raft state is cheap for etcd to serve. A test read or write costs 4 times as much, and a
    * metrics request 12 times as much.
+   *
+   * @param testNanos the longest interval between test reads while anything is unusual. Only test
+   *     requests show what the member's clients lose, and the rules need one about every second
    */
-  MemberIntervals peer() {
+  MemberIntervals peer(long testNanos) {
     return new MemberIntervals(
         rareStatus(),
-        read.idling(IDLE_PEER_READ),
+        new SourceInterval(Math.min(read.nanos(), testNanos), read.quietNanos())
+            .idling(IDLE_PEER_READ),
         write.idling(IDLE_REDUNDANT),
         metrics.idling(IDLE_REDUNDANT),
         health.idling(IDLE_REDUNDANT),

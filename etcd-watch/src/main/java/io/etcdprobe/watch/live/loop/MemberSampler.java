@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -123,7 +124,7 @@ final class MemberSampler implements AutoCloseable {
     threads.start(
         "raft",
         SourceInterval.always(nanos / 2),
-        () -> pollRaft(Math.min(nanos / 2, LEADERLESS_NANOS), intervals.read().idles()));
+        () -> pollRaft(Math.min(nanos / 2, LEADERLESS_NANOS)));
     // Most faults show up first in the linearizable read, which is a small request.
     threads.start("linearizable", intervals.read(), () -> pollLinearizable(key));
     threads.start("metrics", intervals.metrics(), this::pollMetrics);
@@ -141,14 +142,10 @@ final class MemberSampler implements AutoCloseable {
   /**
    * Polls the Raft state from {@code /debug/vars}. If the member does not serve that path, the
    * status is used instead and the path is retried only occasionally.
-   *
-   * @param rarelyTested whether linearizable reads are rarely sent to this member while nothing is
-   *     unusual. If so, this method also checks that the member applies its committed entries in
-   *     time.
    */
-  private void pollRaft(long leaderlessNanos, boolean rarelyTested) throws InterruptedException {
+  private void pollRaft(long leaderlessNanos) throws InterruptedException {
     RaftReading response = pollRaftOnce();
-    if (rarelyTested && response != null && quiet.at(clock.nanoTime())) {
+    if (response != null && quiet.at(clock.nanoTime())) {
       checkProgress(response);
     }
     while (response != null && !response.hasLeader() && !threads.closed()) {
@@ -158,18 +155,29 @@ final class MemberSampler implements AutoCloseable {
   }
 
   /**
-   * Speeds up polling if committed entries are still not applied after half a heartbeat interval.
-   * Raft applies entries only after the WAL is synced. So this check can detect a slow disk even
-   * when no test writes are sent.
+   * Ends the quiet period if committed entries are late, because few test requests are sent during
+   * it. Raft applies entries only after the WAL is synced, so late ones show a slow disk. The
+   * leader also knows which entries each follower has confirmed. That shows a follower's slow link,
+   * which need not delay our own requests for its state. A healthy round trip is shorter than a
+   * heartbeat interval (etcd's tuning guide).
    */
-  private void checkProgress(RaftReading before) throws InterruptedException {
-    if (before.applied() < before.commit()) {
-      clock.sleep(member.heartbeatNanos() / 2);
-      RaftReading after = pollRaftOnce();
-      if (after != null && after.applied() < before.commit()) {
-        quiet.disturb();
-      }
+  private void checkProgress(RaftReading raft) throws InterruptedException {
+    long heartbeat = member.heartbeatNanos();
+    if (staysBehind(raft, RaftReading::applied, heartbeat / 2)
+        || staysBehind(raft, RaftReading::replicated, heartbeat)) {
+      quiet.disturb();
     }
+  }
+
+  /** Returns whether an index needs more than the given time to reach a reading's commit index. */
+  private boolean staysBehind(RaftReading before, ToLongFunction<RaftReading> index, long nanos)
+      throws InterruptedException {
+    if (index.applyAsLong(before) >= before.commit()) {
+      return false;
+    }
+    clock.sleep(nanos);
+    RaftReading after = pollRaftOnce();
+    return after != null && index.applyAsLong(after) < before.commit();
   }
 
   private @Nullable RaftReading pollRaftOnce() throws InterruptedException {
@@ -321,7 +329,7 @@ final class MemberSampler implements AutoCloseable {
   /**
    * Sends a request and stores the result. An unusual result speeds up polling by ending the {@link
    * QuietPeriod}. A result is unusual if it is a failure after a success, or if it is slower than
-   * recent responses.
+   * recent responses. The first failure also has the cluster evaluated at once.
    *
    * <p>There are two exceptions. A request that has always failed is treated as normal, such as a
    * write to a learner or a request without permission. A slow metrics response is also treated as
@@ -332,11 +340,14 @@ final class MemberSampler implements AutoCloseable {
     history.sent(clock.nanoTime());
     ReadResult<T> outcome = guarded(clock, request);
     long minLatency = history.minLatency();
+    boolean answered = history.answers();
     history.add(outcome); // Store the result before waking threads that read it.
     if (minLatency == Long.MAX_VALUE) {
       return outcome;
     }
-    if (!outcome.ok()) {
+    if (!outcome.ok() && answered) {
+      quiet.hurry();
+    } else if (!outcome.ok()) {
       quiet.disturb();
     } else if (history != member.metrics
         && outcome.nanos() - minLatency >= Math.min(LATE_NANOS, member.heartbeatNanos() / 4)) {

@@ -48,8 +48,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Polls the members for a {@code ClusterProbe}. Samplers collect results in the background, and
- * {@link #judge} evaluates them and returns a report. Call that method from a single thread, at
- * most twice per second unless the watch is {@linkplain #expediting expediting}.
+ * {@link #judge} evaluates them and returns a report. Call that method from a single thread,
+ * {@linkplain #evaluationNanos about once per second} unless the watch is {@linkplain #expediting
+ * expediting}.
  */
 public final class Watch implements AutoCloseable {
 
@@ -69,6 +70,9 @@ public final class Watch implements AutoCloseable {
   private static final long ROUND_NANOS = 400_000_000L;
 
   private static final long ROUND_CHECK_NANOS = 2_000_000L;
+
+  /** How much the time from a wake-up to the evaluation's reading of the clock can vary. */
+  private static final long WAKE_UP_NANOS = 20_000_000L;
 
   private static final Input<Boolean> READY = Input.of("ready", Boolean.class);
 
@@ -316,12 +320,22 @@ public final class Watch implements AutoCloseable {
   }
 
   /**
-   * Returns whether nothing unusual has happened recently (see {@link #quiet}). If this returns
-   * true, the caller may evaluate the cluster less often. As soon as something unusual happens, the
-   * tasks registered with {@link #whenUnusual} run, so that they can wake the caller.
+   * Returns after how many nanoseconds the last evaluation should be repeated. That is a second, or
+   * less if a test request will have waited for a second by then. While nothing is unusual, it is
+   * two seconds, and the tasks registered with {@link #whenUnusual} run if that changes. Call this
+   * from the thread that calls {@link #judge}.
    */
-  public boolean ease() {
-    return quiet.ease();
+  public long evaluationNanos() {
+    if (quiet.ease()) {
+      return 2 * Lookback.SECOND;
+    }
+    return Stream.ofNullable(lastReadings)
+        .flatMap(readings -> readings.window().members().stream())
+        .map(MemberWindow::canary)
+        .flatMap(canary -> Stream.of(canary.putWaitingNanos(), canary.linearizableWaitingNanos()))
+        .filter(waiting -> waiting < Lookback.SECOND)
+        .map(waiting -> Lookback.SECOND - waiting + WAKE_UP_NANOS)
+        .reduce(Lookback.SECOND, Math::min);
   }
 
   /**

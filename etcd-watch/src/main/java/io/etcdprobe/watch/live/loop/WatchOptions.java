@@ -67,7 +67,9 @@ public record WatchOptions(
     if (!eases) {
       return all;
     }
-    return endpoint.equals(endpoints.getFirst()) ? all.local(canary.written()) : all.peer();
+    return endpoint.equals(endpoints.getFirst())
+        ? all.local(canary.written())
+        : all.peer(interval.toNanos() / 2);
   }
 
   /** Returns a member's general polling interval. Most kinds of requests use this interval. */

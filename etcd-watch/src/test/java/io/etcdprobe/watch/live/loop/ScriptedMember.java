@@ -55,6 +55,9 @@ public final class ScriptedMember implements PollingOnlySource {
   /** Whether the member is partitioned from its peers. */
   public volatile boolean cutOff;
 
+  /** The round trip between this follower and the leader. Requests that need no quorum avoid it. */
+  volatile long linkNanos;
+
   /** The member list that this member returns. */
   public volatile List<MemberInfo> memberList = LISTED;
 
@@ -225,7 +228,9 @@ public final class ScriptedMember implements PollingOnlySource {
   }
 
   private static long matchOf(ScriptedMember member) {
-    return member.down ? member.lastIndex : member.index();
+    return member.down
+        ? member.lastIndex
+        : member.index() - Math.ceilDiv(5 * member.linkNanos, SECOND);
   }
 
   /**
@@ -382,7 +387,7 @@ public final class ScriptedMember implements PollingOnlySource {
     if (forbidsWrites) {
       return answered(1L).failed(new ReadError(ReadError.Kind.FORBIDDEN, "permission denied"));
     }
-    return stuck ? timesOut() : answered(1L);
+    return stuck ? timesOut() : answered(1L, takes + linkNanos);
   }
 
   @Override
@@ -395,7 +400,8 @@ public final class ScriptedMember implements PollingOnlySource {
     if (stuck || (recorded != null && hangsForSeconds() >= 0)) {
       return timesOut();
     }
-    return answered(revision, cutOff ? TIMEOUT : Math.max(takes, stalledUntil - clock.nanoTime()));
+    return answered(
+        revision, cutOff ? TIMEOUT : Math.max(takes + linkNanos, stalledUntil - clock.nanoTime()));
   }
 
   @Override

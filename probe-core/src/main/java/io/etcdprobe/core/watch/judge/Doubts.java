@@ -6,6 +6,7 @@ import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.UnwatchedMember;
 import io.etcdprobe.core.member.MetricsReading;
+import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.Facts;
@@ -63,7 +64,7 @@ final class Doubts {
       }
       if (starved && waitedLong(member, window)) {
         doubts.add(new Doubt(Doubt.Kind.PROBE_STARVED, member.name()));
-      } else if (!MemberReports.reachable(member, window.nowNanos())) {
+      } else if (!MemberReports.reachable(member, window.nowNanos()) || refuses(member)) {
         boolean failed = !member.raft().isEmpty() && !member.raft().getLast().ok();
         doubts.add(new Doubt(failed ? Doubt.Kind.NO_RESPONSE : Doubt.Kind.WAITING, member.name()));
       } else if (!tested || testsFail(member)) {
@@ -110,6 +111,12 @@ final class Doubts {
                 found -> found.member().equals(member.name()) && ROUTINE.contains(found.cause()))
         && !harmed(member, facts)
         && !testsSlow(member, facts.window());
+  }
+
+  /** Returns whether the member's port has closed, which outdates its other recent responses. */
+  private static boolean refuses(MemberWindow member) {
+    ReadError error = member.raft().isEmpty() ? null : member.raft().getLast().error();
+    return error != null && error.kind() == ReadError.Kind.REFUSED;
   }
 
   private static boolean harmed(MemberWindow member, Facts facts) {
