@@ -286,6 +286,10 @@ public final class HistoryStore implements AutoCloseable {
       boolean opened = writer == null;
       HistoryWriter open = writer == null ? new HistoryWriter(target) : writer;
       writer = open;
+      if (loaded && failure != null) {
+        // On a full disk, the writes below may need the space of the expired files.
+        open.prune(clock.instant(), recorder.incidentIds());
+      }
       open.serve(response);
       mark(open);
       boolean wrote = saveRecords(open);

@@ -116,10 +116,7 @@ class HistoryIT {
     Path filler = volume.resolve("filler");
     ProbeProcess sidecar = start(history);
     sidecar.until("the directory is created", () -> Files.exists(history.resolve("lock")));
-    LoopDisk.run("dd", "if=/dev/zero", "of=" + filler, "bs=1k", "conv=fsync");
-    // ext4 releases some reserved blocks after a flush.
-    LoopDisk.run(
-        "dd", "if=/dev/zero", "of=" + filler, "bs=1k", "conv=fsync,notrunc", "oflag=append,dsync");
+    fillWith(filler);
 
     sidecar.until("the log line", () -> sidecar.stderr().contains("history: cannot write"));
     stall(sidecar);
@@ -133,6 +130,26 @@ class HistoryIT {
         () -> get(sidecar, "/metrics").contains("\netcd_probe_self_history_failing 0"));
     assertThat(sidecar.stderr()).containsOnlyOnce("No space left on device");
     assertThat(new HistoryFiles(history).read(Instant.now()).history().incidents()).isNotEmpty();
+  }
+
+  @Test
+  void deletesExpiredFilesFromAFullDisk() throws Exception {
+    Path history = Files.createDirectory(volume.resolve("history"));
+    Path expired = history.resolve("incident-20200101T000000Z.trace.gz");
+    fillWith(expired);
+
+    ProbeProcess sidecar = start(history);
+
+    sidecar.until("the log line", () -> sidecar.stderr().contains("history: cannot write"));
+    sidecar.until("the history is saved", () -> sidecar.stderr().contains("history: saving to"));
+    assertThat(expired).doesNotExist();
+  }
+
+  private static void fillWith(Path file) throws Exception {
+    LoopDisk.run("dd", "if=/dev/zero", "of=" + file, "bs=1k", "conv=fsync");
+    // ext4 releases some reserved blocks after a flush.
+    LoopDisk.run(
+        "dd", "if=/dev/zero", "of=" + file, "bs=1k", "conv=fsync,notrunc", "oflag=append,dsync");
   }
 
   private ProbeProcess start(Path history) throws IOException {
