@@ -176,7 +176,8 @@ class SupervisorIT extends ThreeNodes {
 
     m1.eventually("journalctl -u etcd-probe -o cat -p warning | grep '^[A-Z]* m2: member down'");
     assertThat(m1.run("journalctl -u etcd-probe -o cat -p warning")).doesNotContain("{", "healthy");
-    m1.eventually("etcd-probe explain --format json | jq -e 'any(.incidents[]; .recorded)'");
+    m1.eventually(
+        "etcd-probe explain --format json | jq 'any(.incidents[]; .recorded)' | grep true");
   }
 
   /** Adds a setting as systemctl edit does. */
