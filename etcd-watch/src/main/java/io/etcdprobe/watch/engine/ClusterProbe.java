@@ -419,14 +419,11 @@ public final class ClusterProbe implements AutoCloseable {
     }
   }
 
-  /**
-   * Changes the latest report's findings, to add those of another source. The status never becomes
-   * milder.
-   */
-  public void amend(UnaryOperator<List<Finding>> change) {
-    List<Finding> changed = change.apply(judged.findings());
-    if (!changed.equals(judged.findings())) {
-      judged = judged.withFindings(changed);
+  /** Changes the latest report, to add what another source has found. */
+  public void amend(UnaryOperator<WatchReport> change) {
+    WatchReport changed = change.apply(judged);
+    if (!changed.equals(judged)) {
+      judged = changed;
       publish(judged);
     }
   }

@@ -30,12 +30,18 @@ public record CheckResult(Status status, String brief, String text, List<Perform
   public static CheckResult of(CheckReport report) {
     WatchReport watch = report.watch();
     return watch != null
-        ? of(watch)
+        ? of(watch).withRemark(report.remark())
         : new CheckResult(
             report.status(),
             report.headline(),
             report.headline() + ". " + MonitorLine.advice(report.next()),
             List.of());
+  }
+
+  private CheckResult withRemark(String remark) {
+    return remark.isEmpty()
+        ? this
+        : new CheckResult(status, brief, text + " (" + remark + ")", figures);
   }
 
   /** Converts a report on a cluster. */

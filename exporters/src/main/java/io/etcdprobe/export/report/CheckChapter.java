@@ -22,7 +22,7 @@ public record CheckChapter(CheckReport result) implements Chapter {
         result.status().name(),
         "",
         result.headline(),
-        result.subject(),
+        result.scope(),
         result.time());
   }
 

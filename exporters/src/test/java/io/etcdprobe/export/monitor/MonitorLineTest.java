@@ -2,6 +2,8 @@ package io.etcdprobe.export.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.check.CheckReport;
+import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
@@ -51,6 +53,14 @@ class MonitorLineTest {
         CheckResult.of(WatchReports.blind()),
         CheckResult.of(WatchReports.hostile()),
         CheckResult.unknown("a|b\nc"));
+  }
+
+  @Test
+  void includesTheRemarkOnTheSidecar() {
+    CheckReport report =
+        CheckReport.of(Tool.version("1"), WatchReports.healthy(), "").withRemark("It hangs");
+
+    assertThat(plugin(CheckResult.of(report))).matches("OK: .*It hangs.* \\| .*\\s*");
   }
 
   @ParameterizedTest

@@ -6,6 +6,7 @@ import io.etcdprobe.cli.settings.HistoryOption;
 import io.etcdprobe.cli.settings.SidecarAddress;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Doubt;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Severity;
@@ -155,10 +156,33 @@ public record SidecarFindings(@Nullable WatchReport watch, String obstacle) {
   }
 
   /**
-   * Adds the warnings that a check's own findings lack or rate more mildly. Their steps are our
-   * own.
+   * Adds the warnings that a check's own report lacks or rates more mildly. If the result would be
+   * OK, it adds the sidecar's doubts about the cluster too. All steps are our own.
    */
-  public List<Finding> addTo(List<Finding> own) {
+  public WatchReport addTo(WatchReport own) {
+    WatchReport merged = own.withFindings(merge(own.findings()));
+    return merged.status() == Status.OK ? merged.withDoubts(doubts()) : merged;
+  }
+
+  /** Returns the doubts that come from the cluster, and not from the sidecar's own state. */
+  private List<Doubt> doubts() {
+    List<Doubt> doubts = new ArrayList<>();
+    for (Doubt doubt : watch == null ? List.<Doubt>of() : watch.doubts()) {
+      Finding suspected = doubt.suspected();
+      if (suspected != null && Cause.watched().contains(suspected.cause())) {
+        doubts.add(new Doubt(Doubt.Kind.UNCONFIRMED, doubt.member(), withUsualSteps(suspected)));
+      } else if (doubt.kind() == Doubt.Kind.TESTS_SLOW || doubt.kind() == Doubt.Kind.GROWING) {
+        doubts.add(new Doubt(doubt.kind(), doubt.member()));
+      }
+    }
+    return doubts;
+  }
+
+  private static Finding withUsualSteps(Finding finding) {
+    return finding.withAdvice(finding.cause().advice(finding.member()));
+  }
+
+  private List<Finding> merge(List<Finding> own) {
     List<Finding> all = new ArrayList<>(own);
     for (Finding theirs : watch == null ? List.<Finding>of() : watch.findings()) {
       if (theirs.severity() == Severity.INFO
@@ -172,9 +196,7 @@ public record SidecarFindings(@Nullable WatchReport watch, String obstacle) {
                   ours -> ours.member().equals(theirs.member()) && ours.cause() == theirs.cause())
               .findFirst();
       milder.ifPresent(all::remove);
-      all.add(
-          theirs.withAdvice(
-              milder.map(Finding::advice).orElse(theirs.cause().advice(theirs.member()))));
+      all.add(milder.map(ours -> theirs.withAdvice(ours.advice())).orElse(withUsualSteps(theirs)));
     }
     all.sort(Comparator.comparing(Finding::severity).reversed());
     return all;
@@ -197,6 +219,9 @@ public record SidecarFindings(@Nullable WatchReport watch, String obstacle) {
    * @param askedFirst whether it could have spared the check from measuring
    */
   public String note(boolean askedFirst) {
+    if (watch != null && watch.status() == Status.UNKNOWN && doubts().isEmpty()) {
+      return "This node's sidecar cannot measure the cluster now, so it was not used";
+    }
     if (obstacle.isEmpty() || (watch != null && !askedFirst)) {
       return "";
     }

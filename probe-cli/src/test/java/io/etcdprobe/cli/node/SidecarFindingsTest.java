@@ -2,8 +2,10 @@ package io.etcdprobe.cli.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Doubt;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
@@ -20,7 +22,14 @@ class SidecarFindingsTest {
   }
 
   private static SidecarFindings sent(Instant received, Finding... findings) {
-    WatchReport watch = WatchReport.unknown(NOW).withFindings(List.of(findings));
+    return sent(received, report(findings));
+  }
+
+  private static WatchReport report(Finding... findings) {
+    return WatchReport.unknown(NOW).judgedAgain(List.of(findings), List.of());
+  }
+
+  private static SidecarFindings sent(Instant received, WatchReport watch) {
     return SidecarFindings.parse(
         new NodeReport("another build", "", "m1", watch, false, List.of(), true, false).json(),
         received);
@@ -28,7 +37,7 @@ class SidecarFindingsTest {
 
   @Test
   void addsATrendWithLocalSteps() {
-    assertThat(sent(NOW, finding(Cause.DISK_FULL, Severity.WARNING)).addTo(List.of()))
+    assertThat(sent(NOW, finding(Cause.DISK_FULL, Severity.WARNING)).addTo(report()).findings())
         .singleElement()
         .returns(Cause.DISK_FULL, Finding::cause)
         .returns(Cause.DISK_FULL.advice("m1"), Finding::advice);
@@ -41,16 +50,40 @@ class SidecarFindingsTest {
         for (Severity theirs : Severity.values()) {
           Finding own = finding(Cause.DISK_SLOW, ours);
           Finding other = finding(cause, theirs);
-          assertThat(Finding.worst(sent(NOW, other).addTo(List.of(own))))
-              .isEqualTo(Finding.worst(List.of(own, other)));
+          assertThat(sent(NOW, other).addTo(report(own)).status())
+              .isEqualTo(report(own, other).status());
         }
       }
     }
   }
 
   @Test
+  void isNotOkWhileTheSidecarSuspectsTheCluster() {
+    Finding full = finding(Cause.DISK_FULL, Severity.WARNING);
+    for (Doubt doubt :
+        List.of(
+            new Doubt(Doubt.Kind.UNCONFIRMED, "m1", full),
+            new Doubt(Doubt.Kind.TESTS_SLOW, "m1"),
+            new Doubt(Doubt.Kind.GROWING, "m1"))) {
+      WatchReport result = sent(NOW, report().withDoubts(List.of(doubt))).addTo(report());
+
+      assertThat(result.status()).isEqualTo(Status.UNKNOWN);
+      assertThat(result.unconfirmed()).noneMatch(found -> found.advice().equals(SENT));
+    }
+  }
+
+  @Test
+  void saysSoIfOnlyTheSidecarCannotMeasure() {
+    SidecarFindings blind =
+        sent(NOW, report().withDoubts(List.of(new Doubt(Doubt.Kind.NO_RESPONSE, "m1"))));
+
+    assertThat(blind.addTo(report()).status()).isEqualTo(Status.OK);
+    assertThat(blind.note(false)).isNotEmpty();
+  }
+
+  @Test
   void doesNotRepeatAFaultUnderAnotherName() {
-    List<Finding> own = List.of(finding(Cause.DISK_STALL, Severity.WARNING));
+    WatchReport own = report(finding(Cause.DISK_STALL, Severity.WARNING));
 
     assertThat(sent(NOW, finding(Cause.DISK_SLOW, Severity.WARNING)).addTo(own)).isEqualTo(own);
   }
@@ -63,7 +96,7 @@ class SidecarFindingsTest {
         List.of(
             sent(NOW.plusSeconds(31), full),
             sent(NOW, full).about(WatchReport.unknown(NOW), false))) {
-      assertThat(ignored.addTo(List.of())).isEmpty();
+      assertThat(ignored.addTo(report()).findings()).isEmpty();
       assertThat(ignored.note(false)).isNotEmpty();
     }
   }

@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param status ok, warning, critical, or unknown if the measurements allow no verdict
  * @param headline the affected member and the reason, in a few words
  * @param subject a sentence that describes what was checked
+ * @param remark a sentence on why this node's sidecar did not give the result; null if it did, or
+ *     if there is none
  * @param items the checklist
  * @param impact the effect on clients, now or if the problem continues; null if there is none
  * @param next the recommended steps; empty if there is nothing to do
@@ -38,6 +40,7 @@ public record CheckReport(
     Status status,
     String headline,
     String subject,
+    @MaybeUnknown String remark,
     List<Item> items,
     @MaybeUnknown String impact,
     List<Step> next,
@@ -51,23 +54,15 @@ public record CheckReport(
         tool, watch.time(), watch.status(), "", subject, List.of(), "", List.of(), watch, null);
   }
 
-  /**
-   * Returns a copy with another sentence on what was checked. It may be empty, and has no final
-   * period.
-   */
+  /** Returns a copy with another remark, which may be empty. */
   public CheckReport withRemark(String sentence) {
     return new CheckReport(
-        tool,
-        time,
-        status,
-        headline,
-        sentence.isEmpty() ? subject : subject + ". " + sentence,
-        items,
-        impact,
-        next,
-        watch,
-        disk,
-        earlier);
+        tool, time, status, headline, subject, sentence, items, impact, next, watch, disk, earlier);
+  }
+
+  /** Returns the subject and the remark, without a final period. */
+  public String scope() {
+    return remark.isEmpty() ? subject : subject + ". " + remark;
   }
 
   /** Returns a copy with other steps. */
@@ -78,7 +73,7 @@ public record CheckReport(
   /** Returns a copy with another headline, impact and steps. */
   public CheckReport withLead(String title, String effect, List<Step> steps) {
     return new CheckReport(
-        tool, time, status, title, subject, items, effect, steps, watch, disk, earlier);
+        tool, time, status, title, subject, remark, items, effect, steps, watch, disk, earlier);
   }
 
   /** Returns a copy with more rows. Rows never change the status. */
@@ -104,7 +99,18 @@ public record CheckReport(
 
   private CheckReport with(Status least, List<Item> rows, @Nullable PastReport past) {
     return new CheckReport(
-        tool, time, status.worse(least), headline, subject, rows, impact, next, watch, disk, past);
+        tool,
+        time,
+        status.worse(least),
+        headline,
+        subject,
+        remark,
+        rows,
+        impact,
+        next,
+        watch,
+        disk,
+        past);
   }
 
   /** Copies the lists. */
@@ -125,7 +131,7 @@ public record CheckReport(
       List<Step> next,
       @Nullable WatchReport watch,
       @Nullable DiskReport disk) {
-    this(tool, time, status, headline, subject, items, impact, next, watch, disk, null);
+    this(tool, time, status, headline, subject, "", items, impact, next, watch, disk, null);
   }
 
   /**

@@ -87,7 +87,7 @@ public final class CheckText {
     page.verdict(report.status(), report.headline() + ".");
     page.blank();
     if (layout.subject()) {
-      page.text(report.subject() + ".");
+      page.text(report.scope() + ".");
       page.blank();
     }
     int statusColumns =
