@@ -103,7 +103,7 @@ public record SidecarFindings(@Nullable WatchReport watch, String obstacle) {
     } catch (SourceException | AccessException failed) {
       return obstacle.isEmpty()
           ? new SidecarFindings(
-              null, "gave no trusted report (see --sidecar " + USUAL_ADDRESS.getAuthority() + ")")
+              null, "gave no usable report (see --sidecar " + USUAL_ADDRESS.getAuthority() + ")")
           : this;
     }
   }

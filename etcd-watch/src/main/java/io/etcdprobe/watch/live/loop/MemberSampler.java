@@ -47,6 +47,9 @@ final class MemberSampler implements AutoCloseable {
    */
   private static final long LATE_NANOS = 20_000_000;
 
+  /** The time between two linearizable reads for 30s after one has hung. */
+  private static final long FOLLOW_NANOS = SECOND / 4;
+
   /** The delay before a member without a leader is polled again. */
   private static final long LEADERLESS_NANOS = 750_000_000;
 
@@ -78,6 +81,9 @@ final class MemberSampler implements AutoCloseable {
    * it.
    */
   private boolean readWasLate;
+
+  /** When a linearizable read last hung. Only the thread that sends these reads uses it. */
+  private long stalledAt;
 
   /**
    * The last time that a request was slow or failed. Only requests that need the quorum count. The
@@ -114,6 +120,7 @@ final class MemberSampler implements AutoCloseable {
     this.threads = new PollingThreads(clock, endpoint.getAuthority(), quiet, ownDelay);
     this.metricsRequest = new MetricsRequest(clock, source, member);
     this.quorumSlowAt = clock.nanoTime() - SLOW_REMEMBERED_NANOS;
+    this.stalledAt = quorumSlowAt;
   }
 
   /** Starts one polling thread for each kind of request to the member. */
@@ -126,7 +133,8 @@ final class MemberSampler implements AutoCloseable {
         SourceInterval.always(nanos / 2),
         () -> pollRaft(Math.min(nanos / 2, LEADERLESS_NANOS)));
     // Most faults show up first in the linearizable read, which is a small request.
-    threads.start("linearizable", intervals.read(), () -> pollLinearizable(key));
+    threads.start(
+        "linearizable", intervals.read(), () -> pollLinearizable(key, intervals.read().idles()));
     threads.start("metrics", intervals.metrics(), this::pollMetrics);
     threads.start("status", usual, this::pollStatus);
     threads.start("serializable", usual, () -> pollSerializable(key));
@@ -241,7 +249,22 @@ final class MemberSampler implements AutoCloseable {
     poll(member.health, source::health);
   }
 
-  private void pollLinearizable(String key) throws InterruptedException {
+  /**
+   * Sends a linearizable read.
+   *
+   * @param follows whether to keep sending them in quick succession after a stall. A read sees only
+   *     the rest of a stall, so at the usual rate, the next stalls would look up to a second
+   *     shorter
+   */
+  private void pollLinearizable(String key, boolean follows) throws InterruptedException {
+    readOnce(key);
+    while (follows && clock.nanoTime() - stalledAt < SLOW_REMEMBERED_NANOS && !threads.closed()) {
+      clock.sleep(FOLLOW_NANOS);
+      readOnce(key);
+    }
+  }
+
+  private void readOnce(String key) throws InterruptedException {
     ReadResult<Long> read = pollQuorum(member.linearizable, () -> source.linearizableRead(key));
     boolean late =
         read.ok()
@@ -250,6 +273,9 @@ final class MemberSampler implements AutoCloseable {
       quiet.disturb();
     }
     readWasLate = late;
+    if (read.ok() && ownDelay.late(read, hangLimit(member.linearizable))) {
+      stalledAt = read.endNanos();
+    }
   }
 
   private static long hangLimit(History<Long> requests) {

@@ -100,6 +100,22 @@ class StallByScriptTest {
     }
   }
 
+  /** The pauses recur in step with the polling, so a read per second would see the same part. */
+  @ParameterizedTest
+  @ValueSource(longs = {0, 400, 800, 1200, 1600, 2000, 2400})
+  void keepsReportingShortPausesOfAnotherMemberThatRecur(long offsetMillis) {
+    try (Watch watch = sidecar("1", 10 * SECOND + offsetMillis * MILLI)) {
+      for (int pause = 1; pause <= 6; pause++) {
+        members.get(url("3")).silentUntil = clock.nanoTime() + 1300 * MILLI;
+        NavigableMap<Long, WatchReport> reports = follow(watch, 10 * SECOND);
+
+        if (pause > 2) {
+          assertThat(reports.values()).extracting(WatchReport::status).doesNotContain(Status.OK);
+        }
+      }
+    }
+  }
+
   /** Returns the watch of a sidecar that has seen a healthy cluster for the given time. */
   private Watch sidecar(String local, long nanos) {
     for (String id : List.of(local, local.equals("1") ? "2" : "1", "3")) {
