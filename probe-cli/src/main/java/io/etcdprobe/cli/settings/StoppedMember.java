@@ -2,6 +2,7 @@ package io.etcdprobe.cli.settings;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import io.etcdprobe.cli.common.UsageException;
+import io.etcdprobe.core.common.quorum.Majority;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.fsync.ProbeException;
@@ -99,7 +100,7 @@ public final class StoppedMember {
     } catch (ProbeException noCredentials) {
       return List.of();
     }
-    return down.size() * 2 >= voters.size() ? down.stream().sorted().toList() : List.of();
+    return Majority.lost(down.size(), voters.size()) ? down.stream().sorted().toList() : List.of();
   }
 
   /** Returns the stopped member's ID, or null if its WAL cannot be read. */

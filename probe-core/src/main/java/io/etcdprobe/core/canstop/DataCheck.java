@@ -1,5 +1,6 @@
 package io.etcdprobe.core.canstop;
 
+import io.etcdprobe.core.common.quorum.Majority;
 import io.etcdprobe.core.common.text.Step;
 import java.util.List;
 
@@ -57,7 +58,7 @@ final class DataCheck {
     return others.stream()
         .map(
             one -> others.stream().filter(other -> !one.differsFrom().contains(other.id())).count())
-        .anyMatch(agreeing -> 2 * agreeing > cluster.voters().size());
+        .anyMatch(agreeing -> Majority.reached(agreeing, cluster.voters().size()));
   }
 
   private static List<MemberAvailability> differing(

@@ -2,6 +2,8 @@ package io.etcdprobe.core.canstop;
 
 import static io.etcdprobe.core.canstop.MemberAvailability.names;
 
+import io.etcdprobe.core.common.quorum.Majority;
+import io.etcdprobe.core.common.quorum.QuorumState;
 import io.etcdprobe.core.common.text.Step;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -52,12 +54,13 @@ final class QuorumCheck {
     this.notBefore = notBefore;
     voters = cluster.voters();
     others = voters.stream().filter(voter -> !voter.equals(member)).toList();
-    needed = quorum(voters);
-    neededThen = purpose.removes() ? quorum(others) : needed;
+    needed = Majority.of(voters.size());
+    neededThen = Majority.of(sizeThen());
   }
 
-  private static int quorum(List<MemberAvailability> voters) {
-    return voters.size() / 2 + 1;
+  /** Returns the number of voters after the member is stopped or removed. */
+  private int sizeThen() {
+    return (purpose.removes() ? others : voters).size();
   }
 
   /**
@@ -68,7 +71,7 @@ final class QuorumCheck {
     if (cluster.listError() != null) {
       return List.of(StopReason.unknown(cluster.listError()));
     }
-    List<StopReason> broken = lacking(voters, needed, "the cluster has no proven quorum: ");
+    List<StopReason> broken = lacking(voters, voters.size(), "the cluster has no proven quorum: ");
     if (!broken.isEmpty()) {
       return broken;
     }
@@ -90,7 +93,7 @@ final class QuorumCheck {
                   + (purpose.removes() ? "the data would be lost" : "etcd would be unavailable"),
               Step.of("Add members first, or plan downtime.")));
     }
-    List<StopReason> lacking = lacking(others, neededThen, "");
+    List<StopReason> lacking = lacking(others, sizeThen(), "");
     if (!lacking.isEmpty()) {
       return lacking;
     }
@@ -173,10 +176,14 @@ final class QuorumCheck {
         : List.of(StopReason.unknown("there are no current readings of " + names(stale)));
   }
 
-  /** Returns a reason if too few of the given voters are serving to form a quorum. */
-  private List<StopReason> lacking(List<MemberAvailability> candidates, int quorum, String prefix) {
+  /**
+   * Returns a reason if too few candidates are serving for the quorum of a cluster of this size.
+   */
+  private List<StopReason> lacking(List<MemberAvailability> candidates, int size, String prefix) {
     int serving = serving(candidates);
-    if (serving >= quorum) {
+    int unchecked = where(candidates, QuorumCheck::unchecked).size();
+    QuorumState state = Majority.state(serving, size - serving - unchecked, size);
+    if (state == QuorumState.KEPT) {
       return List.of();
     }
     String why = states(where(candidates, voter -> !voter.votes()));
@@ -186,12 +193,9 @@ final class QuorumCheck {
             : "would remain";
     String text =
         prefix
-            + count(serving, candidates, verb, quorum)
+            + count(serving, candidates, verb, Majority.of(size))
             + (why.isEmpty() ? "" : ", because " + why);
-    return List.of(
-        serving + where(candidates, QuorumCheck::unchecked).size() >= quorum
-            ? StopReason.unknown(text)
-            : StopReason.no(text));
+    return List.of(state == QuorumState.UNKNOWN ? StopReason.unknown(text) : StopReason.no(text));
   }
 
   /** Explains why the cluster keeps its quorum if the member is stopped. */

@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.live.loop;
 
+import io.etcdprobe.core.common.quorum.Majority;
 import io.etcdprobe.core.member.ApiServerKeys;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.window.KubernetesReadings;
@@ -63,7 +64,7 @@ final class RevisionTracker {
             .toList();
     // Also require a majority of the members that responded. The quorum from the member list is not
     // reliable alone. If a member was set up on its own, the list briefly has only one entry.
-    int quorum = Math.max(Math.min(membership.quorum(), voters.size()), reads.size() / 2 + 1);
+    int quorum = Math.max(Math.min(membership.quorum(), voters.size()), Majority.of(reads.size()));
     ReadResult<ApiServerKeys> latest = kubernetes == null ? null : kubernetes.latest();
     List<ApiServerKeys.Key> current = kubernetes == null ? List.of() : kubernetes.keys();
     if (reads.size() >= quorum) {

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.common.timing;
 
+import io.etcdprobe.core.common.quorum.Majority;
 import java.util.Arrays;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
@@ -64,7 +65,7 @@ public final class ElectionLaw {
     this.electionTicks = electionTicks;
     this.members = members;
     int followers = members - 1;
-    int quorum = members / 2 + 1;
+    int quorum = Majority.of(members);
     elected = new float[followers < quorum ? 0 : POINTS];
     groups = new byte[elected.length];
     double[] leaseEnd = new double[followers];

@@ -1,6 +1,7 @@
 package io.etcdprobe.core.explain.scoring;
 
 import io.etcdprobe.core.attribution.keys.SlowRequests;
+import io.etcdprobe.core.common.quorum.Majority;
 import io.etcdprobe.core.explain.Incident.Kind;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
@@ -363,7 +364,7 @@ final class CauseScorer {
     List<Event> requests = incident.course(EventType.SLOW_REQUEST, EventType.SLOW_APPLY);
     requests.forEach(event -> slow.merge(event.member(), event.count(), Long::sum));
     long members = slow.values().stream().filter(count -> count >= OVERLOAD_REQUESTS).count();
-    if (members * 2 > incident.coverage().size()) {
+    if (Majority.reached(members, incident.coverage().size())) {
       add(Finding.CLUSTER, Cause.OVERLOAD, WEAK, requests);
     }
     largeResponses(requests);

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.explain.scoring;
 
+import io.etcdprobe.core.common.quorum.Majority;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.LineOrder;
@@ -63,7 +64,7 @@ final class EmptyStarts {
             worked.remove(event.member());
             returns.put(event.member(), new Return(event, before));
             empty.put(event.member(), event);
-            if (empty.size() * 2 > voters) {
+            if (Majority.reached(empty.size(), voters)) {
               recreated = event.fromNanos();
             }
             if (before < recreated) {

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.explain.scoring;
 
+import io.etcdprobe.core.common.quorum.Majority;
 import io.etcdprobe.core.explain.Incident.Kind;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
@@ -187,7 +188,7 @@ final class IncidentEvidence extends ProcessEvidence {
    */
   boolean quorumRan() {
     long ended = coverage().stream().filter(covered -> ended(covered.member())).count();
-    return !quorumLost() && ended * 2 < coverage().size();
+    return !quorumLost() && !Majority.lost(ended, coverage().size());
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.explain.scoring;
 
+import io.etcdprobe.core.common.quorum.Majority;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.scoring.IncidentEvents.Surroundings;
@@ -106,7 +107,7 @@ class ProcessEvidence extends IncidentEvents {
       return false;
     }
     Set<String> members = events.stream().map(Event::member).collect(Collectors.toSet());
-    return members.size() * 2 > voters()
+    return Majority.reached(members.size(), voters())
         && coverage().stream()
             .filter(each -> each.logsAfter(began()))
             .allMatch(each -> members.contains(each.member()));
@@ -138,7 +139,7 @@ class ProcessEvidence extends IncidentEvents {
     Set<String> absent = absentFollowers();
     return !absent.isEmpty()
         && !absent.contains(member)
-        && voters() - absent.size() == voters() / 2 + 1;
+        && voters() - absent.size() == Majority.of(voters());
   }
 
   /** Returns the log events in which other members lost this member. */

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.explain.scoring;
 
+import io.etcdprobe.core.common.quorum.Majority;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.LineOrder;
@@ -85,7 +86,7 @@ record Restores(
    */
   private boolean tookOver(List<Event> restore) {
     Set<String> restored = restore.stream().map(Event::member).collect(Collectors.toSet());
-    return restored.size() * 2 > voters
+    return Majority.reached(restored.size(), voters)
         || events.stream()
             .filter(event -> event.is(EventType.LEADER_FOUND) && soonAfter(restore, event))
             .filter(event -> restored.contains(event.member()))

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.explain.scoring;
 
+import io.etcdprobe.core.common.quorum.Majority;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.Event.Origin;
 import io.etcdprobe.core.explain.event.EventType;
@@ -168,7 +169,7 @@ final class RollingRestarts {
           List<Restart> harmless = series.stream().filter(each -> harmless(each, series)).toList();
           boolean calm =
               harmless.size() == series.size() && series.stream().noneMatch(this::ailing);
-          planned.addAll(calm || harmless.size() * 2 > voters ? harmless : List.of());
+          planned.addAll(calm || Majority.reached(harmless.size(), voters) ? harmless : List.of());
         }
         first = end;
       }

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.fact;
 
+import io.etcdprobe.core.common.quorum.Majority;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.window.ClusterWindow;
@@ -97,7 +98,7 @@ public record Facts(
   public boolean majorityRefuses() {
     return quorum.known()
         && quorum.voters() > 1
-        && quorum.voters() - refusing().size() < quorum.needed();
+        && Majority.lost(refusing().size(), quorum.voters());
   }
 
   /** Returns the facts of one of the watched members. */

@@ -3,6 +3,7 @@ package io.etcdprobe.core.watch.pod;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.quorum.Majority;
 import io.etcdprobe.core.common.text.Plural;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
@@ -138,7 +139,7 @@ public record PodJudge(PodReadings readings, ClusterWindow window, Duration look
     List<String> inPods = readings.pods().stream().map(this::name).toList();
     // --initial-cluster can be outdated, so it counts only if nothing else explains the outage.
     boolean outage =
-        replicas <= members / 2
+        !Majority.reached(replicas, members)
             && running() == replicas
             && findings.stream().anyMatch(each -> each.cause() == Cause.NO_LEADER);
     Predicate<Finding> podless =
@@ -271,7 +272,7 @@ public record PodJudge(PodReadings readings, ClusterWindow window, Duration look
 
   /** A cluster can have members outside of the pods, so a known leader overrules their number. */
   private boolean quorumLost(WatchReport report) {
-    return running() <= voters(report) / 2 && report.cluster().leader().isEmpty();
+    return !Majority.reached(running(), voters(report)) && report.cluster().leader().isEmpty();
   }
 
   private Optional<Finding> killedRecently(PodState pod, String name) {

@@ -3,6 +3,7 @@ package io.etcdprobe.core.watch.pod;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.quorum.Majority;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
@@ -69,7 +70,7 @@ public record PodReadings(
         .collect(Collectors.groupingBy(PodState::node))
         .values()
         .stream()
-        .filter(same -> same.size() > 1 && same.size() > pods.size() / 2)
+        .filter(same -> same.size() > 1 && Majority.reached(same.size(), pods.size()))
         .findFirst()
         .orElse(List.of());
   }

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.protect;
 
+import io.etcdprobe.core.common.quorum.Majority;
 import io.etcdprobe.core.common.timing.StallRanking;
 import io.etcdprobe.core.finding.ProtectionEvent.Reason;
 import java.time.Instant;
@@ -113,7 +114,7 @@ public record Situation(
   }
 
   int quorum() {
-    return voters / 2 + 1;
+    return Majority.of(voters);
   }
 
   List<Member> votersExcept(Member member) {

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.sidecar;
 
+import io.etcdprobe.core.common.quorum.Majority;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.UnwatchedMember;
 import io.etcdprobe.core.finding.WatchReport;
@@ -46,6 +47,6 @@ public record SidecarVerdict(String member, WatchReport watch) {
             .distinct()
             .filter(members::contains)
             .count();
-    return (member.isEmpty() || member.equals(beside)) && 2 * known > members.size();
+    return (member.isEmpty() || member.equals(beside)) && Majority.reached(known, members.size());
   }
 }

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.window;
 
+import io.etcdprobe.core.common.quorum.Majority;
 import io.etcdprobe.core.member.MemberInfo;
 import java.util.List;
 import java.util.Objects;
@@ -88,7 +89,7 @@ public record Membership(
 
   /** Returns the number of voters that form a quorum, or 1 if no voter is known. */
   public int quorum() {
-    return voters / 2 + 1;
+    return Majority.of(voters);
   }
 
   /** Returns the entry with this ID in the member list. */

@@ -1,6 +1,7 @@
 package io.etcdprobe.core.watch.rule.network;
 
 import io.etcdprobe.core.common.latency.ValueText;
+import io.etcdprobe.core.common.quorum.Majority;
 import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.WordList;
@@ -91,7 +92,7 @@ public final class PathRule implements Rule {
         bad.getFirst().fault() != PathState.Fault.LOSES
             && bad.getFirst().fault() != PathState.Fault.NARROW
             && cluster.leads(member)
-            && cluster.voters() - bad.size() < cluster.quorum();
+            && Majority.lost(bad.size(), cluster.voters());
     return List.of(
         new Faulty(
             member.name(),

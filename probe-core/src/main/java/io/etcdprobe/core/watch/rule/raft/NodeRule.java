@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.rule.raft;
 
+import io.etcdprobe.core.common.quorum.Majority;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.finding.Cause;
@@ -145,7 +146,7 @@ public final class NodeRule implements Rule {
   private static Optional<Suspicion> cutOff(Waiting waiting, Facts facts) {
     List<Peer> lost = waiting.peers().stream().filter(peer -> !peer.responds()).toList();
     int voters = waiting.peers().size() + (waiting.self().learner() ? 0 : 1);
-    if (lost.isEmpty() || voters - lost.size() > voters / 2) {
+    if (lost.isEmpty() || !Majority.lost(lost.size(), voters)) {
       return Optional.empty();
     }
     String text =
@@ -165,7 +166,7 @@ public final class NodeRule implements Rule {
     return watched(waiting.self(), facts.window())
         .filter(member -> facts.of(member).unresponsive())
         .map(member ->
-            voters - refused <= voters / 2 && facts.window().leader().isEmpty()
+            Majority.lost(refused, voters) && facts.window().leader().isEmpty()
                 ? Suspicion.of(Finding.CLUSTER, Cause.NO_LEADER, Severity.CRITICAL)
                     .text(member.name() + text)
                     .evidence(Measure.MEMBERS_RESPONDING, voters - lost.size(), SOURCE)

@@ -1,6 +1,7 @@
 package io.etcdprobe.core.watch.rule.setup;
 
 import io.etcdprobe.core.common.latency.ValueText;
+import io.etcdprobe.core.common.quorum.Majority;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.common.timing.ElectionTiming;
@@ -159,7 +160,8 @@ public final class SettingsRule implements Rule {
     ElectionTiming usual =
         timings.keySet().stream()
             .filter(timing ->
-                2 * timings.getOrDefault(timing, List.of()).size() > cluster.members().size())
+                Majority.reached(
+                    timings.getOrDefault(timing, List.of()).size(), cluster.members().size()))
             .findFirst()
             .orElse(null);
     if (usual == null) {
