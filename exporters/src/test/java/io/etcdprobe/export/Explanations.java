@@ -186,7 +186,8 @@ public final class Explanations {
                 List.of(trace),
                 0,
                 List.of())),
-        HistoryCoverage.NONE);
+        HistoryCoverage.NONE,
+        List.of());
   }
 
   /**
@@ -298,6 +299,7 @@ public final class Explanations {
         List.of(),
         null,
         incidents,
-        HistoryCoverage.NONE);
+        HistoryCoverage.NONE,
+        List.of());
   }
 }

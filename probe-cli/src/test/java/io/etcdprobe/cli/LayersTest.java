@@ -36,11 +36,15 @@ import io.etcdprobe.watch.discovery.LocalMachine;
 import io.etcdprobe.watch.engine.ClusterProbe;
 import io.etcdprobe.watch.live.loop.Watch;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -89,6 +93,7 @@ class LayersTest {
         "core.common",
         "core.finding",
         "core.member",
+        "core.timeline",
         "fsync",
         "watch.client",
         "watch.compress",
@@ -375,6 +380,41 @@ class LayersTest {
             resideInAnyPackage("io.etcdprobe..")
                 .and(resideOutsideOfPackages("io.etcdprobe.core.common..")))
         .check(CLASSES);
+  }
+
+  @Test
+  void timelineUsesNoFeature() {
+    noClasses()
+        .that()
+        .resideInAPackage("io.etcdprobe.core.timeline..")
+        .should()
+        .dependOnClassesThat(
+            resideInAnyPackage("io.etcdprobe..")
+                .and(
+                    resideOutsideOfPackages(
+                        "io.etcdprobe.core.timeline..", "io.etcdprobe.core.common..")))
+        .check(CLASSES);
+  }
+
+  /** Class files do not say what a number counts, so this reads the sources. */
+  @Test
+  void onlyOneClassComputesAMajority() throws IOException {
+    Pattern halves =
+        Pattern.compile("(?=.*\\b(voters|members|pods)\\b).*(/ 2[ ;)]|(\\* 2|\\b2 \\* .*) [<>]).*");
+    List<String> found = new ArrayList<>();
+    for (String module :
+        List.of(
+            "probe-core", "etcd-watch", "etcd-logs", "net-preflight", "exporters", "probe-cli")) {
+      try (Stream<Path> files = Files.walk(Path.of("..", module, "src/main/java"))) {
+        for (Path file : files.filter(Files::isRegularFile).toList()) {
+          if (Files.readAllLines(file).stream().anyMatch(halves.asMatchPredicate())) {
+            found.add(file.getFileName().toString());
+          }
+        }
+      }
+    }
+
+    assertThat(found).containsExactly("Majority.java");
   }
 
   @Test

@@ -14,6 +14,7 @@ import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventStore;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.TimeRange;
+import io.etcdprobe.core.explain.evidence.CountedPeriods;
 import io.etcdprobe.core.explain.evidence.MemberCoverage;
 import io.etcdprobe.core.explain.evidence.MemberDirectory;
 import io.etcdprobe.core.explain.evidence.ProcessTotals;
@@ -22,6 +23,7 @@ import io.etcdprobe.core.explain.evidence.SourceFacts.Kind;
 import io.etcdprobe.core.explain.evidence.SourceSummary;
 import io.etcdprobe.core.explain.scoring.ControlPlaneImpact;
 import io.etcdprobe.core.explain.scoring.IncidentJudge;
+import io.etcdprobe.core.explain.scoring.Outages;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.logs.errors.KnownErrors;
 import io.etcdprobe.logs.log.MetricsSources.Scraped;
@@ -632,17 +634,18 @@ public final class HistoryReader {
     Working working = working(summaries);
     boolean excerpt = working != Working.SHOWN && nanos(summaries) < EXCERPT_NANOS;
     List<Event> controlPlane = logs.controlPlane().events(members);
-    List<Incident> incidents =
+    IncidentJudge.Result judged =
         new IncidentJudge(timing, excerpt, causes)
-                .judge(
-                    named,
-                    MemberCoverage.withUnknown(members, named.events()),
-                    directory.others(),
-                    controlPlane)
-                .stream()
-                .map(each -> each.withHarm(logs.watched().harm(each.time())))
-                .map(each -> each.withClients(logs.clients().largest(each.time(), names)))
-                .toList();
+            .judge(
+                named,
+                MemberCoverage.withUnknown(members, named.events()),
+                directory.others(),
+                controlPlane);
+    List<Incident> incidents =
+        judged.incidents().stream()
+            .map(each -> each.withHarm(logs.watched().harm(each.time())))
+            .map(each -> each.withClients(logs.clients().largest(each.time(), names)))
+            .toList();
     if (!withErrors.isEmpty()) {
       // The result shows only the first error, so that error must be an important one. Keep the
       // error only if its log has a failed health check or an unrecognized error.
@@ -656,7 +659,13 @@ public final class HistoryReader {
     }
     List<Event> planned = IncidentJudge.planned(named, members, directory.others(), controlPlane);
     List<Incident> all =
-        history.causes().join(ControlPlaneImpact.add(incidents, controlPlane, members), planned);
+        Outages.addTo(
+            history
+                .causes()
+                .join(ControlPlaneImpact.add(incidents, controlPlane, members), planned),
+            judged.periods(),
+            CountedPeriods.of(totals, judged.periods(), LookbackPeriod.DEFAULT.recent()),
+            judged.voters());
     return new Explanation(
         Tool.version(toolVersion),
         sources,
@@ -674,7 +683,8 @@ public final class HistoryReader {
         totals,
         incidents.isEmpty() && all.isEmpty() ? ShortDelays.of(named.events()) : null,
         all,
-        history.coverage());
+        history.coverage(),
+        judged.periods());
   }
 
   /**

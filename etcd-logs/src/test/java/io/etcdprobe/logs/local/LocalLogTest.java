@@ -7,10 +7,14 @@ import io.etcdprobe.core.check.Episode;
 import io.etcdprobe.core.check.PastJudge;
 import io.etcdprobe.core.check.PastReport;
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.LookbackPeriod;
 import io.etcdprobe.core.explain.MemberLog;
+import io.etcdprobe.core.explain.evidence.ProcessTotals;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.member.EtcdMetric;
+import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.watch.discovery.LogSource;
 import io.etcdprobe.watch.trace.Inputs;
@@ -135,25 +139,42 @@ class LocalLogTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"false, 3, WARNING", "true, 3, OK", "false, 5, OK"})
-  void warnsAboutACleanStopOnlyIfItEndedTheQuorum(boolean peerIsBack, int members, Status expected)
-      throws Exception {
+  @CsvSource({
+    "connection refused, false, 3, WARNING",
+    "i/o timeout, false, 3, UNKNOWN",
+    "i/o timeout, true, 3, OK",
+    "i/o timeout, false, 5, OK"
+  })
+  void isNotOkAfterACleanStopIfThatMayHaveEndedTheQuorum(
+      String error, boolean peerIsBack, int members, Status expected) throws Exception {
     String peer = "\"msg\":\"peer became %s\",\"peer-id\":\"6b0b93d51f99e5b1\"";
     String log =
         line(
                 Duration.ofSeconds(60),
                 "warn",
-                peer.formatted("inactive (message send to peer failed)"))
+                peer.formatted("inactive (message send to peer failed)")
+                    + ",\"error\":\""
+                    + error
+                    + "\"")
             + (peerIsBack ? line(Duration.ofSeconds(55), "info", peer.formatted("active")) : "")
             + line(
                 Duration.ofSeconds(50),
                 "info",
                 "\"msg\":\"received signal; shutting down\",\"signal\":\"terminated\"");
+    MetricsReading restarted =
+        new MetricsReading(
+            Map.of(EtcdMetric.PROCESS_START, NOW.getEpochSecond() - 20.0),
+            Map.of(EtcdMetric.SERVER_ID, Map.of(ID, 1.0)),
+            Map.of(),
+            Map.of(),
+            null);
+    List<ProcessTotals> totals =
+        List.of(ProcessTotals.of("m1", restarted, ElectionTiming.DEFAULT, NOW));
 
     PastJudge judge =
         new PastJudge(History.empty(NOW), read(file(log)), List.of(), LookbackPeriod.DEFAULT);
 
-    assertThat(judge.judge(List.of(), members, List.of(), _ -> true).status()).isEqualTo(expected);
+    assertThat(judge.judge(totals, members, List.of(), _ -> true).status()).isEqualTo(expected);
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.Suspect;
 import io.etcdprobe.core.explain.event.Event;
+import io.etcdprobe.core.finding.Harm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -91,6 +92,7 @@ class OneMembersLogTest {
         Answer.explained(Files.readString(LOGS.resolve(log + ".log"))).incidents();
 
     assertThat(incidents).hasSize(1);
+    assertThat(incidents.getFirst().harm().kind()).isNotEqualTo(Harm.Kind.NO_QUORUM);
     assertThat(incidents.getFirst().suspects())
         .extracting(Suspect::member)
         .isEqualTo(suspects.isEmpty() ? List.of() : List.of(suspects));

@@ -34,7 +34,8 @@ class ExplainChapterTest {
                 model.totals(),
                 null,
                 incidents,
-                HistoryCoverage.NONE))
+                HistoryCoverage.NONE,
+                List.of()))
         .html();
   }
 

@@ -11,10 +11,10 @@ import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.LookbackPeriod;
 import io.etcdprobe.core.explain.MemberLog;
-import io.etcdprobe.core.explain.event.Event;
-import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.TimeRange;
+import io.etcdprobe.core.explain.evidence.CountedPeriods;
 import io.etcdprobe.core.explain.evidence.ProcessTotals;
+import io.etcdprobe.core.explain.scoring.Outages;
 import io.etcdprobe.core.explain.scoring.RecordedCauses;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
@@ -23,6 +23,7 @@ import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.MetricsReading;
+import io.etcdprobe.core.timeline.MemberPeriod;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.RecordedIncident;
 import io.etcdprobe.core.watch.history.Risk;
@@ -34,7 +35,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -94,11 +94,14 @@ public record PastJudge(
    */
   public PastReport judge(
       List<ProcessTotals> totals, int members, List<Risk> risks, Predicate<String> shown) {
-    List<CountedProblem> counted = CounterJudge.judge(totals, members, period, this::ranBefore);
+    List<CountedProblem> counted = CounterJudge.judge(totals, members, period);
     // A follower's log shows a planned transfer between two others like any election. The counters
     // tell them apart.
     List<Episode> dated =
-        dated(members, totals.size() == members && !has(counted, CountedProblem.Kind.ELECTIONS));
+        dated(
+            totals,
+            members,
+            totals.size() == members && !has(counted, CountedProblem.Kind.ELECTIONS));
     List<Episode> all = new ArrayList<>(dated);
     counted.forEach(each -> undated(each, counted, all).ifPresent(all::add));
     List<Episode> episodes =
@@ -176,28 +179,34 @@ public record PastJudge(
         .thenComparing(Episode::incident, Comparator.nullsFirst(Incident.WORST_FIRST.reversed()));
   }
 
-  private List<Episode> dated(int members, boolean onlyTransfers) {
+  private List<Episode> dated(List<ProcessTotals> totals, int members, boolean onlyTransfers) {
     Explanation read = log == null ? null : log.explanation();
-    List<Episode> all =
+    List<Incident> incidents =
         new RecordedCauses(history, Map.of())
-                .join(
-                    read == null ? List.of() : read.incidents(),
-                    read == null ? List.of() : read.planned())
-                .stream()
-                .filter(incident -> !(onlyTransfers && incident.onlyLeaderChange()))
-                .map(incident -> Episode.of(incident, rate(incident, members)))
-                .filter(each -> each.endsAfter(from()))
-                .toList();
+            .join(
+                read == null ? List.of() : read.incidents(),
+                read == null ? List.of() : read.planned());
+    List<MemberPeriod> logged = read == null ? List.of() : read.periods();
+    List<MemberPeriod> counted = CountedPeriods.of(totals, logged, period.length());
+    List<Episode> all =
+        Outages.addTo(incidents, logged, counted, members).stream()
+            .filter(incident -> !(onlyTransfers && incident.onlyLeaderChange()))
+            .map(incident -> Episode.of(incident, rate(incident)))
+            .filter(each -> each.endsAfter(from()))
+            .toList();
     return all.stream()
         .map(each -> recentOrRecurring(each, all) ? each : each.with(Status.OK))
         .toList();
   }
 
   /** Rates an incident as if it were recent. Planned work excuses no outage and no lost leader. */
-  private Status rate(Incident incident, int members) {
+  private Status rate(Incident incident) {
     RecordedIncident recorded = incident.recorded();
-    if (incident.critical() || stopEndedQuorum(incident.course(), members)) {
+    if (incident.critical()) {
       return Status.WARNING;
+    }
+    if (incident.quorumInDoubt()) {
+      return Status.UNKNOWN;
     }
     if (recorded != null) {
       boolean harmed =
@@ -209,32 +218,6 @@ public record PastJudge(
     return incident.culprit().filter(each -> planned(each, incident)).isPresent()
         ? Status.OK
         : Status.WARNING;
-  }
-
-  /**
-   * Returns whether a member was stopped while the cluster needed it, because peers were missing.
-   * Its own log cannot show the outage that followed.
-   */
-  private static boolean stopEndedQuorum(List<Event> course, int members) {
-    return course.stream()
-        .filter(event -> event.is(EventType.STOPPED))
-        .mapToInt(stop -> peersMissingAt(stop, course))
-        .anyMatch(missing -> missing > 0 && 2 * (missing + 1) >= members);
-  }
-
-  private static int peersMissingAt(Event stop, List<Event> course) {
-    Set<String> missing = new HashSet<>();
-    for (Event event : course.subList(0, course.indexOf(stop))) {
-      if (event.member().equals(stop.member())) {
-        switch (event.type()) {
-          case PEER_INACTIVE -> missing.add(event.peer());
-          case PEER_ACTIVE -> missing.remove(event.peer());
-          case STARTED -> missing.clear();
-          default -> {}
-        }
-      }
-    }
-    return missing.size();
   }
 
   /** In a planned stop, a member logs the signal, and closes its connections in an orderly way. */
@@ -302,20 +285,6 @@ public record PastJudge(
               case SLOW_FSYNCS -> false;
               default -> ownLog;
             });
-  }
-
-  /** Returns whether the log shows that a member ran before its present process. */
-  private boolean ranBefore(ProcessTotals member) {
-    Explanation read = log == null ? null : log.explanation();
-    return read != null
-        && Stream.concat(
-                read.planned().stream(),
-                read.incidents().stream().flatMap(each -> each.course().stream()))
-            .filter(event -> event.member().equals(member.member()))
-            // The time of a start begins at the last line of the previous process.
-            .anyMatch(event ->
-                event.is(EventType.STOPPED, EventType.RESTARTED)
-                    || (event.is(EventType.STARTED) && event.time().nanos() > 1e9));
   }
 
   /** Returns whether an episode is only the last minute of a problem in the present. */

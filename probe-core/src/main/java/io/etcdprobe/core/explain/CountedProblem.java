@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * A problem that a member has counted since it started. The counters do not say when it happened.
  *
  * @param kind what was counted
- * @param peer the other member of a lost connection or of a joint restart; otherwise null
- * @param count how often it happened, or how many members restarted together
+ * @param peer the other member of a lost connection; otherwise null
+ * @param count how often it happened
  * @param warning whether it is probably recent or recurring, given the member's uptime
  * @param totals the member's counters
  */
@@ -24,8 +24,6 @@ public record CountedProblem(
     DISK_STALLS,
     /** WAL fsyncs that took longer than half a heartbeat interval. */
     SLOW_FSYNCS,
-    /** Members that restarted at the same time, too many for a quorum, while requests failed. */
-    RESTARTED_TOGETHER,
     /** Late responses to all peers, which themselves responded in time. */
     SLOW_TO_PEERS,
     /** Leader changes that no transfer or restart accounts for. */
@@ -49,7 +47,6 @@ public record CountedProblem(
         case FAILED_REQUESTS -> Harm.Kind.FAILED_REQUESTS;
         case LATE_START, LOST_LEADER -> Harm.Kind.MEMBER_OUT;
         case ELECTIONS -> Harm.Kind.LEADER_LOST;
-        case RESTARTED_TOGETHER -> Harm.Kind.NO_QUORUM;
       };
     }
 
@@ -65,7 +62,7 @@ public record CountedProblem(
 
     /** Returns whether the problem ended when the member started. */
     public boolean endsAtStart() {
-      return this == RESTARTED_TOGETHER || this == LATE_START;
+      return this == LATE_START;
     }
 
     /** Returns whether the count says that the member itself is at fault. */

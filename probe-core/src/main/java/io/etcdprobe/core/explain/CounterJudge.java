@@ -1,5 +1,6 @@
 package io.etcdprobe.core.explain;
 
+import io.etcdprobe.core.common.quorum.Majority;
 import io.etcdprobe.core.explain.CountedProblem.Kind;
 import io.etcdprobe.core.explain.evidence.ProcessTotals;
 import java.time.Duration;
@@ -9,7 +10,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,13 +37,9 @@ public final class CounterJudge {
    *
    * @param totals the counters of the members that were scraped
    * @param members the size of the cluster. A member without counters may have restarted
-   * @param ranBefore whether another source shows that a member had an earlier process
    */
   public static List<CountedProblem> judge(
-      List<ProcessTotals> totals,
-      int members,
-      LookbackPeriod period,
-      Predicate<ProcessTotals> ranBefore) {
+      List<ProcessTotals> totals, int members, LookbackPeriod period) {
     List<CountedProblem> problems = new ArrayList<>();
     for (ProcessTotals member : totals) {
       long stalls = count(member.stalls());
@@ -98,11 +94,6 @@ public final class CounterJudge {
         .flatMap(member -> leaderChanges(member, totals, members, period).stream())
         .max(Comparator.comparing(CountedProblem::warning).thenComparingLong(CountedProblem::count))
         .ifPresent(problems::add);
-    totals.stream()
-        .filter(ranBefore.or(member -> wasMissed(member, totals)))
-        .flatMap(member -> restartedTogether(member, totals, members, period).stream())
-        .findFirst()
-        .ifPresent(problems::add);
     problems.sort(
         Comparator.comparing((CountedProblem problem) -> !problem.warning())
             .thenComparing(CountedProblem::kind)
@@ -126,7 +117,7 @@ public final class CounterJudge {
             .filter(peer -> startedAfter(member, peer) || startedWithin(AT_ONCE, peer, member))
             .toList();
     boolean alone =
-        (witnesses.size() * 2 > members)
+        Majority.reached(witnesses.size(), members)
             && witnesses.stream().allMatch(peer -> unplannedChanges(peer, all, members) <= 0);
     boolean warning = recent(lost, member, period) || recurring(lost, member, period);
     return Optional.of(
@@ -179,43 +170,6 @@ public final class CounterJudge {
         && peers.size() >= Math.max(2, members - 1)
         && peers.stream()
             .anyMatch(peer -> startedAfter(peer, member) || startedWithin(TOGETHER, peer, member));
-  }
-
-  /** Returns whether an older peer lost its connection to a member, and failed requests. */
-  private static boolean wasMissed(ProcessTotals member, List<ProcessTotals> all) {
-    return all.stream()
-        .filter(peer ->
-            startedAfter(member, peer)
-                && !startedWithin(AT_ONCE, member, peer)
-                && count(peer.failedRequests()) > 0)
-        .anyMatch(peer -> member.id() != null && peer.disconnects().containsKey(member.id()));
-  }
-
-  /**
-   * Finds a quorum that was lost because too many peers restarted together with a member. Their
-   * start gives this problem a date.
-   */
-  private static Optional<CountedProblem> restartedTogether(
-      ProcessTotals member, List<ProcessTotals> all, int members, LookbackPeriod period) {
-    List<ProcessTotals> others =
-        all.stream()
-            .filter(other -> !other.equals(member) && startedWithin(AT_ONCE, member, other))
-            .toList();
-    Duration age = member.uptime();
-    if (others.isEmpty()
-        || (others.size() + 1) * 2 < members
-        || age == null
-        || age.compareTo(period.length()) >= 0) {
-      return Optional.empty();
-    }
-    boolean recent = age.compareTo(period.recent()) < 0;
-    return Optional.of(
-        new CountedProblem(
-            Kind.RESTARTED_TOGETHER,
-            others.getFirst().member(),
-            others.size() + 1L,
-            recent,
-            member));
   }
 
   private static boolean startedWithin(Duration time, ProcessTotals one, ProcessTotals other) {

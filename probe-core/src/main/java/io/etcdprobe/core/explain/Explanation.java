@@ -2,6 +2,7 @@ package io.etcdprobe.core.explain;
 
 import static com.fasterxml.jackson.annotation.JsonProperty.Access.READ_ONLY;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import io.etcdprobe.core.common.json.Keyed;
@@ -23,6 +24,7 @@ import io.etcdprobe.core.explain.evidence.UnreadMember;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Harm;
 import io.etcdprobe.core.finding.Verdict;
+import io.etcdprobe.core.timeline.MemberPeriod;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -60,6 +62,7 @@ import org.jspecify.annotations.Nullable;
  *     there are incidents
  * @param incidents the incidents, oldest first
  * @param history the time that a sidecar's history covers
+ * @param periods what the logs show of each member, for merging with other sources
  */
 @JsonPropertyOrder({"verdict", "status", "blames"})
 public record Explanation(
@@ -77,7 +80,8 @@ public record Explanation(
     List<ProcessTotals> totals,
     @Nullable ShortDelays slow,
     List<Incident> incidents,
-    HistoryCoverage history) {
+    HistoryCoverage history,
+    @JsonIgnore List<MemberPeriod> periods) {
 
   private static final int MAX_PLANNED = 100;
 
@@ -137,6 +141,8 @@ public record Explanation(
         List.copyOf(planned.subList(Math.max(0, planned.size() - MAX_PLANNED), planned.size()));
     totals = List.copyOf(totals);
     incidents = List.copyOf(incidents);
+    // JSON does not have them.
+    periods = List.copyOf(Objects.requireNonNullElse(periods, List.of()));
   }
 
   /** Returns the total time range that the logs and metrics cover. */
@@ -222,9 +228,7 @@ public record Explanation(
    */
   public Optional<CountedProblem> counted() {
     // A scrape does not list the members, so assume the usual three.
-    return CounterJudge.judge(
-            totals, Math.max(3, totals.size()), LookbackPeriod.DEFAULT, _ -> false)
-        .stream()
+    return CounterJudge.judge(totals, Math.max(3, totals.size()), LookbackPeriod.DEFAULT).stream()
         .filter(problem -> problem.warning() && incidents.isEmpty())
         .findFirst();
   }

@@ -246,12 +246,21 @@ public record Incident(
 
   /** Returns whether the leader changed without a known cause or effect, as in a transfer. */
   public boolean onlyLeaderChange() {
-    return elections > 0 && recorded == null && culprit().isEmpty() && impact().isEmpty();
+    return elections > 0
+        && recorded == null
+        && culprit().isEmpty()
+        && impact().isEmpty()
+        && !stoppedWrites();
   }
 
   /** Returns whether a history shows that a member was down, and nothing shows if it crashed. */
   public boolean crashOrRestart() {
     return recorded != null && recorded.mayBePlanned() && culprit().isEmpty();
+  }
+
+  /** Returns whether all that is known is that the quorum may have been lost. */
+  public boolean quorumInDoubt() {
+    return missing.stream().anyMatch(input -> input.kind() == MissingInput.Kind.WITNESS_LOG);
   }
 
   /** Returns whether the cluster was restored from a snapshot without a revision bump. */

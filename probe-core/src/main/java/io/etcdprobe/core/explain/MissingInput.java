@@ -16,6 +16,8 @@ public record MissingInput(Kind kind, List<String> members) {
   public enum Kind implements Keyed {
     /** The log of a member that was not read at all. */
     LOG,
+    /** The log of a member that ran while the quorum may have been lost. */
+    WITNESS_LOG,
     /** The name that belongs to a member ID. */
     MEMBER_NAME,
     /** The first lines after etcd started. */

@@ -64,7 +64,7 @@ class CounterJudgeTest {
 
   private static List<CountedProblem> judge(LookbackPeriod period, Member... members) {
     return CounterJudge.judge(
-        Stream.of(members).map(Member::totals).toList(), members.length, period, _ -> false);
+        Stream.of(members).map(Member::totals).toList(), members.length, period);
   }
 
   private static List<Kind> warnings(Member... members) {
@@ -112,7 +112,7 @@ class CounterJudgeTest {
             null);
     ProcessTotals totals = ProcessTotals.of("m1", page, ElectionTiming.DEFAULT, NOW);
 
-    assertThat(CounterJudge.judge(List.of(totals), 1, LookbackPeriod.DEFAULT, _ -> false))
+    assertThat(CounterJudge.judge(List.of(totals), 1, LookbackPeriod.DEFAULT))
         .containsExactly(new CountedProblem(Kind.DISK_STALLS, null, 1, true, totals));
     assertThat(totals.text()).isEqualTo("1 WAL write took over 1s");
   }
@@ -201,26 +201,6 @@ class CounterJudgeTest {
     Member old = new Member("m1", Duration.ofDays(90));
     old.failed = 1000;
     assertThat(warnings(old)).isEmpty();
-  }
-
-  @ParameterizedTest
-  @CsvSource({"1, 1, true", "4, 1, false", "0, 0, false"})
-  void warnsIfAMajorityRestartedAtOnceAndRequestsFailed(long apart, long failed, boolean warning) {
-    m1.failed = failed;
-    m1.disconnects = Map.of("id-m2", 1L, "id-m3", 1L);
-    Member second = new Member("m2", Duration.ofSeconds(90));
-    Member third = new Member("m3", Duration.ofSeconds(90 + apart));
-
-    assertThat(warnings(m1, second, third))
-        .isEqualTo(warning ? List.of(Kind.RESTARTED_TOGETHER) : List.of());
-  }
-
-  @Test
-  void acceptsMembersThatJoinTheFirstOneTogether() {
-    m1.failed = 1;
-    Duration later = Duration.ofMinutes(29);
-
-    assertThat(warnings(m1, new Member("m2", later), new Member("m3", later))).isEmpty();
   }
 
   @Test

@@ -47,6 +47,9 @@ record EpisodeText(Episode episode, Instant now) {
    * Returns the harm, its time and its cause, such as {@code Leader lost 2m ago. m1: disk stalls}.
    */
   String title() {
+    if (quorumInDoubt()) {
+      return "The quorum may have been lost " + ago();
+    }
     if (episode.status() == Status.UNKNOWN) {
       return episode.member() + " crashed or was restarted " + ago();
     }
@@ -117,7 +120,10 @@ record EpisodeText(Episode episode, Instant now) {
         .map(first -> sums.stream().filter(sum -> sameKind(sum, first)).findFirst().orElse(first))
         .or(() -> IncidentSummary.course(sums, 1).stream().findFirst())
         .map(event -> event.member() + " " + text(event))
-        .orElse("see etcd-probe explain");
+        .orElse(
+            episode.harm() == Harm.Kind.NO_QUORUM
+                ? "the members' start times and connection counters show it"
+                : "see etcd-probe explain");
   }
 
   private static String text(Event event) {
@@ -157,6 +163,13 @@ record EpisodeText(Episode episode, Instant now) {
    * @param read whether the log of a member, or those of the whole {@code cluster}, were read
    */
   List<Step> next(String local, Predicate<String> read) {
+    if (quorumInDoubt()) {
+      List<String> witnesses = incident().missing().getFirst().members();
+      return List.of(
+          Step.check(
+              "See whether the other members had a leader",
+              witnesses.isEmpty() ? Step.EACH_MEMBER : witnesses.getFirst()));
+    }
     if (episode.status() == Status.UNKNOWN) {
       return List.of(
           Step.readLog("See whether it crashed", episode.member()),
@@ -195,6 +208,10 @@ record EpisodeText(Episode episode, Instant now) {
                 .reported(MINUTE.format(Objects.requireNonNull(episode.to()).plusSeconds(90))));
     steps.add(CONFIRM);
     return steps;
+  }
+
+  boolean quorumInDoubt() {
+    return episode.incident() != null && incident().quorumInDoubt();
   }
 
   private Optional<Culprit> culprit() {

@@ -153,6 +153,11 @@ public record PastText(CheckReport present) {
             .limit(MAX_LISTED)
             .map(each -> text(each).title())
             .collect(Collectors.joining("; "));
+    if (past.episodes().stream()
+        .limit(1)
+        .anyMatch(each -> each.status() == Status.UNKNOWN && text(each).quorumInDoubt())) {
+      return "this node's log lacks the time in which its member was down: " + notes;
+    }
     if (past.status() != Status.OK) {
       return past.episodes().stream().anyMatch(each -> each.status() == Status.UNKNOWN)
           ? "only a member's log tells a crash from a planned restart: " + notes

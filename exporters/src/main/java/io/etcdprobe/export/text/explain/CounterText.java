@@ -19,18 +19,12 @@ public final class CounterText {
     String age = uptime == null ? "" : LatencyText.span(uptime);
     String during = uptime == null ? " since it started" : " in " + age + " of uptime";
     long count = problem.count();
-    return switch (problem.kind()) {
-          case ELECTIONS -> "The cluster";
-          case RESTARTED_TOGETHER ->
-              "No quorum until " + age + " ago. " + problem.totals().member();
-          default -> problem.totals().member();
-        }
+    return (problem.kind() == CountedProblem.Kind.ELECTIONS
+            ? "The cluster"
+            : problem.totals().member())
         + switch (problem.kind()) {
           case DISK_STALLS -> ": disk stalled or etcd paused " + times(count) + during;
           case SLOW_FSYNCS -> ": disk was slow for " + Plural.of(count, "fsync") + during;
-          case RESTARTED_TOGETHER ->
-              (count == 2 ? " and " + problem.peer() : " and " + (count - 1) + " other members")
-                  + " were down at the same time";
           case SLOW_TO_PEERS -> " was slow to respond to all its peers at least once" + during;
           case ELECTIONS -> " had " + Plural.of(count, "unplanned leader change") + during;
           case LOST_LEADER -> " lost contact with the leader " + times(count) + during;
@@ -46,7 +40,6 @@ public final class CounterText {
   public static String evidence(CountedProblem problem) {
     String member = problem.totals().member();
     return switch (problem.kind()) {
-      case RESTARTED_TOGETHER -> "their processes started again within a second of each other";
       case SLOW_TO_PEERS ->
           "every peer measured round trips of over 200ms to " + member + ", which measured none";
       case LOST_LEADER -> "only " + member + " counted that, and a quorum kept its leader";

@@ -41,15 +41,18 @@ public final class IncidentSummary {
       case UNKNOWN -> explanation.unknown();
       case QUIET -> quiet(explanation);
       case OPEN ->
-          crashOrRestart(Collections.min(explanation.incidents(), Incident.WORST_FIRST))
+          undecided(Collections.min(explanation.incidents(), Incident.WORST_FIRST))
                   .orElse(Quantity.count(incidents, "incident", "incidents") + ", cause unknown")
               + next(explanation.incidents());
       case EXPLAINED -> explained(explanation);
     };
   }
 
-  /** Returns the verdict on a member that was down, unless something shows whether it crashed. */
-  static Optional<String> crashOrRestart(Incident incident) {
+  /** Returns the verdict on an incident that may have been harmless, or else nothing. */
+  static Optional<String> undecided(Incident incident) {
+    if (incident.quorumInDoubt()) {
+      return Optional.of("The quorum may have been lost");
+    }
     return Optional.ofNullable(incident.recorded())
         .filter(_ -> incident.crashOrRestart())
         .map(recorded ->

@@ -68,7 +68,7 @@ record IncidentText(
           + culprit.orElse("cause unknown");
     }
     return culprit
-        .or(() -> IncidentSummary.crashOrRestart(incident))
+        .or(() -> IncidentSummary.undecided(incident))
         .orElse(
             harm == null
                 ? "Found an incident, but not its cause"

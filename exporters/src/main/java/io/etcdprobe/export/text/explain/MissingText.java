@@ -23,6 +23,10 @@ public record MissingText(String what, String detail) {
           new MissingText(
               (members.size() > 1 ? "the logs of " : "the log of ") + WordList.of(members),
               " from that minute");
+      case WITNESS_LOG ->
+          new MissingText(
+              "the log of " + (members.isEmpty() ? "another member" : String.join(" or ", members)),
+              " (to see whether it had a leader)");
       case MEMBER_NAME ->
           new MissingText(
               "the name of %s (it may be %s, whose log has no member ID)"

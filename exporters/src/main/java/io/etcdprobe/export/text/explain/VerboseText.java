@@ -49,7 +49,9 @@ record VerboseText(Explanation explanation, Page page, TimeText times) {
     layout.blank();
     text.addFooter();
     layout.write();
-    timeline(incident);
+    if (!incident.course().isEmpty()) {
+      timeline(incident);
+    }
   }
 
   private void timeline(Incident incident) {

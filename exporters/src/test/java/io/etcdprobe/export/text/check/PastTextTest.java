@@ -173,6 +173,6 @@ class PastTextTest {
             member("m3", 60, 0, Map.of()));
 
     assertThat(report.status()).isEqualTo(Status.WARNING);
-    assertThat(report.headline()).startsWith("No quorum until 1m ago. m2 and m3");
+    assertThat(report.headline()).startsWith("No quorum (m2 and m3 missing), until 11:59");
   }
 }

@@ -70,7 +70,8 @@ class ExplainTextTest {
             List.of(),
             new ShortDelays(3, 250_000_000),
             List.of(),
-            HistoryCoverage.NONE);
+            HistoryCoverage.NONE,
+            List.of());
 
     assertThat(text(explanation, PLAIN))
         .contains("3 requests were slow, taking up to 250ms", "(and 1 more problem)");

@@ -207,6 +207,7 @@ class OneScreenTest {
                 List.of())),
         null,
         incidents,
-        HistoryCoverage.NONE);
+        HistoryCoverage.NONE,
+        List.of());
   }
 }

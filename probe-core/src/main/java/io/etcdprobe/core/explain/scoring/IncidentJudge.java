@@ -1,5 +1,6 @@
 package io.etcdprobe.core.explain.scoring;
 
+import io.etcdprobe.core.common.quorum.Majority;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.explain.Confidence;
 import io.etcdprobe.core.explain.Incident;
@@ -11,10 +12,12 @@ import io.etcdprobe.core.explain.event.EventStore;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.LineOrder;
 import io.etcdprobe.core.explain.event.TimeRange;
+import io.etcdprobe.core.explain.evidence.LoggedPeriods;
 import io.etcdprobe.core.explain.evidence.MemberCoverage;
 import io.etcdprobe.core.explain.evidence.UnreadMember;
 import io.etcdprobe.core.explain.scoring.IncidentEvents.Surroundings;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.timeline.MemberPeriod;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -26,6 +29,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -65,6 +69,9 @@ public final class IncidentJudge {
    */
   private static final int MAX_TIMELINE_EVENTS = 400;
 
+  /** The largest realistic cluster size. A higher count comes from garbage input. */
+  private static final int MAX_VOTERS = 9;
+
   private final ElectionTiming timing;
   private final boolean excerpt;
   private final boolean causes;
@@ -84,7 +91,16 @@ public final class IncidentJudge {
   }
 
   /**
-   * Returns the incidents, oldest first.
+   * What the events of a cluster show.
+   *
+   * @param incidents the incidents, oldest first
+   * @param periods the states of the members, apart from first starts and membership changes
+   * @param voters the number of members that the logs and metrics mention
+   */
+  public record Result(List<Incident> incidents, List<MemberPeriod> periods, int voters) {}
+
+  /**
+   * Finds the incidents.
    *
    * @param store the events, with members identified by name
    * @param members the members whose logs or metrics were read
@@ -92,7 +108,7 @@ public final class IncidentJudge {
    * @param controlPlane the events of API servers and controllers. They can confirm a restore from
    *     a snapshot
    */
-  public List<Incident> judge(
+  public Result judge(
       EventStore store,
       List<MemberCoverage> members,
       List<UnreadMember> others,
@@ -115,7 +131,10 @@ public final class IncidentJudge {
     events.removeAll(waiting);
     events.removeAll(singleVoterElections(new EventTimeline(events)));
     EventTimeline timeline = new EventTimeline(events);
-    List<LeaderOutage> outages = new LeaderOutages(timeline, members, voters).find();
+    List<MemberPeriod> periods = periods(all, events, changes, members, voters);
+    List<LeaderOutage> outages =
+        new LeaderOutages(timeline, members, voters.size(), Outages.find(periods, voters.size()))
+            .find();
     List<Incident> incidents = new ArrayList<>();
     Set<Event> taken = Collections.newSetFromMap(new IdentityHashMap<>());
     List<Event> anchors =
@@ -188,7 +207,46 @@ public final class IncidentJudge {
       }
     }
     incidents.sort((one, other) -> Long.compare(one.time().fromNanos(), other.time().fromNanos()));
-    return Episodes.merge(incidents);
+    return new Result(Episodes.merge(incidents), periods, voters.size());
+  }
+
+  /**
+   * Returns the members' states. A peer does not count as missing while it joins or leaves, but it
+   * does during a restart, because two harmless restarts may overlap.
+   *
+   * @param all the events of the logs
+   * @param remaining the events that are not part of a first start or of a planned change
+   */
+  private static List<MemberPeriod> periods(
+      List<Event> all,
+      List<Event> remaining,
+      Changes changes,
+      List<MemberCoverage> members,
+      Set<String> voters) {
+    if (voters.size() > MAX_VOTERS) {
+      return List.of();
+    }
+    Predicate<Event> ofLife =
+        event ->
+            event.is(
+                EventType.STARTED,
+                EventType.STOPPED,
+                EventType.PEER_ACTIVE,
+                EventType.PEER_INACTIVE,
+                EventType.CONNECTION_CLOSED,
+                EventType.LEADER_FOUND,
+                EventType.LEADER_LOST);
+    return LoggedPeriods.of(
+            Stream.concat(
+                    all.stream().filter(ofLife),
+                    Stream.concat(remaining.stream(), changes.restarts.stream())
+                        .filter(ofLife.negate()))
+                .toList(),
+            members)
+        .stream()
+        // Members that have left do not count.
+        .filter(period -> voters.contains(period.member()) && voters.contains(period.seenBy()))
+        .toList();
   }
 
   /** Extends each period for as long as requests stay slow, although too little for an incident. */
@@ -233,8 +291,9 @@ public final class IncidentJudge {
    * The planned changes of a cluster.
    *
    * @param events all events in time order, with one summary in place of each planned change
+   * @param restarts the events that the summaries of restarts have replaced
    */
-  private record Changes(List<Event> events, Joins joins) {
+  private record Changes(List<Event> events, List<Event> restarts, Joins joins) {
 
     static Changes of(
         EventStore store,
@@ -244,8 +303,12 @@ public final class IncidentJudge {
         int voters) {
       List<Event> moved = PlannedMoves.replace(all, members);
       Joins joins = new Joins(Removals.replace(moved, emptyStarts(store)), members);
+      List<Event> joined = joins.replace(voters);
+      List<Event> events = RollingRestarts.replace(joined, members, controlPlane, voters);
+      Set<Event> kept = Collections.newSetFromMap(new IdentityHashMap<>());
+      kept.addAll(events);
       return new Changes(
-          RollingRestarts.replace(joins.replace(voters), members, controlPlane, voters), joins);
+          events, IncidentEvents.where(joined, event -> !kept.contains(event)), joins);
     }
   }
 
@@ -421,7 +484,7 @@ public final class IncidentJudge {
       boolean restored =
           timeline.within(span.fromNanos(), span.toNanos() + STARTUP_NANOS).stream()
               .anyMatch(event -> event.is(EventType.RESTORED));
-      if (started * 2 > covered && !restored) {
+      if (Majority.reached(started, (int) covered) && !restored) {
         long elected =
             timeline.within(span.toNanos(), span.toNanos() + STARTUP_NANOS).stream()
                 .filter(event -> event.type() == EventType.LEADER_FOUND)

@@ -1,26 +1,28 @@
 package io.etcdprobe.core.explain.scoring;
 
 import io.etcdprobe.core.explain.LeaderOutage;
+import io.etcdprobe.core.explain.MemberLog;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.explain.evidence.MemberCoverage;
+import io.etcdprobe.core.timeline.Outage;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
  * Uses the members' logs to find the periods in which there was no leader.
  *
  * @param timeline all events
- * @param voters the names of all members that the logs and metrics mention
+ * @param voters the number of members that the logs and metrics mention
+ * @param quorum the times without a quorum
  */
-record LeaderOutages(EventTimeline timeline, List<MemberCoverage> members, Set<String> voters) {
+record LeaderOutages(
+    EventTimeline timeline, List<MemberCoverage> members, int voters, List<Outage> quorum) {
 
   /**
    * The time within which all members notice that their leader is gone, allowing for some clock
@@ -33,9 +35,6 @@ record LeaderOutages(EventTimeline timeline, List<MemberCoverage> members, Set<S
    * sooner, the cluster had a quorum.
    */
   private static final long QUORUM_MISSED_NANOS = 2_000_000_000L;
-
-  /** The largest realistic cluster size. A higher count comes from garbage input. */
-  private static final int MAX_VOTERS = 9;
 
   /** A period in which one member had no leader. */
   private record Loss(String member, String leader, long from, long to, boolean ended) {}
@@ -190,44 +189,18 @@ record LeaderOutages(EventTimeline timeline, List<MemberCoverage> members, Set<S
         named.member,
         named.leader.isEmpty() ? null : named.leader,
         silent,
-        voters.size(),
+        voters,
         out);
   }
 
-  /**
-   * Returns the peers that a member lost contact with, but only if the whole cluster lost its
-   * quorum. A peer that refused connections is known to be down. The other lost peers may still be
-   * running, and may have a quorum among themselves.
-   */
+  /** Returns the other members that were missing if a loss falls into a proven outage. */
   private List<String> out(Loss loss, long to) {
-    Set<String> lost = new LinkedHashSet<>();
-    Set<String> down = new LinkedHashSet<>();
-    for (Event event :
-        timeline.within(loss.from - TOGETHER_NANOS, Math.min(to, loss.from + TOGETHER_NANOS))) {
-      if (event.member().equals(loss.member) && !event.peer().isEmpty()) {
-        switch (event.type()) {
-          case STREAM_LOST, PEER_INACTIVE, UNREACHABLE -> lost.add(event.peer());
-          case REFUSED, CONNECTION_CLOSED -> {
-            lost.add(event.peer());
-            down.add(event.peer());
-          }
-          default -> {
-            // Other events are unrelated to connections.
-          }
-        }
-      }
-    }
-    // A host that loses power does not close its connections, but its log ends.
-    members.stream()
-        .filter(member -> lost.contains(member.member()))
-        .filter(member -> member.endsBefore(loss.from + QUORUM_MISSED_NANOS))
-        .forEach(member -> down.add(member.member()));
-    int quorum = voters.size() / 2 + 1;
-    boolean gone =
-        voters.size() > 2
-            && voters.size() <= MAX_VOTERS
-            && voters.size() - lost.size() < quorum
-            && lost.size() - down.size() < quorum;
-    return gone ? List.copyOf(lost) : List.of();
+    return quorum.stream()
+        .filter(Outage::proven)
+        .filter(each -> each.overlaps(MemberLog.instant(loss.from), MemberLog.instant(to)))
+        .flatMap(each -> each.missing().stream())
+        .filter(member -> !member.equals(loss.member))
+        .distinct()
+        .toList();
   }
 }

@@ -111,7 +111,8 @@ final class Story {
   /** Returns the incidents, given these events of API servers and controllers. */
   List<Incident> judged(List<Event> controlPlane) {
     return new IncidentJudge(ElectionTiming.DEFAULT, false, true)
-        .judge(eventStore, witnesses, List.of(), controlPlane);
+        .judge(eventStore, witnesses, List.of(), controlPlane)
+        .incidents();
   }
 
   /** Returns the joins, leader transfers and rolling restarts. */

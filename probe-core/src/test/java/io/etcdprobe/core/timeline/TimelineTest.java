@@ -1,0 +1,101 @@
+package io.etcdprobe.core.timeline;
+
+import static io.etcdprobe.core.timeline.MemberPeriod.State.DOWN;
+import static io.etcdprobe.core.timeline.MemberPeriod.State.LED;
+import static io.etcdprobe.core.timeline.MemberPeriod.State.RUNNING;
+import static io.etcdprobe.core.timeline.MemberPeriod.State.UNREACHABLE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class TimelineTest {
+
+  private final List<MemberPeriod> periods = new ArrayList<>();
+
+  private void saw(String observer, String member, MemberPeriod.State state, int from, int to) {
+    periods.add(new MemberPeriod(member, state, at(from), at(to), observer));
+  }
+
+  private static Instant at(int second) {
+    return Instant.ofEpochSecond(second);
+  }
+
+  @Test
+  void provesAnOutageThatNeitherSourceShowsAlone() {
+    saw("m2", "m2", DOWN, 10, 70);
+    assertThat(Timeline.outages(periods, 3)).isEmpty();
+
+    saw("m3", "m3", DOWN, 30, 90);
+
+    assertThat(Timeline.outages(periods, 3))
+        .containsExactly(new Outage(at(30), at(70), true, List.of("m2", "m3"), List.of()));
+    assertThat(Timeline.outages(periods, 5)).isEmpty();
+  }
+
+  @Test
+  void namesWhoCanSettleAnOutageThatIsOnlyPossible() {
+    saw("m2", "m1", RUNNING, 0, 100);
+    saw("m2", "m2", DOWN, 10, 70);
+    saw("m2", "m3", RUNNING, 0, 10);
+    saw("m2", "m3", UNREACHABLE, 71, 80);
+    saw("m2", "m3", RUNNING, 81, 100);
+
+    assertThat(Timeline.outages(periods, 3))
+        .singleElement()
+        .returns(false, Outage::proven)
+        .returns(List.of("m2", "m3"), Outage::missing)
+        .returns(List.of("m1"), Outage::witnesses);
+
+    saw("m1", "m3", RUNNING, 0, 70);
+
+    assertThat(Timeline.outages(periods, 3)).isEmpty();
+  }
+
+  @Test
+  void doesNotSuspectAMemberBeforeItJoinedOrAfterItLeft() {
+    saw("m1", "old", RUNNING, 0, 9);
+    saw("m1", "old", DOWN, 10, 20);
+    saw("m1", "m1", DOWN, 50, 60);
+    saw("m1", "new", UNREACHABLE, 80, 89);
+    saw("m1", "new", RUNNING, 90, 100);
+
+    assertThat(Timeline.outages(periods, 3)).isEmpty();
+  }
+
+  @Test
+  void doesNotLetAMemberThatIsCutOffSpeakForTheOthers() {
+    saw("m1", "m2", UNREACHABLE, 10, 70);
+    saw("m1", "m3", UNREACHABLE, 10, 70);
+    assertThat(Timeline.outages(periods, 3)).isEmpty();
+
+    saw("m2", "m3", UNREACHABLE, 20, 30);
+
+    assertThat(Timeline.outages(periods, 3))
+        .singleElement()
+        .returns(true, Outage::proven)
+        .returns(at(20), Outage::from)
+        .returns(at(30), Outage::to);
+  }
+
+  /** A firewall that rejects connections makes running members look as if they were down. */
+  @Test
+  void believesAMemberThatKeptItsLeader() {
+    saw("m1", "m2", DOWN, 10, 70);
+    saw("m1", "m3", DOWN, 10, 70);
+    saw("m3", "m3", LED, 0, 100);
+
+    assertThat(Timeline.outages(periods, 3)).isEmpty();
+  }
+
+  @Test
+  void keepsAnOutageThatAnotherSourceContradicts() {
+    saw("m1", "m2", DOWN, 10, 70);
+    saw("m1", "m3", DOWN, 10, 70);
+    saw("m3", "m3", RUNNING, 0, 100);
+
+    assertThat(Timeline.outages(periods, 3)).singleElement().returns(true, Outage::proven);
+  }
+}
