@@ -166,6 +166,14 @@ public final class ScriptedMember implements PollingOnlySource {
     down = true;
   }
 
+  /**
+   * Refuses connections from now on, but replicates for two more seconds, as in a clean shutdown.
+   */
+  void shutDown() {
+    lastIndex = index() + 10;
+    down = true;
+  }
+
   /** Starts the member without its data, as a cluster of its own with the same IDs. */
   void startOver() {
     memberList = memberList.stream().filter(info -> info.id().equals(id)).toList();
@@ -229,7 +237,7 @@ public final class ScriptedMember implements PollingOnlySource {
 
   private static long matchOf(ScriptedMember member) {
     return member.down
-        ? member.lastIndex
+        ? Math.min(member.lastIndex, member.index())
         : member.index() - Math.ceilDiv(5 * member.linkNanos, SECOND);
   }
 

@@ -10,6 +10,7 @@ import io.etcdprobe.watch.timer.ScriptedClock;
 import java.net.URI;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -100,6 +101,19 @@ class StallByScriptTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(longs = {10_000, 10_400, 10_800, 60_000})
+  void doesNotTakeAShutdownForAFirewall(long healthyMillis) {
+    try (Watch watch = sidecar("3", healthyMillis * MILLI)) {
+      members.get(url("3")).shutDown();
+      NavigableMap<Long, WatchReport> reports = follow(watch, 15 * SECOND);
+
+      assertThat(reports.tailMap(2 * SECOND).values())
+          .extracting(WatchReport::status)
+          .doesNotContain(Status.OK);
+    }
+  }
+
   /** The pauses recur in step with the polling, so a read per second would see the same part. */
   @ParameterizedTest
   @ValueSource(longs = {0, 400, 800, 1200, 1600, 2000, 2400})
@@ -118,7 +132,7 @@ class StallByScriptTest {
 
   /** Returns the watch of a sidecar that has seen a healthy cluster for the given time. */
   private Watch sidecar(String local, long nanos) {
-    for (String id : List.of(local, local.equals("1") ? "2" : "1", "3")) {
+    for (String id : new LinkedHashSet<>(List.of(local, "1", "2", "3"))) {
       members.put(url(id), new ScriptedMember(clock, id, other -> members.get(url(other))));
     }
     WatchOptions options =

@@ -31,6 +31,9 @@ public enum PeerReachability {
   /** No watched member reports whether it can reach the member. */
   UNKNOWN;
 
+  /** A follower has stopped writing if it has not confirmed a committed entry for this long. */
+  private static final long STOPPED_NANOS = 900_000_000L;
+
   /**
    * Returns whether the other members can reach a watched member. Only responses from the time
    * after that member stopped responding are used.
@@ -141,7 +144,8 @@ public enum PeerReachability {
    * A member's replication progress, according to the leader.
    *
    * @param writes whether the member has written a new entry since it stopped responding to the
-   *     probe
+   *     probe, and still does. A member that shuts down goes on writing for a moment after it has
+   *     closed its client port
    * @param behind whether the member lacks committed entries
    * @param stillSince when the leader first reported the member's latest written entry, on the
    *     monotonic clock. The member has made no progress since then
@@ -153,6 +157,7 @@ public enum PeerReachability {
       long committed = 0;
       long stillSince = 0;
       long committedThen = Long.MAX_VALUE;
+      boolean stopped = false;
       for (ReadResult<RaftReading> outcome : leader.raft().reversed()) {
         RaftReading raft = outcome.answer();
         Long match = raft == null || !raft.leads() ? null : raft.match().get(member);
@@ -165,6 +170,9 @@ public enum PeerReachability {
         }
         if (match == written) {
           stillSince = outcome.endNanos();
+          stopped |=
+              raft.commit() > written
+                  && leader.raft().getLast().startNanos() - outcome.startNanos() >= STOPPED_NANOS;
         }
         if (outcome.startNanos() - since < 0) {
           break;
@@ -174,7 +182,7 @@ public enum PeerReachability {
       if (written < 0) {
         return new Progress(false, false, 0);
       }
-      return new Progress(written > committedThen, committed > written, stillSince);
+      return new Progress(written > committedThen && !stopped, committed > written, stillSince);
     }
   }
 
