@@ -222,7 +222,12 @@ public final class LoggedPeriods {
       }
       switch (event.type()) {
         case PEER_ACTIVE -> connect(at);
-        case CONNECTION_CLOSED -> closedAt = at;
+        case CONNECTION_CLOSED -> {
+          closedAt = at;
+          if (silent(at)) {
+            miss(event, at);
+          }
+        }
         case PEER_INACTIVE -> miss(event, at);
         default -> {
           // etcd goes on logging its last failed probe for some seconds after a peer is back.
