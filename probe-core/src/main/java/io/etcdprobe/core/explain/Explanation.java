@@ -5,6 +5,8 @@ import static com.fasterxml.jackson.annotation.JsonProperty.Access.READ_ONLY;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.etcdprobe.core.common.json.Keyed;
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.limit.Status;
@@ -81,7 +83,7 @@ public record Explanation(
     @Nullable ShortDelays slow,
     List<Incident> incidents,
     HistoryCoverage history,
-    @JsonIgnore List<MemberPeriod> periods) {
+    @JsonIgnore @JsonSetter(nulls = Nulls.AS_EMPTY) List<MemberPeriod> periods) {
 
   private static final int MAX_PLANNED = 100;
 
@@ -141,8 +143,7 @@ public record Explanation(
         List.copyOf(planned.subList(Math.max(0, planned.size() - MAX_PLANNED), planned.size()));
     totals = List.copyOf(totals);
     incidents = List.copyOf(incidents);
-    // JSON does not have them.
-    periods = List.copyOf(Objects.requireNonNullElse(periods, List.of()));
+    periods = List.copyOf(periods);
   }
 
   /** Returns the total time range that the logs and metrics cover. */
