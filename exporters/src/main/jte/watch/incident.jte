@@ -7,10 +7,10 @@
 !{var incident = card.incident();}
 <article class="opened ${card.look().style()}">
   <h3>
-    <span>${card.minor() ? "Short stall" : "Incident"} of ${Formats.utc(incident.from())} <span class="muted">(${card.state()})</span></span>
+    <span>${card.label()} of ${Formats.utc(incident.time().from())} <span class="muted">(${card.state()})</span></span>
     <a href="?#week">Close</a>
   </h3>
-  @if(!incident.ended() && !card.ongoing())
+  @if(card.cut())
     <p class="remark">The sidecar stopped watching before this ended, so it may have lasted longer.</p>
   @endif
   @for(var recorded : incident.findings())
@@ -26,12 +26,16 @@
     </dl>
   @endfor
   <dl class="steps past">
+    @if(!incident.impact().isEmpty())
+      <dt>Clients</dt>
+      <dd><bdi>${incident.impact()}</bdi></dd>
+    @endif
     <dt>Leader</dt>
     <dd>
-      @for(var change : incident.leaderChanges())
-        <div><bdi>${card.text(change)}</bdi></div>
+      @for(var change : card.leaderChanges())
+        <div><bdi>${change}</bdi></div>
       @endfor
-      @if(incident.leaderChanges().isEmpty())
+      @if(card.leaderChanges().isEmpty())
         No change was seen.
       @endif
     </dd>

@@ -6,7 +6,7 @@
 @if(last != null || !week.risks().isEmpty())
   <dl id="past" class="steps past">
     @if(last != null)
-      <dt>Last incident</dt>
+      <dt>Earlier</dt>
       <dd>@template.watch.incidentLine(last)</dd>
     @endif
     @if(!week.risks().isEmpty())

@@ -9,6 +9,9 @@
   <h2>Last 7 days <span class="age">${week.summary()}</span></h2>
   <div class="card">
     <p>${week.availability()}</p>
+    @for(var member : week.members())
+      <div class="muted"><bdi>${member}</bdi></div>
+    @endfor
     <div class="days">
       @for(var day : week.days())
         <span>${day.name()}</span>
@@ -17,7 +20,7 @@
           <path class="outside" d="${day.outside()}"></path>
           @for(var mark : day.marks())
             !{var card = mark.card();}
-            <a href="${card.link()}" class="${card.look().style()}@if(card.equals(opened)) chosen@endif"><title>${card.title()}, ${HistoryText.time(card.incident().from(), week.now())}</title><rect x="${mark.from()}" width="${mark.length()}" y="${card.minor() ? 1 : 0}" height="${card.minor() ? 1 : 2}"></rect></a>
+            <a href="${card.link()}" class="${card.look().style()}@if(card.equals(opened)) chosen@endif"><title>${card.title()}, ${HistoryText.time(card.incident().time().from(), week.now())}</title><rect x="${mark.from()}" width="${mark.length()}" y="${card.minor() ? 1 : 0}" height="${card.minor() ? 1 : 2}"></rect></a>
           @endfor
         </svg>
       @endfor
@@ -26,9 +29,10 @@
     </div>
     <ul class="key muted">
       <li><i class="watched"></i> no incident</li>
-      <li><i class="info"></i> short stall</li>
+      <li><i class="info"></i> short stall or restart</li>
       <li><i class="warning"></i> warning</li>
       <li><i class="critical"></i> critical</li>
+      <li><i class="unknown"></i> unknown</li>
       <li><i class="unwatched"></i> not watched</li>
     </ul>
     <div id="incident">

@@ -4,24 +4,30 @@ import io.etcdprobe.core.attribution.keys.SlowRequestGroup;
 import io.etcdprobe.core.attribution.keys.SlowRequestGroup.Access;
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.explain.Assessment;
+import io.etcdprobe.core.explain.Claim;
 import io.etcdprobe.core.explain.Confidence;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Explanation.Working;
 import io.etcdprobe.core.explain.HistoryCoverage;
 import io.etcdprobe.core.explain.Incident;
-import io.etcdprobe.core.explain.LeaderOutage;
 import io.etcdprobe.core.explain.MissingInput;
+import io.etcdprobe.core.explain.Observations;
 import io.etcdprobe.core.explain.Suspect;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.Event.Origin;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.TimeRange;
+import io.etcdprobe.core.explain.evidence.ClientRequests;
 import io.etcdprobe.core.explain.evidence.MemberCoverage;
 import io.etcdprobe.core.explain.evidence.SourceFacts;
 import io.etcdprobe.core.explain.evidence.SourceFacts.Kind;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.timeline.Harm;
+import io.etcdprobe.testing.RecordBuilder;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -74,7 +80,7 @@ public final class Explanations {
             Origin.line("m2.log", 77));
     return explanation(
         List.of(
-            new Incident(
+            incident(
                 new TimeRange(NIGHT, NIGHT + 2 * SECOND),
                 Incident.Kind.LEADERSHIP,
                 1,
@@ -82,7 +88,6 @@ public final class Explanations {
                     new Suspect("m1", Cause.DISK_STALL, Confidence.HIGH, List.of(sync, measured)),
                     new Suspect("m2", Cause.CPU_STARVED, null, List.of(elected))),
                 List.of(),
-                null,
                 List.of(sync, elected, measured),
                 12,
                 List.of())));
@@ -97,18 +102,20 @@ public final class Explanations {
     TimeRange time = new TimeRange(NIGHT, NIGHT + 20 * SECOND);
     return explanation(
         List.of(
-            new Incident(
-                time,
-                Incident.Kind.LEADERSHIP,
-                0,
-                Stream.of(named)
-                    .map(each -> new Suspect(each, Cause.MEMBER_DOWN, Confidence.MEDIUM, List.of()))
-                    .toList(),
-                List.of(),
-                new LeaderOutage(time, true, "m1", "m1", false, 3, List.of("m2", "m3")),
-                List.of(),
-                0,
-                List.of())));
+            withoutQuorum(
+                incident(
+                    time,
+                    Incident.Kind.LEADERSHIP,
+                    0,
+                    Stream.of(named)
+                        .map(each ->
+                            new Suspect(each, Cause.MEMBER_DOWN, Confidence.MEDIUM, List.of()))
+                        .toList(),
+                    List.of(),
+                    List.of(),
+                    0,
+                    List.of()),
+                List.of("m2", "m3"))));
   }
 
   /** Returns an explanation of an election with no known cause. */
@@ -126,13 +133,12 @@ public final class Explanations {
             Origin.line("m2.log", 77));
     return explanation(
         List.of(
-            new Incident(
+            incident(
                 new TimeRange(NIGHT, NIGHT),
                 Incident.Kind.LEADERSHIP,
                 1,
                 List.of(new Suspect("m1", Cause.CPU_STARVED, null, List.of(elected))),
                 List.of(MissingInput.of(MissingInput.Kind.LOGS, "m1")),
-                null,
                 List.of(elected),
                 0,
                 List.of())));
@@ -173,21 +179,22 @@ public final class Explanations {
         Working.SHOWN,
         List.of(),
         List.of(),
+        List.of(),
         null,
         List.of(
-            new Incident(
+            incident(
                 new TimeRange(NIGHT, NIGHT),
                 Incident.Kind.SLOW,
                 0,
                 List.of(
                     new Suspect(name, Cause.NETWORK_PARTITION, Confidence.MEDIUM, List.of(trace))),
                 List.of(MissingInput.of(MissingInput.Kind.LOGS, name)),
-                null,
                 List.of(trace),
                 0,
                 List.of())),
         HistoryCoverage.NONE,
-        List.of());
+        Map.of(),
+        null);
   }
 
   /**
@@ -196,7 +203,7 @@ public final class Explanations {
    */
   public static Explanation diskOrCpu() {
     Incident incident =
-        new Incident(
+        incident(
             new TimeRange(NIGHT, NIGHT + SECOND),
             Incident.Kind.SLOW,
             0,
@@ -204,7 +211,6 @@ public final class Explanations {
                 new Suspect("m1", Cause.DISK_STALL, Confidence.LOW, List.of()),
                 new Suspect("m1", Cause.CPU_STARVED, Confidence.LOW, List.of())),
             List.of(),
-            null,
             List.of(),
             0,
             List.of());
@@ -230,13 +236,12 @@ public final class Explanations {
                         Access.LIST, "pods/*", null, 62, 62, 62 * 4100, 62 * 31_000_000L, 41)));
     return explanation(
         List.of(
-            new Incident(
+            incident(
                 new TimeRange(NIGHT, NIGHT + 40 * SECOND),
                 Incident.Kind.SLOW,
                 0,
                 List.of(new Suspect("cluster", Cause.OVERLOAD, Confidence.LOW, List.of(slow))),
                 List.of(),
-                null,
                 List.of(slow),
                 0,
                 List.of())));
@@ -260,17 +265,41 @@ public final class Explanations {
             Origin.line("m1.log", 18));
     return explanation(
         List.of(
-            new Incident(
+            incident(
                 new TimeRange(NIGHT, NIGHT),
                 Incident.Kind.SLOW,
                 0,
                 List.of(new Suspect("m1", Cause.DISK_STALL, Confidence.HIGH, List.of(sync))),
                 List.of(),
-                null,
                 List.of(sync),
                 0,
                 List.of())),
         false);
+  }
+
+  /** Returns an incident that is over, with the harm that its events show. */
+  public static Incident incident(
+      TimeRange time,
+      Incident.Kind kind,
+      int elections,
+      List<Suspect> suspects,
+      List<MissingInput> missing,
+      List<Event> course,
+      int leftOut,
+      List<ClientRequests> clients) {
+    Claim claim =
+        new Claim(time, kind, elections, suspects, missing, null, course, leftOut)
+            .with(clients, List.of());
+    return Assessment.of(new Observations(List.of(), List.of(claim), 3), null)
+        .incidents()
+        .getFirst();
+  }
+
+  /** Returns a copy of an incident that had no quorum all the time. */
+  public static Incident withoutQuorum(Incident incident, List<String> missing) {
+    Harm harm =
+        new Harm(Harm.Kind.NO_QUORUM, missing, incident.time().from(), incident.time().to());
+    return RecordBuilder.from(incident).with("harms", List.of(harm)).build();
   }
 
   private static Explanation explanation(List<Incident> incidents) {
@@ -297,9 +326,11 @@ public final class Explanations {
         Working.SHOWN,
         List.of(),
         List.of(),
+        List.of(),
         null,
         incidents,
         HistoryCoverage.NONE,
-        List.of());
+        Map.of(),
+        null);
   }
 }

@@ -9,9 +9,10 @@ import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.watch.history.Fsyncs;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.HistoryInterval;
+import io.etcdprobe.core.watch.history.HistoryRecord;
 import io.etcdprobe.core.watch.history.LeaderChange;
 import io.etcdprobe.core.watch.history.RecordedFinding;
-import io.etcdprobe.core.watch.history.RecordedIncident;
+import io.etcdprobe.core.watch.history.WeekBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -31,7 +32,7 @@ public final class Weeks {
   }
 
   /** Returns a week without a gap. */
-  public static History of(RecordedIncident... incidents) {
+  public static History of(HistoryRecord... incidents) {
     return new History(NOW, watched(NOW.minus(History.WEEK), NOW), List.of(incidents));
   }
 
@@ -40,7 +41,7 @@ public final class Weeks {
     List<HistoryInterval> intervals = watched(NOW.minus(History.WEEK), hoursAgo(100));
     intervals.addAll(watched(hoursAgo(91), hoursAgo(30)));
     intervals.addAll(watched(hoursAgo(30).plusSeconds(20), NOW));
-    List<RecordedIncident> incidents = new ArrayList<>();
+    List<HistoryRecord> incidents = new ArrayList<>();
     for (int i = 0; i < 200; i++) {
       Instant at =
           NOW.minusSeconds(3600 + i * 2800L + (i * i * 37) % 1500 + (i > 114 ? 40_000 : 0));
@@ -87,8 +88,8 @@ public final class Weeks {
   }
 
   /** Returns an incident. If it is critical, m2 becomes the leader. */
-  public static RecordedIncident incident(Instant from, boolean ended, Finding finding) {
-    return new RecordedIncident(
+  public static HistoryRecord incident(Instant from, boolean ended, Finding finding) {
+    return WeekBuilder.record(
         id(from),
         "",
         ended,

@@ -47,6 +47,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Carries out one case of a campaign on a new cluster. */
 final class CaseRun {
@@ -73,6 +74,8 @@ final class CaseRun {
 
   /** How long a sidecar gets to start and to call the cluster healthy. */
   private static final int SIDECAR_SECONDS = 30;
+
+  private static final String OTHER_NODE = "other-node";
 
   private static final Path RECORDINGS = Path.of("target", "recordings");
 
@@ -117,7 +120,7 @@ final class CaseRun {
           node == null || drawn.source() == Case.Source.SIDECAR
               ? new NodeView(running.scratch().directory().resolve("outside"), helpers)
               : node.node();
-      List<String> access = access(cluster);
+      List<String> access = access(cluster, drawn.node());
       if (node != null && drawn.source() != Case.Source.MEMBERS) {
         String url = startSidecar(node, access, helpers, directory);
         access = drawn.source() == Case.Source.SIDECAR ? List.of("--sidecar=" + url) : access;
@@ -126,6 +129,7 @@ final class CaseRun {
 
       Future<?> operation = act(new Injector(cluster, helpers, directory, etcd), cleanup);
       Answer check = user.check();
+      Observation.Other other = checkElsewhere(cluster, helpers, directory);
       checked.countDown();
       await(operation);
       Member stopped = drawn.stop() == Case.WATCH ? null : ranks.get(drawn.stop());
@@ -152,13 +156,27 @@ final class CaseRun {
               second,
               stopped == null ? "" : stopped.name(),
               // A later version may say yes to the recording, so the stop follows every answer.
-              stopped == null ? null : survives(stopped));
+              stopped == null ? null : survives(stopped),
+              other);
       Tally.Judged judged = new Tally.Judged(drawn, seen);
       if (options.baseline() || !judged.violations().isEmpty()) {
         recording(drawn, options).save(judged, directory);
       }
       return seen;
     }
+  }
+
+  /** Runs check on the node of the next member, unless the case has only one or is recorded. */
+  private Observation.@Nullable Other checkElsewhere(Cluster cluster, Group helpers, Path directory)
+      throws IOException, InterruptedException {
+    if (options.baseline() || drawn.size() == 1) {
+      return null;
+    }
+    int rank = (drawn.node() == Case.OUTSIDE ? drawn.seed() : drawn.node() + 1) % drawn.size();
+    Member node = ranks.get(rank);
+    Path own = Files.createDirectory(directory.resolve(OTHER_NODE));
+    return new Observation.Other(
+        node.name(), new User(node.node(), access(cluster, rank), helpers, own).check());
   }
 
   /** Starts a sidecar on a member's node, with the default history, and returns its URL. */
@@ -327,16 +345,16 @@ final class CaseRun {
   }
 
   /** Returns the options that the user has to pass. On a node, that is only the login. */
-  private List<String> access(Cluster cluster) {
+  private List<String> access(Cluster cluster, int rank) {
     List<String> words = new ArrayList<>();
     if (drawn.source() == Case.Source.PODS) {
       words.add("--namespace=shop");
-    } else if (drawn.node() == Case.OUTSIDE) {
+    } else if (rank == Case.OUTSIDE) {
       words.add("--endpoints=" + String.join(",", cluster.access().endpoints()));
       words.addAll(cluster.access().options());
     } else if (drawn.authentication() && cluster.credentials() == null) {
       // A member that was only discovered gets no password without TLS.
-      words.add("--endpoints=" + ranks.get(drawn.node()).addresses().endpoint());
+      words.add("--endpoints=" + ranks.get(rank).addresses().endpoint());
     }
     if (drawn.authentication()) {
       words.add("--user=root:" + Cluster.PASSWORD);
@@ -480,9 +498,11 @@ final class CaseRun {
       return;
     }
     Path kept = Files.createDirectories(options.output().keep().resolve(drawn.name()));
-    try (Stream<Path> output = Files.list(directory)) {
+    try (Stream<Path> output = Files.walk(directory, 2).filter(Files::isRegularFile)) {
       for (Path file : Stream.concat(output, logs.stream()).toList()) {
-        Files.copy(file, kept.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+        String prefix = file.startsWith(directory.resolve(OTHER_NODE)) ? OTHER_NODE + "-" : "";
+        Files.copy(
+            file, kept.resolve(prefix + file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
       }
     }
   }

@@ -64,6 +64,20 @@ class LayersTest {
           .withImportOption(location -> !location.contains("-tests.jar"))
           .importPackages("io.etcdprobe");
 
+  private static final Set<String> STATUS_CHANGES =
+      Set.of(
+          "CheckReport.with",
+          "Verdict.of",
+          "WatchReport.<init>",
+          "WatchReport.judgedAgain",
+          "WatchReport.withFindings",
+          "WatchReport.withDoubts",
+          "Finding.withSeverity",
+          "Incident.<init>",
+          "Episode.<init>",
+          "PastReport.<init>",
+          "Timeline.of");
+
   private static final Set<String> AMBIENT =
       Set.of(
           "java.lang.System.nanoTime",
@@ -400,7 +414,9 @@ class LayersTest {
   @Test
   void onlyOneClassComputesAMajority() throws IOException {
     Pattern halves =
-        Pattern.compile("(?=.*\\b(voters|members|pods)\\b).*(/ 2[ ;)]|(\\* 2|\\b2 \\* .*) [<>]).*");
+        Pattern.compile(
+            "(?=.*\\b(voters|members|pods)\\b).*(/ 2[ ;)]|floorDiv\\(.*, 2\\)|(\\* 2|\\b2 \\* .*)"
+                + " [<>]).*");
     List<String> found = new ArrayList<>();
     for (String module :
         List.of(
@@ -565,7 +581,7 @@ class LayersTest {
   }
 
   @Test
-  void exportersDoNotDecideTheStatusOfACheck() {
+  void exportersCannotCreateOrChangeAStatus() {
     noClasses()
         .that()
         .resideInAPackage("io.etcdprobe.export..")
@@ -575,6 +591,8 @@ class LayersTest {
                 "makes a status",
                 access ->
                     access.getName().equals("worse")
+                        || STATUS_CHANGES.contains(
+                            access.getTargetOwner().getSimpleName() + "." + access.getName())
                         || (access.getName().equals("<init>")
                             && access.getTargetOwner().getSimpleName().equals("CheckReport"))))
         .check(CLASSES);

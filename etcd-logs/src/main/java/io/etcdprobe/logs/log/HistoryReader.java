@@ -5,16 +5,18 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.explain.Assessment;
+import io.etcdprobe.core.explain.Claim;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Explanation.Working;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.LookbackPeriod;
+import io.etcdprobe.core.explain.Observations;
 import io.etcdprobe.core.explain.ShortDelays;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventStore;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.TimeRange;
-import io.etcdprobe.core.explain.evidence.CountedPeriods;
 import io.etcdprobe.core.explain.evidence.MemberCoverage;
 import io.etcdprobe.core.explain.evidence.MemberDirectory;
 import io.etcdprobe.core.explain.evidence.ProcessTotals;
@@ -23,7 +25,7 @@ import io.etcdprobe.core.explain.evidence.SourceFacts.Kind;
 import io.etcdprobe.core.explain.evidence.SourceSummary;
 import io.etcdprobe.core.explain.scoring.ControlPlaneImpact;
 import io.etcdprobe.core.explain.scoring.IncidentJudge;
-import io.etcdprobe.core.explain.scoring.Outages;
+import io.etcdprobe.core.timeline.Restart;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.logs.errors.KnownErrors;
 import io.etcdprobe.logs.log.MetricsSources.Scraped;
@@ -41,6 +43,7 @@ import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -118,6 +121,9 @@ public final class HistoryReader {
   private String writer = "";
 
   private boolean incomplete;
+
+  /** The present, if the sources reach up to it. */
+  private @Nullable Instant now;
 
   /**
    * The number of files that were skipped because they contain no etcd data. Only files inside
@@ -545,7 +551,7 @@ public final class HistoryReader {
   public void read(History history, Map<String, Path> traces, String name) {
     histories.add(history);
     traces.forEach((id, file) -> histories.trace(id, file.toString()));
-    int records = history.intervals().size() + history.incidents().size();
+    int records = history.intervals().size() + history.records().size();
     sources.add(new SourceFacts(name, Kind.HISTORY, records, records, null));
   }
 
@@ -558,6 +564,11 @@ public final class HistoryReader {
   public void identify(String id, Map<String, String> names) {
     writer = id;
     names.forEach(logs.peers()::known);
+  }
+
+  /** Says that the sources are live, so that what has just happened comes first. */
+  public void endsAt(Instant present) {
+    now = present;
   }
 
   /**
@@ -573,6 +584,9 @@ public final class HistoryReader {
     if (client != null && sources.stream().noneMatch(SourceFacts::useful)) {
       sources.add(client);
     }
+    histories.names().entrySet().stream()
+        .filter(each -> logs.peers().mentions(each.getKey()))
+        .forEach(each -> logs.peers().known(each.getKey(), each.getValue()));
     MemberLogs assigned = logs.finish();
     if (sources.stream().anyMatch(SourceFacts::useful)) {
       // Don't warn about a directory without an etcd log when another source has useful data.
@@ -634,17 +648,19 @@ public final class HistoryReader {
     Working working = working(summaries);
     boolean excerpt = working != Working.SHOWN && nanos(summaries) < EXCERPT_NANOS;
     List<Event> controlPlane = logs.controlPlane().events(members);
-    IncidentJudge.Result judged =
+    Observations judged =
         new IncidentJudge(timing, excerpt, causes)
             .judge(
                 named,
                 MemberCoverage.withUnknown(members, named.events()),
                 directory.others(),
                 controlPlane);
-    List<Incident> incidents =
-        judged.incidents().stream()
-            .map(each -> each.withHarm(logs.watched().harm(each.time())))
-            .map(each -> each.withClients(logs.clients().largest(each.time(), names)))
+    List<Claim> claims =
+        judged.claims().stream()
+            .map(each ->
+                each.with(
+                    logs.clients().largest(each.time(), names),
+                    logs.watched().harm(each.time()).toList()))
             .toList();
     if (!withErrors.isEmpty()) {
       // The result shows only the first error, so that error must be an important one. Keep the
@@ -657,15 +673,28 @@ public final class HistoryReader {
       sources.add(
           SourceFacts.unread("the history", "has records of another cluster, which were skipped"));
     }
-    List<Event> planned = IncidentJudge.planned(named, members, directory.others(), controlPlane);
-    List<Incident> all =
-        Outages.addTo(
-            history
-                .causes()
-                .join(ControlPlaneImpact.add(incidents, controlPlane, members), planned),
+    Observations logged =
+        new Observations(
             judged.periods(),
-            CountedPeriods.of(totals, judged.periods(), LookbackPeriod.DEFAULT.recent()),
+            ControlPlaneImpact.add(claims, controlPlane, members),
             judged.voters());
+    Assessment assessment =
+        Assessment.of(
+            logged
+                .withCounters(totals, LookbackPeriod.DEFAULT.recent())
+                .and(Observations.of(history.history())),
+            now);
+    // A record can reach into the time range with only a part of its trouble.
+    List<Incident> all =
+        assessment.incidents().stream()
+            .filter(each ->
+                each.recorded() == null || each.time().overlaps(given.fromNanos(), given.toNanos()))
+            .toList();
+    List<Restart> restarts =
+        assessment.planned().stream()
+            .filter(each ->
+                TimeRange.of(each.from(), each.to()).overlaps(given.fromNanos(), given.toNanos()))
+            .toList();
     return new Explanation(
         Tool.version(toolVersion),
         sources,
@@ -678,13 +707,17 @@ public final class HistoryReader {
             || summaries.stream().anyMatch(each -> !each.log()),
         summaries.stream().anyMatch(each -> each.present() && !each.zoned()),
         named.dropped(),
-        working == Working.SHOWN || history.covers() ? doubt(summaries, named, timing) : working,
-        planned,
+        working == Working.SHOWN || history.covers()
+            ? doubt(summaries, named, timing, restarts)
+            : working,
+        IncidentJudge.planned(named, members, directory.others(), controlPlane),
+        restarts,
         totals,
-        incidents.isEmpty() && all.isEmpty() ? ShortDelays.of(named.events()) : null,
+        all.isEmpty() ? ShortDelays.of(named.events()) : null,
         all,
         history.coverage(),
-        judged.periods());
+        history.traces(),
+        logged);
   }
 
   /**
@@ -694,17 +727,32 @@ public final class HistoryReader {
    * @return {@link Working#SHOWN} if the input is good enough. Any other value is the reason for
    *     doubt, such as a truncated file.
    */
-  private Working doubt(List<SourceSummary> summaries, EventStore named, ElectionTiming timing) {
+  private Working doubt(
+      List<SourceSummary> summaries,
+      EventStore named,
+      ElectionTiming timing,
+      List<Restart> restarts) {
     if (incomplete) {
       return Working.INCOMPLETE;
     }
     if (!withErrors.isEmpty()) {
       return Working.WITH_ERRORS;
     }
+    if (restarts.stream().anyMatch(this::mayHideAnOutage)) {
+      return Working.NOT_WHILE_DOWN;
+    }
     boolean onlyStartup =
         nanos(summaries) < timing.leadershipAtRiskNanos()
             && named.events().stream().anyMatch(event -> event.is(EventType.STARTED));
     return onlyStartup ? Working.ONLY_STARTUP : Working.SHOWN;
+  }
+
+  /** A user who asks on a node just after a long stop would take OK to be about that time. */
+  private boolean mayHideAnOutage(Restart restart) {
+    return now != null
+        && !restart.witnessed()
+        && restart.to().isAfter(restart.from().plusSeconds(10))
+        && restart.to().isAfter(now.minus(LookbackPeriod.DEFAULT.recent()));
   }
 
   /**

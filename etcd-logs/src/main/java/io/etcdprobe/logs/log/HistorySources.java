@@ -4,11 +4,9 @@ import io.etcdprobe.core.common.text.Plural;
 import io.etcdprobe.core.explain.HistoryCoverage;
 import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.explain.evidence.SourceFacts;
-import io.etcdprobe.core.explain.scoring.RecordedCauses;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.HistoryInterval;
-import io.etcdprobe.core.watch.history.RecordedFinding;
-import io.etcdprobe.core.watch.history.RecordedIncident;
+import io.etcdprobe.core.watch.history.HistoryRecord;
 import io.etcdprobe.watch.history.HistoryFiles;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -17,7 +15,6 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +28,7 @@ final class HistorySources {
   private static final long MAX_BYTES = 16_000_000;
 
   private final List<HistoryInterval> intervals = new ArrayList<>();
-  private final List<RecordedIncident> incidents = new ArrayList<>();
+  private final List<HistoryRecord> records = new ArrayList<>();
   private final Map<String, String> traces = new HashMap<>();
   private Instant time = Instant.EPOCH;
 
@@ -39,6 +36,7 @@ final class HistorySources {
   SourceFacts read(InputStream in, String name) {
     long lines = 0;
     long understood = 0;
+    boolean older = false;
     try {
       BufferedReader reader =
           new BufferedReader(
@@ -47,6 +45,10 @@ final class HistorySources {
                   StandardCharsets.UTF_8));
       for (String line = reader.readLine(); line != null; line = reader.readLine()) {
         byte[] bytes = line.getBytes(StandardCharsets.UTF_8);
+        if (HistoryFiles.isOlder(bytes, 0, bytes.length)) {
+          older = true;
+          continue;
+        }
         History part = HistoryFiles.parse(bytes, 0, bytes.length);
         lines += line.isEmpty() ? 0 : 1;
         if (part != null) {
@@ -59,13 +61,26 @@ final class HistorySources {
     }
     String problem = "has " + Plural.of(lines - understood, "damaged record");
     return new SourceFacts(
-        name, SourceFacts.Kind.HISTORY, lines, understood, lines == understood ? null : problem);
+        name,
+        SourceFacts.Kind.HISTORY,
+        lines,
+        understood,
+        lines != understood
+            ? problem
+            : older ? "has records of an older version, which were ignored" : null);
   }
 
   void add(History part) {
     part.intervals().forEach(each -> intervals.add(each.withoutCounts()));
-    incidents.addAll(part.problems());
+    records.addAll(part.records());
     time = part.time().isAfter(time) ? part.time() : time;
+  }
+
+  /** Returns the names of the members by ID, which the end of a log often lacks. */
+  Map<String, String> names() {
+    Map<String, String> names = new HashMap<>();
+    records.forEach(each -> names.putAll(each.names()));
+    return names;
   }
 
   void trace(String incidentId, String path) {
@@ -79,7 +94,11 @@ final class HistorySources {
    * @param otherClusters whether records of another cluster in that range were left out
    */
   record Selection(
-      RecordedCauses causes, HistoryCoverage coverage, boolean covers, boolean otherClusters) {}
+      History history,
+      Map<String, String> traces,
+      HistoryCoverage coverage,
+      boolean covers,
+      boolean otherClusters) {}
 
   /**
    * Selects the newest cluster in a time range, because a node may have been in another one before.
@@ -93,13 +112,13 @@ final class HistorySources {
             intervals.stream()
                 .filter(each -> range(each.from(), each.to()).overlaps(from, to))
                 .toList(),
-            incidents.stream()
-                .filter(each -> range(each.main().from(), each.main().to()).overlaps(from, to))
+            records.stream()
+                .filter(each -> range(each.from(), each.to()).overlaps(from, to))
                 .toList());
     String cluster =
         Stream.concat(
                 all.intervals().stream().map(each -> Map.entry(each.to(), each.clusterId())),
-                all.incidents().stream().map(each -> Map.entry(each.to(), each.clusterId())))
+                all.records().stream().map(each -> Map.entry(each.to(), each.clusterId())))
             .filter(each ->
                 logged.isEmpty() ? !each.getValue().isEmpty() : logged.contains(each.getValue()))
             .max(Map.Entry.comparingByKey())
@@ -109,40 +128,14 @@ final class HistorySources {
     History own = all.of(cluster);
     HistoryCoverage coverage = HistoryCoverage.of(own.intervals(), from, to);
     return new Selection(
-        new RecordedCauses(new History(time, own.intervals(), distinct(own.incidents())), traces),
+        own,
+        traces,
         coverage,
         coverage.covers(from, to, range(time, time).toNanos()),
         !own.equals(all));
   }
 
-  /**
-   * Keeps one record of each incident. Each sidecar records the same incident, but only the one on
-   * the member's node knows the reason.
-   */
-  private static List<RecordedIncident> distinct(List<RecordedIncident> all) {
-    List<RecordedIncident> kept = new ArrayList<>();
-    all.stream()
-        .sorted(
-            Comparator.comparing((RecordedIncident each) -> each.main().finding().reason() != null)
-                .thenComparing(RecordedIncident::main, RecordedFinding.BY_IMPORTANCE)
-                .reversed())
-        .forEach(each -> {
-          if (kept.stream().noneMatch(other -> same(each.main(), other.main()))) {
-            kept.add(each);
-          }
-        });
-    return kept;
-  }
-
-  private static boolean same(RecordedFinding one, RecordedFinding other) {
-    return one.finding().member().equals(other.finding().member())
-        && (one.finding().cause() == other.finding().cause()
-            || (one.disrupted() && other.disrupted()))
-        && !one.from().isAfter(other.to())
-        && !other.from().isAfter(one.to());
-  }
-
   private static TimeRange range(Instant from, Instant to) {
-    return TimeRange.of(new TimeRange.Moments(from, to));
+    return TimeRange.of(from, to);
   }
 }

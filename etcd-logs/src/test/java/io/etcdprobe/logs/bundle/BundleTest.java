@@ -84,7 +84,7 @@ class BundleTest {
     explanation
         .incidents()
         .forEach(incident -> {
-          parts.addAll(List.of(incident.time(), incident.critical(), incident.elections()));
+          parts.addAll(List.of(incident.time(), incident.status(), incident.elections()));
           incident
               .culprit()
               .ifPresent(culprit ->

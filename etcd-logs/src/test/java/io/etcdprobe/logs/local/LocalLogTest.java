@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.etcdprobe.core.check.Episode;
-import io.etcdprobe.core.check.PastJudge;
 import io.etcdprobe.core.check.PastReport;
+import io.etcdprobe.core.check.Retrospect;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.explain.Incident;
@@ -82,8 +82,8 @@ class LocalLogTest {
   }
 
   private static PastReport past(MemberLog log, LookbackPeriod period) {
-    return new PastJudge(History.empty(NOW), log, List.of(), period)
-        .judge(List.of(), 3, List.of(), _ -> true);
+    return new Retrospect(History.empty(NOW), log, List.of(), period)
+        .report(List.of(), 3, List.of(), _ -> true);
   }
 
   @ParameterizedTest
@@ -171,10 +171,10 @@ class LocalLogTest {
     List<ProcessTotals> totals =
         List.of(ProcessTotals.of("m1", restarted, ElectionTiming.DEFAULT, NOW));
 
-    PastJudge judge =
-        new PastJudge(History.empty(NOW), read(file(log)), List.of(), LookbackPeriod.DEFAULT);
+    Retrospect judge =
+        new Retrospect(History.empty(NOW), read(file(log)), List.of(), LookbackPeriod.DEFAULT);
 
-    assertThat(judge.judge(totals, members, List.of(), _ -> true).status()).isEqualTo(expected);
+    assertThat(judge.report(totals, members, List.of(), _ -> true).status()).isEqualTo(expected);
   }
 
   @Test

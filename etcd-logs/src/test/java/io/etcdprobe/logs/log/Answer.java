@@ -3,9 +3,9 @@ package io.etcdprobe.logs.log;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.Incident.Culprit;
-import io.etcdprobe.core.explain.LeaderOutage;
 import io.etcdprobe.core.explain.MissingInput;
 import io.etcdprobe.core.explain.evidence.ProcessTotals;
+import io.etcdprobe.core.timeline.Harm;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -69,7 +69,7 @@ final class Answer {
   }
 
   private static String text(Incident incident) {
-    LeaderOutage outage = incident.outage();
+    Harm outage = incident.noQuorum().orElse(null);
     StringBuilder text =
         new StringBuilder(
             incident
@@ -80,8 +80,8 @@ final class Answer {
         .culprit()
         .map(Culprit::alternative)
         .ifPresent(cause -> text.append(" or ").append(cause.key()));
-    if (outage != null && outage.quorumLost()) {
-      text.append(", no quorum without ").append(String.join(" and ", outage.out()));
+    if (outage != null) {
+      text.append(", no quorum without ").append(String.join(" and ", outage.members()));
     }
     if (incident.culprit().isEmpty()) {
       incident.missing().stream()

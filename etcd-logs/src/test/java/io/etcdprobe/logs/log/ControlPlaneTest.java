@@ -2,6 +2,7 @@ package io.etcdprobe.logs.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Explanation.Conclusion;
 import io.etcdprobe.core.explain.Incident;
@@ -90,7 +91,7 @@ class ControlPlaneTest {
                 + " kube-controller-manager and kube-scheduler lost their leases.");
     assertThat(incident.course()).filteredOn(event -> event.is(EventType.LEASE_LOST)).hasSize(2);
     assertThat(incident.elections()).isZero();
-    assertThat(incident.critical()).isTrue();
+    assertThat(incident.status()).isEqualTo(Status.CRITICAL);
   }
 
   @Test

@@ -131,7 +131,7 @@ class FormatsTest {
     Culprit culprit = exported.incidents().getFirst().culprit().orElseThrow();
     assertThat(culprit.member()).isEqualTo(member);
     assertThat(culprit.cause()).isEqualTo(Cause.DISK_STALL);
-    assertThat(culprit.confidence()).isEqualTo(Confidence.HIGH);
+    assertThat(culprit.confidence()).isEqualTo(Confidence.MEDIUM);
   }
 
   /** Before etcd 3.4, the timestamp comes from the journal and etcd writes only the message. */

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.explain.Explanation;
-import io.etcdprobe.core.finding.Harm;
+import io.etcdprobe.core.timeline.Harm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

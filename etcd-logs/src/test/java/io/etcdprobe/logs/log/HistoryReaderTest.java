@@ -88,7 +88,7 @@ class HistoryReaderTest {
     Culprit culprit = culprit(explanation);
     assertThat(culprit.member()).isEqualTo(version.startsWith("3.4") ? "c" : "m3");
     assertThat(culprit.cause()).isEqualTo(Cause.DISK_STALL);
-    assertThat(culprit.confidence()).isEqualTo(Confidence.HIGH);
+    assertThat(culprit.confidence()).isEqualTo(Confidence.MEDIUM);
     assertThat(explanation.members()).hasSize(3);
   }
 

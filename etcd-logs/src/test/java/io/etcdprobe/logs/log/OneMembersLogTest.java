@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.Suspect;
 import io.etcdprobe.core.explain.event.Event;
-import io.etcdprobe.core.finding.Harm;
+import io.etcdprobe.core.timeline.Harm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -8,7 +8,7 @@ import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.event.EventText;
 import io.etcdprobe.core.explain.event.EventType;
-import io.etcdprobe.core.finding.Harm;
+import io.etcdprobe.core.timeline.Harm;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

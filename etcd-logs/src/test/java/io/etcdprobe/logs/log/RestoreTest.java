@@ -2,6 +2,7 @@ package io.etcdprobe.logs.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.Suspect;
@@ -65,7 +66,7 @@ class RestoreTest {
     Incident incident = explanation.incidents().getFirst();
     assertThat(incident.culprit().orElseThrow().member()).isEqualTo(Finding.CLUSTER);
     assertThat(causes(explanation)).containsExactly(Cause.REVISION_WENT_BACK);
-    assertThat(incident.critical()).isTrue();
+    assertThat(incident.status()).isEqualTo(Status.CRITICAL);
     assertThat(incident.impact()).contains("keep outdated data");
   }
 

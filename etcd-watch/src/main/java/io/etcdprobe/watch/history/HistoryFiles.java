@@ -5,8 +5,8 @@ import io.etcdprobe.core.common.json.Json;
 import io.etcdprobe.core.watch.heatmap.Heatmap;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.HistoryInterval;
+import io.etcdprobe.core.watch.history.HistoryRecord;
 import io.etcdprobe.core.watch.history.HistoryRecorder;
-import io.etcdprobe.core.watch.history.RecordedIncident;
 import io.etcdprobe.fsync.host.ForeignFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -58,8 +58,9 @@ public record HistoryFiles(Path directory) {
    *
    * @param history all records, of any age and cluster
    * @param damaged the number of lines and files that could not be used
+   * @param older whether some lines have the format of an older version, and were ignored
    */
-  public record Content(History history, int damaged) {}
+  public record Content(History history, int damaged, boolean older) {}
 
   private record Line(String schema, @JsonUnwrapped History history) {}
 
@@ -118,12 +119,12 @@ public record HistoryFiles(Path directory) {
    */
   public Content read(Instant now) throws IOException {
     List<HistoryInterval> intervals = new ArrayList<>();
-    List<RecordedIncident> incidents = new ArrayList<>();
+    List<HistoryRecord> records = new ArrayList<>();
     Instant yesterday = now.minus(Heatmap.DAY);
     int damaged = 0;
+    boolean older = false;
     for (Path file :
-        Stream.concat(
-                newest(".json", 2 * HistoryRecorder.MAX_INCIDENTS), newest(".jsonl", MAX_DAYS))
+        Stream.concat(newest(".json", 2 * HistoryRecorder.MAX_RECORDS), newest(".jsonl", MAX_DAYS))
             .toList()) {
       byte[] bytes;
       try {
@@ -140,6 +141,10 @@ public record HistoryFiles(Path directory) {
       }
       for (int from = 0, to; from < bytes.length; from = to + 1) {
         to = endOfLine(bytes, from);
+        if (isOlder(bytes, from, to)) {
+          older = true;
+          continue;
+        }
         History part = parse(bytes, from, to);
         if (part == null) {
           damaged += to > from ? 1 : 0;
@@ -148,10 +153,10 @@ public record HistoryFiles(Path directory) {
         part.intervals()
             .forEach(
                 each -> intervals.add(each.to().isBefore(yesterday) ? each.withoutCounts() : each));
-        incidents.addAll(part.incidents());
+        records.addAll(part.records());
       }
     }
-    return new Content(new History(now, intervals, incidents), damaged);
+    return new Content(new History(now, intervals, records), damaged, older);
   }
 
   private Stream<Path> newest(String extension, int count) throws IOException {
@@ -166,6 +171,12 @@ public record HistoryFiles(Path directory) {
       end++;
     }
     return end;
+  }
+
+  /** Returns whether a line is from a version that saved incidents instead of periods. */
+  public static boolean isOlder(byte[] bytes, int from, int to) {
+    return new String(bytes, from, to - from, StandardCharsets.ISO_8859_1)
+        .contains(",\"incidents\":[");
   }
 
   /** Returns the record in a part of an array, or null if it is damaged. */

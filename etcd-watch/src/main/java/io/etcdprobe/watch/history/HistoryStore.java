@@ -6,10 +6,10 @@ import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.HistoryInterval;
+import io.etcdprobe.core.watch.history.HistoryRecord;
 import io.etcdprobe.core.watch.history.HistoryRecorder;
 import io.etcdprobe.core.watch.history.LongestStalls;
-import io.etcdprobe.core.watch.history.RecordedIncident;
-import io.etcdprobe.core.watch.history.WriteState;
+import io.etcdprobe.core.watch.history.WriteTimes;
 import io.etcdprobe.core.watch.sidecar.DiskSample;
 import io.etcdprobe.core.watch.window.WatchReadings;
 import io.etcdprobe.fsync.host.ForeignFiles;
@@ -69,7 +69,7 @@ public final class HistoryStore implements AutoCloseable {
   private final Supplier<byte[]> response;
   private final HistoryRecorder recorder = new HistoryRecorder(new Saver());
   private final Queue<HistoryInterval> intervals = new ArrayBlockingQueue<>(WAITING_INTERVALS);
-  private final Map<String, RecordedIncident> incidents = new ConcurrentSkipListMap<>();
+  private final Map<String, HistoryRecord> records = new ConcurrentSkipListMap<>();
   private final Queue<Traced> traced = new ArrayBlockingQueue<>(WAITING_READINGS);
   private final Semaphore work = new Semaphore(0);
   private final Thread thread;
@@ -156,9 +156,9 @@ public final class HistoryStore implements AutoCloseable {
     return recorder.snapshot(clock.instant());
   }
 
-  /** Returns for how many nanoseconds this process has seen each state of the writes. */
-  public Map<WriteState, Long> writeNanos() {
-    return recorder.writeNanos();
+  /** Returns for how long this process has seen writes succeed and fail. */
+  public WriteTimes writeTimes() {
+    return recorder.writeTimes();
   }
 
   /** Returns the longest stalls of the last day. */
@@ -216,19 +216,20 @@ public final class HistoryStore implements AutoCloseable {
     }
 
     @Override
-    public void incident(RecordedIncident incident) {
+    public void record(HistoryRecord record) {
       if (files == null) {
         return;
       }
-      Set<String> kept = recorder.incidentIds();
-      incidents.put(incident.id(), incident);
-      incidents.keySet().retainAll(kept);
+      Set<String> kept = recorder.recordIds();
+      records.put(record.id(), record);
+      records.keySet().retainAll(kept);
       everTraced.retainAll(kept);
-      if (incident.severity() != Severity.INFO && everTraced.add(incident.id())) {
-        tracing = incident.id();
+      if (record.findings().stream().anyMatch(each -> each.finding().severity() != Severity.INFO)
+          && everTraced.add(record.id())) {
+        tracing = record.id();
         traceEndNanos = nowNanos + LONGEST_TRACE.toNanos();
-        lead.forEach(readings -> traced.offer(new Traced(incident.id(), readings)));
-      } else if (incident.ended() && incident.id().equals(tracing)) {
+        lead.forEach(readings -> traced.offer(new Traced(record.id(), readings)));
+      } else if (record.ended() && record.id().equals(tracing)) {
         traceEndNanos = nowNanos;
       }
       work.release();
@@ -288,14 +289,14 @@ public final class HistoryStore implements AutoCloseable {
       writer = open;
       if (loaded && failure != null) {
         // On a full disk, the writes below may need the space of the expired files.
-        open.prune(clock.instant(), recorder.incidentIds());
+        open.prune(clock.instant(), recorder.recordIds());
       }
       open.serve(response);
       mark(open);
       boolean wrote = saveRecords(open);
       boolean ended = saveTraces(open);
       if (loaded && (opened || failure != null || wrote || ended)) {
-        open.prune(clock.instant(), recorder.incidentIds());
+        open.prune(clock.instant(), recorder.recordIds());
         traces = target.traces();
       }
       open.requireSpace();
@@ -345,16 +346,19 @@ public final class HistoryStore implements AutoCloseable {
             "skipped %s in %s"
                 .formatted(Plural.of(content.damaged(), "damaged record"), target.directory()));
       }
+      if (content.older()) {
+        notices.accept("ignored the records of an older version in " + target.directory());
+      }
       traces = target.traces();
       loaded = true;
     }
   }
 
   private boolean saveRecords(HistoryWriter open) throws IOException {
-    boolean any = !incidents.isEmpty() || !intervals.isEmpty();
-    for (RecordedIncident incident : List.copyOf(incidents.values())) {
-      open.write(incident);
-      incidents.remove(incident.id(), incident);
+    boolean any = !records.isEmpty() || !intervals.isEmpty();
+    for (HistoryRecord record : List.copyOf(records.values())) {
+      open.write(record);
+      records.remove(record.id(), record);
     }
     for (HistoryInterval next = intervals.peek(); next != null; next = intervals.peek()) {
       open.write(next);

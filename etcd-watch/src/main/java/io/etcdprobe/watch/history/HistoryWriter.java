@@ -2,7 +2,7 @@ package io.etcdprobe.watch.history;
 
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.HistoryInterval;
-import io.etcdprobe.core.watch.history.RecordedIncident;
+import io.etcdprobe.core.watch.history.HistoryRecord;
 import io.etcdprobe.core.watch.window.WatchReadings;
 import io.etcdprobe.fsync.host.ForeignFiles;
 import io.etcdprobe.watch.trace.TraceEncoder;
@@ -207,12 +207,12 @@ final class HistoryWriter implements Closeable {
   }
 
   /** Replaces an incident's file atomically, and flushes it to the disk. */
-  void write(RecordedIncident incident) throws IOException {
-    byte[] line = HistoryFiles.line(new History(incident.to(), List.of(), List.of(incident)));
+  void write(HistoryRecord record) throws IOException {
+    byte[] line = HistoryFiles.line(new History(record.to(), List.of(), List.of(record)));
     if (line.length > HistoryFiles.INCIDENT_BYTES) {
       return;
     }
-    Path target = files.incident(incident.id());
+    Path target = files.incident(record.id());
     Path fresh = Path.of(target + ".new");
     Files.deleteIfExists(fresh);
     try (FileChannel file = open(fresh, StandardOpenOption.CREATE_NEW)) {

@@ -271,8 +271,9 @@ public final class Workload implements AutoCloseable {
     return all.stream()
         .max(
             Comparator.comparingLong(history ->
-                history.problems().stream()
-                    .filter(each -> each.main().finding().reason() != null)
+                history.records().stream()
+                    .flatMap(each -> each.findings().stream())
+                    .filter(each -> each.finding().reason() != null)
                     .count()))
         .orElse(null);
   }

@@ -61,7 +61,7 @@ class HistoryKillIT {
         Waits.await("an incident is saved")
             .ignoreException(NoSuchFileException.class)
             .until(() ->
-                files.read(start).history().incidents().stream()
+                files.read(start).history().records().stream()
                     .anyMatch(each -> each.from().isAfter(start)));
         writer.waitFor(random.nextInt(300), TimeUnit.MILLISECONDS);
       } finally {
@@ -73,8 +73,8 @@ class HistoryKillIT {
           .allMatch(line -> line.contains("previous sidecar crashed"));
       assertThat(after.damaged()).isZero();
       assertThat(after.history().intervals()).containsAll(before.intervals());
-      if (after.history().incidents().size() < HistoryRecorder.MAX_INCIDENTS) {
-        assertThat(after.history().incidents()).containsAll(before.incidents());
+      if (after.history().records().size() < HistoryRecorder.MAX_RECORDS) {
+        assertThat(after.history().records()).containsAll(before.records());
       }
       before = after.history();
     }

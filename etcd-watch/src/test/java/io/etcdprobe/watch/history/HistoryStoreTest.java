@@ -98,8 +98,8 @@ class HistoryStoreTest {
     cluster.healthy(11);
 
     Waits.await("the history is loaded")
-        .until(() -> store.snapshot().incidents().equals(before.incidents()));
-    assertThat(before.incidents()).hasSize(1);
+        .until(() -> store.snapshot().records().equals(before.records()));
+    assertThat(before.records()).hasSize(1);
     assertThat(store.snapshot().watched(History.WEEK)).isEqualTo(Duration.ofSeconds(59 + 10));
     assertThat(notices).isEmpty();
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(directory())))
@@ -108,7 +108,7 @@ class HistoryStoreTest {
 
   @Test
   void savesATraceThatStartsBeforeTheIncidentAndReplaysIt() throws IOException {
-    String id = recordAStall().incidents().getFirst().id();
+    String id = recordAStall().records().getFirst().id();
 
     List<Status> statuses = new ArrayList<>();
     try (Replay replay = new Replay(new HistoryFiles(directory()).trace(id))) {
@@ -204,7 +204,7 @@ class HistoryStoreTest {
     HistoryStore store = open(directory());
     cluster.healthy(20).stall(1.5);
     Waits.await("the notice").until(() -> !notices.isEmpty());
-    assertThat(store.snapshot().incidents()).hasSize(1);
+    assertThat(store.snapshot().records()).hasSize(1);
 
     Files.delete(obstacle);
     store.close();

@@ -49,7 +49,7 @@ public record DayStrip(String name, String watched, String outside, List<Mark> m
     Instant first =
         Stream.concat(
                 history.intervals().stream().limit(1).map(HistoryInterval::from),
-                cards.stream().map(card -> card.incident().from()))
+                cards.stream().map(card -> card.incident().time().from()))
             .reduce(now, (one, other) -> one.isBefore(other) ? one : other);
     Instant start = Collections.max(List.of(first, weekAgo)).truncatedTo(ChronoUnit.DAYS);
     int oldest = Math.max(0, cell(start, weekAgo));
@@ -103,8 +103,8 @@ public record DayStrip(String name, String watched, String outside, List<Mark> m
   private static List<Mark> marks(List<WeekEntry> cards, Instant midnight) {
     List<Mark> marks = new ArrayList<>();
     for (WeekEntry card : cards) {
-      int from = Math.max(0, cell(midnight, card.incident().from()));
-      int to = Math.min(CELLS - 1, cell(midnight, card.incident().to()));
+      int from = Math.max(0, cell(midnight, card.incident().time().from()));
+      int to = Math.min(CELLS - 1, cell(midnight, card.incident().time().to()));
       if (from <= to) {
         int length = Math.max(card.minor() ? MARK_CELLS - 1 : MARK_CELLS, to - from + 1);
         // A short incident is in the middle of its mark.
@@ -113,7 +113,7 @@ public record DayStrip(String name, String watched, String outside, List<Mark> m
       }
     }
     marks.sort(
-        Comparator.comparing((Mark mark) -> mark.card.incident().severity())
+        Comparator.comparing((Mark mark) -> mark.card.incident().status())
             .thenComparingInt(mark -> -mark.length));
     return marks;
   }

@@ -2,24 +2,29 @@ package io.etcdprobe.export.html;
 
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.text.Plural;
-import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.common.text.WordList;
+import io.etcdprobe.core.explain.Assessment;
+import io.etcdprobe.core.explain.Incident;
+import io.etcdprobe.core.explain.LookbackPeriod;
 import io.etcdprobe.core.finding.MemberReport;
-import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.timeline.Availability;
 import io.etcdprobe.core.watch.history.History;
-import io.etcdprobe.core.watch.history.RecordedIncident;
+import io.etcdprobe.core.watch.history.HistoryInterval;
 import io.etcdprobe.core.watch.history.Risk;
 import io.etcdprobe.core.watch.history.RiskJudge;
-import io.etcdprobe.core.watch.history.WriteState;
 import io.etcdprobe.core.watch.sidecar.SidecarReport;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +42,7 @@ public final class Week {
   private final History history;
   private final String query;
   private final List<Risk> risks;
+  private final Assessment assessment;
 
   /** All incidents and short stalls, newest first. */
   private final List<WeekEntry> cards;
@@ -53,31 +59,30 @@ public final class Week {
     risks =
         new RiskJudge(history, report.timing().timing())
             .judge(report.watch().members().stream().map(MemberReport::name).toList());
-    Set<String> ongoing = new HashSet<>();
-    for (Finding present : report.watch().findings()) {
-      history.incidents().reversed().stream()
-          .filter(incident -> has(incident, present))
-          .findFirst()
-          .ifPresent(incident -> ongoing.add(incident.id()));
-    }
+    assessment = Assessment.of(history);
+    Map<String, Integer> taken = new HashMap<>();
     cards =
-        history.incidents().reversed().stream()
-            .map(each ->
-                new WeekEntry(
-                    each,
-                    !each.ended() && ongoing.contains(each.id()),
-                    traces.get(each.id()),
-                    history.time()))
-            .toList();
+        Stream.concat(assessment.incidents().stream(), assessment.notes().stream())
+            .sorted(Comparator.comparing(each -> each.time().from()))
+            .map(each -> new WeekEntry(id(each, taken), each, trace(each, traces), history.time()))
+            .toList()
+            .reversed();
   }
 
-  private static boolean has(RecordedIncident incident, Finding present) {
-    return incident.findings().stream()
-        // A note about the last minute does not continue an outage.
-        .filter(_ -> present.severity() != Severity.INFO || incident.severity() == Severity.INFO)
-        .filter(each -> each.finding().member().equals(present.member()))
-        .filter(each -> each.finding().cause() == present.cause())
-        .anyMatch(each -> present.since().isBefore(each.to().plusSeconds(60)));
+  /** Names an incident after its start, with a number if another began in the same second. */
+  private static String id(Incident incident, Map<String, Integer> taken) {
+    String start =
+        incident.time().from().truncatedTo(ChronoUnit.SECONDS).toString().replaceAll("[-:]", "");
+    int number = taken.merge(start, 1, Integer::sum);
+    return number == 1 ? start : start + "_" + number;
+  }
+
+  private static @Nullable Path trace(Incident incident, Map<String, Path> traces) {
+    return Optional.ofNullable(incident.recorded()).stream()
+        .flatMap(each -> each.records().stream())
+        .flatMap(id -> Stream.ofNullable(traces.get(id)))
+        .findFirst()
+        .orElse(null);
   }
 
   /** Returns the end of the week. */
@@ -96,29 +101,20 @@ public final class Week {
         && Stream.concat(
                 Stream.ofNullable(last()),
                 cards.stream().filter(card -> card.ongoing() && !card.minor()))
-            .anyMatch(card -> card.incident().main().finding().equals(near.stall().finding()));
+            .anyMatch(card ->
+                card.incident().findings().stream()
+                    .anyMatch(each -> each.finding().equals(near.stall().finding())));
   }
 
-  /** Returns the latest incident that is not the present problem, or null if there is none. */
+  /** Returns the past incident that check would lead with, or else the latest, or null. */
   public @Nullable WeekEntry last() {
-    // A restart must not hide the stall that it was meant to fix.
-    Instant yesterday = now().minus(Duration.ofDays(1));
-    return cards.stream()
-        .filter(card -> !card.minor() && !card.ongoing())
-        .min(
-            Comparator.comparing((WeekEntry card) ->
-                    card.incident().mayBePlanned() || card.incident().to().isBefore(yesterday))
-                .thenComparing(this::followsWorse))
+    Instant recent = now().minus(LookbackPeriod.DEFAULT.recent());
+    List<WeekEntry> past = cards.stream().filter(card -> card.counts() && !card.ongoing()).toList();
+    return past.stream()
+        .filter(card -> card.incident().time().to().isAfter(recent))
+        .min(Comparator.comparing(WeekEntry::incident, Incident.WORST_FIRST))
+        .or(() -> past.stream().findFirst())
         .orElse(null);
-  }
-
-  /** Returns whether an incident is the aftermath of a worse one, which it must not hide. */
-  private boolean followsWorse(WeekEntry card) {
-    return cards.stream()
-        .map(WeekEntry::incident)
-        .filter(other -> !other.mayBePlanned() && other.ended())
-        .filter(other -> other.severity().compareTo(card.incident().severity()) > 0)
-        .anyMatch(other -> other.to().plus(History.CONTINUED).isAfter(card.incident().from()));
   }
 
   /** Returns the incident that the URL names, or null if there is none. */
@@ -145,10 +141,18 @@ public final class Week {
 
   /** Returns a phrase such as {@code 2 incidents and 1 short stall in 6d 23h of watching}. */
   public String summary() {
-    long minor = cards.stream().filter(WeekEntry::minor).count();
-    long major = cards.size() - minor;
-    return (major == 0 ? "No incident" : Plural.of(major, "incident"))
-        + (minor == 0 ? "" : " and " + Plural.of(minor, "short stall"))
+    long minor = assessment.notes().size();
+    long major = cards.stream().filter(WeekEntry::counts).count();
+    long restarts = cards.size() - minor - major;
+    List<String> parts = new ArrayList<>();
+    parts.add(major == 0 ? "No incident" : Plural.of(major, "incident"));
+    if (restarts > 0) {
+      parts.add(Plural.of(restarts, "restart"));
+    }
+    if (minor > 0) {
+      parts.add(Plural.of(minor, "short stall"));
+    }
+    return WordList.of(parts)
         + " in "
         + LatencyText.span(history.watched(History.WEEK))
         + " of watching";
@@ -156,16 +160,23 @@ public final class Week {
 
   /** Returns a sentence about the week's writes. Time without test writes does not count. */
   public String availability() {
-    Duration down = time(WriteState.UNAVAILABLE);
-    Duration slow = time(WriteState.SLOW);
-    Duration all = time(WriteState.AVAILABLE).plus(slow).plus(down);
-    if (all.toSeconds() == 0) {
+    Duration down = assessment.availability().unavailable();
+    Duration slow = assessment.availability().degraded();
+    Duration tested =
+        history.intervals().stream()
+            .map(HistoryInterval::tested)
+            .reduce(Duration.ZERO, Duration::plus);
+    if (tested.toSeconds() == 0) {
       return "Availability is unknown, because no test write was measured.";
     }
+    Duration all =
+        Collections.max(
+            List.of(
+                tested.minus(assessment.availability().unknown()), down, Duration.ofSeconds(1)));
     // Rounds down, so that an outage never shows as 100%.
     BigDecimal percent =
         BigDecimal.valueOf(all.minus(down).multipliedBy(100_000).dividedBy(all), 3);
-    return "Writes were available for %s%% of the %s that were measured: unavailable for %s, and slow for %s."
+    return "Writes were available through some member for %s%% of the %s that were measured: unavailable for %s, and slow or failing in part for %s."
         .formatted(
             percent.stripTrailingZeros().toPlainString(),
             LatencyText.span(all),
@@ -173,11 +184,21 @@ public final class Week {
             LatencyText.span(slow.plusMillis(999)));
   }
 
-  private Duration time(WriteState state) {
-    return Duration.ofNanos(
-        history.intervals().stream()
-            .mapToLong(each -> each.writeNanos().getOrDefault(state, 0L))
-            .sum());
+  /** Returns a sentence on any time that is in doubt, and one for each member that was out. */
+  public List<String> members() {
+    Availability all = assessment.availability();
+    List<String> lines = new ArrayList<>();
+    if (all.unknown().isPositive()) {
+      lines.add(
+          "For another %s, this sidecar reached no quorum, and could not see whether the others had one."
+              .formatted(LatencyText.span(all.unknown().plusMillis(999))));
+    }
+    all.byMember()
+        .forEach((member, time) ->
+            lines.add(
+                "%s was down or failed requests for %s."
+                    .formatted(member, LatencyText.span(time.plusMillis(999)))));
+    return lines;
   }
 
   /** Returns the rows of the timeline, oldest first. */

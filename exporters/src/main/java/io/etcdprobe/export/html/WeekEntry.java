@@ -2,13 +2,17 @@ package io.etcdprobe.export.html;
 
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.explain.Incident;
+import io.etcdprobe.core.explain.event.EventType;
+import io.etcdprobe.core.explain.event.TimeRange;
+import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.finding.Severity;
-import io.etcdprobe.core.watch.history.LeaderChange;
+import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.core.watch.history.RecordedFinding;
-import io.etcdprobe.core.watch.history.RecordedIncident;
 import io.etcdprobe.export.text.StepText;
+import io.etcdprobe.export.text.explain.IncidentSummary;
 import io.etcdprobe.export.text.watch.HistoryText;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,45 +23,78 @@ import org.jspecify.annotations.Nullable;
 /**
  * The view model of an incident in the sidecar's history.
  *
- * @param ongoing whether one of its findings is in the present report
+ * @param id names it in the URL
  * @param trace the file with its trace; null if there is none
  * @param now the current time
  */
-public record WeekEntry(
-    RecordedIncident incident, boolean ongoing, @Nullable Path trace, Instant now) {
+public record WeekEntry(String id, Incident incident, @Nullable Path trace, Instant now) {
   static final String QUERY = "incident=";
 
-  /** Returns the style of the worst severity. A member that came back may only have restarted. */
+  /** Returns the style of the status. Short stalls and harmless restarts are notes. */
   public StatusStyle look() {
-    return incident.ended() && incident.mayBePlanned()
-        ? StatusStyle.of(Status.UNKNOWN)
-        : StatusStyle.of(incident.severity());
+    return counts() ? StatusStyle.of(incident.status()) : StatusStyle.of(Severity.INFO);
   }
 
   /** Returns whether this is only a short stall. */
   public boolean minor() {
-    return incident.severity() == Severity.INFO;
+    return incident.status() == Status.OK;
+  }
+
+  /** Returns whether this is an incident, and not a short stall or a harmless restart. */
+  public boolean counts() {
+    return !minor() && !incident.onlyRestart();
+  }
+
+  /** Returns what kind of entry this is. */
+  public String label() {
+    return counts() ? "Incident" : minor() ? "Short stall" : "Restart";
+  }
+
+  /** Returns whether it goes on. */
+  public boolean ongoing() {
+    return incident.phase() == Incident.Phase.ONGOING;
+  }
+
+  /** Returns whether the sidecar stopped watching before it ended. */
+  public boolean cut() {
+    return !ongoing() && incident.recorded() != null && !incident.recorded().ended();
   }
 
   /** Returns any outage, and then the member and the reason, such as {@code m1: disk stalls}. */
   public String title() {
-    Finding main = incident.main().finding();
-    return incident
-        .harm()
-        .filter(harm -> harm.kind().outage())
-        .map(harm -> harm.text() + (main.cause().ofOutage() ? "" : ". " + Headline.title(main)))
-        .orElse(Headline.title(main));
+    if (incident.crashOrRestart()) {
+      return IncidentSummary.absence(incident);
+    }
+    Harm harm = incident.harm();
+    Finding main = incident.main().map(RecordedFinding::finding).orElse(null);
+    if (harm != null && harm.kind().outage()) {
+      boolean said =
+          main == null
+              || main.cause().ofOutage()
+              || (main.cause() == Cause.MEMBER_DOWN && harm.is(Harm.Kind.NO_QUORUM));
+      return harm.text() + (main == null || said ? "" : ". " + Headline.title(main));
+    }
+    return main != null
+        ? Headline.title(main)
+        : harm == null ? "The quorum may have been lost" : harm.text() + ", cause unknown";
   }
 
-  /** Returns the time, the length and the culprit of the main finding. */
+  /** Returns the time, the length and the culprit. */
   public String facts() {
-    return HistoryText.facts(incident.main(), now);
+    TimeRange time = incident.time();
+    return incident
+        .main()
+        .filter(_ -> counts() || minor())
+        .map(main -> IncidentSummary.longestStall(incident).orElse(main))
+        .map(each ->
+            HistoryText.facts(new RecordedFinding(each.finding(), time.from(), time.to()), now))
+        .orElse("at " + HistoryText.time(time.from(), now));
   }
 
   /** Returns whether and when the incident ended, such as {@code 3h ago}. */
   public String state() {
-    String ago = LatencyText.span(Duration.between(incident.to(), now)) + " ago";
-    return ongoing ? "ongoing" : incident.ended() ? ago : "last seen " + ago + ", end not seen";
+    String ago = LatencyText.span(Duration.between(incident.time().to(), now)) + " ago";
+    return ongoing() ? "ongoing" : cut() ? "last seen " + ago + ", end not seen" : ago;
   }
 
   /** Returns the time and the length of a finding, and the time of its longest stall. */
@@ -70,7 +107,7 @@ public record WeekEntry(
   }
 
   String query() {
-    return QUERY + incident.id();
+    return QUERY + id;
   }
 
   /** Returns the relative URL that opens the incident. */
@@ -78,12 +115,17 @@ public record WeekEntry(
     return "?" + query() + "#incident";
   }
 
-  /** Returns a sentence about a leader change, without a final period. */
-  public String text(LeaderChange change) {
-    return (change.planned()
-            ? "%s handed the leadership to %s at %s"
-            : "%s lost the leadership to %s at %s")
-        .formatted(change.from(), change.to(), HistoryText.time(change.time(), now));
+  /** Returns a sentence about each leader change, without a final period. */
+  public List<String> leaderChanges() {
+    return incident.course().stream()
+        .filter(event -> event.is(EventType.LEADER_MOVED, EventType.BECAME_LEADER))
+        .map(event ->
+            (event.is(EventType.LEADER_MOVED)
+                    ? event.member() + " handed the leadership to " + event.peer()
+                    : event.peer() + " lost the leadership to " + event.member())
+                + " at "
+                + HistoryText.time(event.time().from(), now))
+        .toList();
   }
 
   /** Returns the command that replays the trace, or "" if there is no trace. */

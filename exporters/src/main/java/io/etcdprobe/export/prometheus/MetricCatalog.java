@@ -260,8 +260,8 @@ public enum MetricCatalog {
   CLUSTER_WRITES(
       "etcd_probe_cluster_write_state_seconds_total",
       COUNTER,
-      "Time in which test writes were available, slow (1s or more) or unavailable. Time without a"
-          + " test write counts for none.",
+      "Time in which writes were available, slow or failing through some member, or unavailable"
+          + " through all. Time without a test write counts for none.",
       "state"),
   CLUSTER_COMMIT_STALL(
       "etcd_probe_cluster_longest_commit_stall_seconds",

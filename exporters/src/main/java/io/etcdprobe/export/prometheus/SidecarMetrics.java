@@ -2,7 +2,7 @@ package io.etcdprobe.export.prometheus;
 
 import io.etcdprobe.core.common.stall.StallOrigin;
 import io.etcdprobe.core.common.timing.ElectionTiming;
-import io.etcdprobe.core.watch.history.WriteState;
+import io.etcdprobe.core.watch.history.WriteTimes;
 import io.etcdprobe.core.watch.sidecar.DiskSample;
 import io.etcdprobe.core.watch.sidecar.ProbeState;
 import io.etcdprobe.core.watch.sidecar.SidecarReport;
@@ -38,7 +38,7 @@ public final class SidecarMetrics {
   private final Map<String, WindowMaximum> maxima = new LinkedHashMap<>();
   private volatile ProbeHistograms series;
   private volatile @Nullable SidecarReport latest;
-  private volatile Map<WriteState, Long> writeNanos = Map.of();
+  private volatile WriteTimes writes = WriteTimes.NONE;
 
   /**
    * Creates the metrics and registers them in a new registry.
@@ -79,9 +79,9 @@ public final class SidecarMetrics {
     latest = report;
   }
 
-  /** Sets for how many nanoseconds each state of the writes has been seen. */
-  public void updateWrites(Map<WriteState, Long> nanos) {
-    writeNanos = nanos;
+  /** Sets for how long writes have succeeded and failed. */
+  public void updateWrites(WriteTimes times) {
+    writes = times;
   }
 
   /** Returns the registry that the metrics endpoint serves. */
@@ -99,10 +99,11 @@ public final class SidecarMetrics {
       disk(families, report);
       if (report != null) {
         new ReportSeries(families, report).put();
-        for (WriteState state : WriteState.values()) {
-          families.putSeconds(
-              MetricCatalog.CLUSTER_WRITES, writeNanos.getOrDefault(state, 0L), state.key());
-        }
+        WriteTimes times = writes;
+        families.putSeconds(MetricCatalog.CLUSTER_WRITES, times.available().toNanos(), "available");
+        families.putSeconds(MetricCatalog.CLUSTER_WRITES, times.degraded().toNanos(), "slow");
+        families.putSeconds(
+            MetricCatalog.CLUSTER_WRITES, times.unavailable().toNanos(), "unavailable");
       }
       return families.list();
     }

@@ -4,9 +4,9 @@ import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.Incident.Culprit;
-import io.etcdprobe.core.explain.LeaderOutage;
 import io.etcdprobe.core.explain.Suspect;
 import io.etcdprobe.core.explain.event.Event;
+import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.export.text.explain.ImpactText;
 import io.etcdprobe.export.text.explain.IncidentSummary;
 import io.etcdprobe.export.text.explain.TimeText;
@@ -27,12 +27,12 @@ public record IncidentCard(Explanation result, Incident incident) {
 
   /** Returns the incident's start, duration and impact. */
   public String title() {
-    LeaderOutage outage = incident.outage();
+    Harm outage = incident.noQuorum().orElse(null);
     double nanos = incident.timeWithStalls().nanos();
     return TIMES.day(incident.timeWithStalls().fromNanos())
         + " UTC"
         + (nanos == 0 ? "" : ", " + LatencyText.of(nanos))
-        + (outage != null && outage.quorumLost()
+        + (outage != null
             ? ", " + IncidentSummary.withoutQuorum(outage)
             : IncidentSummary.effect(incident).map(effect -> ", " + effect).orElse(""));
   }

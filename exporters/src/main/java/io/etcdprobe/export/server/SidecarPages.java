@@ -121,7 +121,7 @@ final class SidecarPages implements RequestHandler.Site {
             new History(
                 past.time(),
                 past.intervals().stream().map(HistoryInterval::withoutCounts).toList(),
-                past.incidents())));
+                past.records())));
   }
 
   /**

@@ -33,12 +33,12 @@ class WeekTest {
     assertThat(banner(SidecarReports.healthy(), history))
         .contains(
             "All 3 members are healthy",
-            "Last incident CRITICAL m1: disk stalls (2h3m ago) stalled for 25s at 01:00:00 UTC,"
+            "Earlier CRITICAL m1: disk stalls (2h3m ago) stalled for 25s at 01:00:00 UTC,"
                 + " while dd (pod jobs/backup) wrote 28 MB/s",
             "At risk m3's longest stall in the last day used 70% of the election timeout")
         .doesNotContain("m1's longest stall");
     assertThat(banner(SidecarReports.healthy(), Weeks.quiet()))
-        .doesNotContain("Last incident", "At risk");
+        .doesNotContain("Earlier", "At risk");
   }
 
   @Test

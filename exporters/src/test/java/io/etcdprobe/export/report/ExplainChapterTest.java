@@ -12,6 +12,7 @@ import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.export.Explanations;
 import io.etcdprobe.testing.RecordBuilder;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ExplainChapterTest {
@@ -31,23 +32,24 @@ class ExplainChapterTest {
                 model.dropped(),
                 model.working(),
                 model.planned(),
+                List.of(),
                 model.totals(),
                 null,
                 incidents,
                 HistoryCoverage.NONE,
-                List.of()))
+                Map.of(),
+                null))
         .html();
   }
 
   private static Incident with(int elections, Suspect... suspects) {
     Incident model = Explanations.stalledLeader().incidents().getFirst();
-    return new Incident(
+    return Explanations.incident(
         model.time(),
         model.kind(),
         elections,
         List.of(suspects),
         model.missing(),
-        model.outage(),
         model.course(),
         model.leftOut(),
         List.of());

@@ -54,7 +54,7 @@ class HttpListenerTest {
     History served =
         Json.mapper().readValue(Listeners.get(listener, "/api/v1/history").body(), History.class);
 
-    assertThat(served.incidents()).hasSameSizeAs(Weeks.full().incidents());
+    assertThat(served.records()).hasSameSizeAs(Weeks.full().records());
     assertThat(served.intervals())
         .isEqualTo(Weeks.full().intervals().stream().map(HistoryInterval::withoutCounts).toList());
   }

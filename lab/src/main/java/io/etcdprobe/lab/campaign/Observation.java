@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param second the answer of {@code can-stop} or {@code watch}
  * @param stopped the member that {@code can-stop} was asked about, or empty
  * @param survived whether writes went on after the stop; null if the member was not stopped
+ * @param other the answer of a second {@code check}, just after the first; null if there is none
  */
 public record Observation(
     int seed,
@@ -24,7 +25,11 @@ public record Observation(
     Answer check,
     Answer second,
     String stopped,
-    @Nullable Boolean survived) {
+    @Nullable Boolean survived,
+    @Nullable Other other) {
+
+  /** The answer of {@code check} on another member's node. */
+  public record Other(String node, Answer check) {}
 
   /** The time at which a fault that is never lifted ends. */
   public static final double NEVER = 1e6;
@@ -32,7 +37,23 @@ public record Observation(
   /** Returns the same truth with other answers, such as those of a replay. */
   public Observation withAnswers(Answer first, Answer then) {
     return new Observation(
-        seed, node, injected, harm, leaders, machine, first, then, stopped, survived);
+        seed, node, injected, harm, leaders, machine, first, then, stopped, survived, other);
+  }
+
+  /** Returns the same truth as the second node's user had it. */
+  Observation from(Other place) {
+    return new Observation(
+        seed,
+        place.node,
+        injected,
+        harm,
+        leaders,
+        machine,
+        place.check,
+        second,
+        stopped,
+        survived,
+        null);
   }
 
   /** Describes where the user asked. */

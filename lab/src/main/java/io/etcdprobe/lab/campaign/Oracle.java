@@ -94,6 +94,16 @@ public final class Oracle {
       oracle.stop(seen.second());
     }
     oracle.agreement(seen.check(), seen.second());
+    Observation.Other other = seen.other();
+    if (other != null) {
+      Oracle elsewhere = new Oracle(drawn, seen.from(other));
+      elsewhere.verdict(other.check());
+      elsewhere.screen(other.check());
+      elsewhere.violations.forEach(each ->
+          oracle.violations.add(
+              new Violation(
+                  each.kind(), "on " + other.node() + ", " + each.text(), each.byMachine())));
+    }
     return oracle.violations.stream().distinct().toList();
   }
 

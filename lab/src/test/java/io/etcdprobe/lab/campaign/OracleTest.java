@@ -164,6 +164,7 @@ class OracleTest {
             new Answer("check", 30, 35, exit, status, List.of(claims), text),
             new Answer("can-stop", 35, 40, 0, "yes", List.of(), ""),
             "m2",
-            survived));
+            survived,
+            null));
   }
 }

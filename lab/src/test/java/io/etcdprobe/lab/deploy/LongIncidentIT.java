@@ -12,7 +12,6 @@ import io.etcdprobe.core.watch.history.Fsyncs;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.HistoryInterval;
 import io.etcdprobe.core.watch.history.HistoryRecorder;
-import io.etcdprobe.core.watch.history.RecordedIncident;
 import io.etcdprobe.core.watch.history.WeekBuilder;
 import io.etcdprobe.lab.bench.parts.ProcessUsage;
 import io.etcdprobe.testing.EtcdCluster;
@@ -162,7 +161,7 @@ class LongIncidentIT {
             .mapToObj(
                 key -> new Evidence("value_" + key, key, "etcd_disk_wal_fsync_duration_seconds"))
             .toList();
-    for (int i = 1; i <= HistoryRecorder.MAX_INCIDENTS; i++) {
+    for (int i = 1; i <= HistoryRecorder.MAX_RECORDS; i++) {
       Instant time = now.minus(Duration.ofMinutes(45L * i));
       String id = time.toString().replaceAll("[-:]", "");
       Finding[] findings =
@@ -183,7 +182,7 @@ class LongIncidentIT {
               now,
               List.of(),
               List.of(
-                  new RecordedIncident(
+                  WeekBuilder.record(
                       id, cluster, true, WeekBuilder.recorded(findings), List.of()))));
     }
   }

@@ -23,7 +23,7 @@ import io.etcdprobe.core.finding.Protection;
 import io.etcdprobe.core.finding.ProtectionEvent;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.watch.history.WriteState;
+import io.etcdprobe.core.watch.history.WriteTimes;
 import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
 import io.etcdprobe.core.watch.sidecar.DiskSample;
 import io.etcdprobe.core.watch.sidecar.HostReading;
@@ -38,6 +38,7 @@ import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -76,11 +77,8 @@ final class SidecarPage implements AutoCloseable {
     }
     metrics.update(report(scrape));
     metrics.updateWrites(
-        Map.of(
-            WriteState.AVAILABLE,
-            900 * MILLI * scrape,
-            WriteState.UNAVAILABLE,
-            100 * MILLI * scrape));
+        new WriteTimes(
+            Duration.ofMillis(900L * scrape), Duration.ZERO, Duration.ofMillis(100L * scrape)));
     StringWriter page = new StringWriter();
     TextFormat.write004(page, metrics.registry().metricFamilySamples());
     byte[] body = page.toString().getBytes(StandardCharsets.UTF_8);

@@ -7,18 +7,18 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.etcdprobe.core.canstop.StopJudge;
 import io.etcdprobe.core.canstop.StopPurpose;
 import io.etcdprobe.core.check.CheckReport;
-import io.etcdprobe.core.check.PastJudge;
 import io.etcdprobe.core.check.PastReport;
+import io.etcdprobe.core.check.Retrospect;
 import io.etcdprobe.core.common.json.Json;
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.explain.Assessment;
 import io.etcdprobe.core.explain.LookbackPeriod;
-import io.etcdprobe.core.explain.scoring.RecordedCauses;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.HistoryInterval;
+import io.etcdprobe.core.watch.history.HistoryRecord;
 import io.etcdprobe.core.watch.history.HistoryRecorder;
-import io.etcdprobe.core.watch.history.RecordedIncident;
 import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
 import io.etcdprobe.export.text.check.ClusterChecklist;
 import io.etcdprobe.export.text.check.PastText;
@@ -31,7 +31,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,15 +68,15 @@ class ForeignStepsTest implements HistoryRecorder.Listener {
           .forEach(answer -> answer.reasons().forEach(reason -> steps.addAll(reason.advice())));
     }
     PastReport past =
-        new PastJudge(history, null, List.of(), LookbackPeriod.DEFAULT)
-            .judge(List.of(), 3, List.of(), _ -> true);
+        new Retrospect(history, null, List.of(), LookbackPeriod.DEFAULT)
+            .report(List.of(), 3, List.of(), _ -> true);
     steps.addAll(
-        new PastText(CheckReport.of(tool, WatchReport.unknown(history.time()), ""))
-            .with(past, null, "")
+        new PastText(CheckReport.of(tool, WatchReport.unknown(history.time()), "").with(past))
+            .describe(null, "")
             .next());
     past.risks().forEach(risk -> steps.addAll(HistoryText.next(risk, false)));
-    new RecordedCauses(history, Map.of())
-        .join(List.of(), List.of())
+    Assessment.of(history)
+        .incidents()
         .forEach(incident -> incident.culprit().ifPresent(each -> steps.addAll(each.advice())));
 
     assertThat(steps).noneMatch(step -> (step.text() + step.node()).contains(MARKER));
@@ -119,7 +118,7 @@ class ForeignStepsTest implements HistoryRecorder.Listener {
   public void interval(HistoryInterval interval) {}
 
   @Override
-  public void incident(RecordedIncident incident) {}
+  public void record(HistoryRecord incident) {}
 
   @Override
   public void clockJumped(Duration step) {}

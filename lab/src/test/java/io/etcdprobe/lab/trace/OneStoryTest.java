@@ -3,16 +3,17 @@ package io.etcdprobe.lab.trace;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.check.Episode;
-import io.etcdprobe.core.check.PastJudge;
 import io.etcdprobe.core.check.PastReport;
+import io.etcdprobe.core.check.Retrospect;
+import io.etcdprobe.core.explain.Assessment;
+import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.LookbackPeriod;
-import io.etcdprobe.core.explain.scoring.RecordedCauses;
-import io.etcdprobe.core.finding.Harm;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.HistoryInterval;
+import io.etcdprobe.core.watch.history.HistoryRecord;
 import io.etcdprobe.core.watch.history.HistoryRecorder;
-import io.etcdprobe.core.watch.history.RecordedIncident;
 import io.etcdprobe.watch.trace.Replay;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,7 +23,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -35,7 +35,7 @@ class OneStoryTest implements HistoryRecorder.Listener {
 
   @ParameterizedTest
   @MethodSource("io.etcdprobe.lab.trace.WithoutCausesTest#damaged")
-  void watchThePageExplainAndCheckGiveTheSameWorstHarm(Path trace) throws IOException {
+  void laterAnswersAgreeAndAreNoMilderThanTheWatch(Path trace) throws IOException {
     HistoryRecorder recorder = new HistoryRecorder(this);
     List<Harm.Kind> live = new ArrayList<>();
     Set<String> leaders = new HashSet<>();
@@ -58,21 +58,32 @@ class OneStoryTest implements HistoryRecorder.Listener {
     }
     History history = recorder.snapshot(end.plusSeconds(60));
 
-    Stream<Harm> page = history.incidents().stream().flatMap(each -> each.harm().stream());
-    Stream<Harm> explain =
-        new RecordedCauses(history, Map.of())
-            .join(List.of(), List.of()).stream().flatMap(each -> Stream.ofNullable(each.harm()));
+    // The page and explain show the assessment as it is.
+    List<Incident> incidents = Assessment.of(history).incidents();
     PastReport check =
-        new PastJudge(history, null, List.of(), LookbackPeriod.DEFAULT)
-            .judge(List.of(), 3, List.of(), _ -> true);
+        new Retrospect(history, null, List.of(), LookbackPeriod.DEFAULT)
+            .report(List.of(), 3, List.of(), _ -> true);
 
-    assertThat(
-            List.of(
-                worst(page.map(Harm::kind)),
-                worst(explain.map(Harm::kind)),
-                worst(check.episodes().stream().map(Episode::harm))))
+    // The timeline can know more than the findings, such as that slow requests also failed.
+    List<Harm> harms = incidents.stream().flatMap(each -> each.harms().stream()).toList();
+    if (incidents.stream().anyMatch(Incident::crashOrRestart)) {
+      // Only a log tells the election after a crash from the handover at a shutdown.
+      live.remove(Harm.Kind.LEADER_LOST);
+    }
+    Harm.Kind seen = worst(live.stream()).orElse(null);
+    assertThat(harms.stream().anyMatch(each -> each.kind().outage()))
+        .as("%s has an outage", trace)
+        .isEqualTo(seen != null && seen.outage());
+    if (seen != null && !seen.outage()) {
+      assertThat(harms).as("%s", trace).anyMatch(each -> each.kind().compareTo(seen) >= 0);
+    }
+    assertThat(worst(check.episodes().stream().map(Episode::harm)))
         .as("%s", trace)
-        .containsOnly(worst(live.stream()));
+        .isEqualTo(
+            worst(
+                incidents.stream()
+                    .flatMap(each -> Stream.ofNullable(each.harm()))
+                    .map(Harm::kind)));
   }
 
   private static Optional<Harm.Kind> worst(Stream<Harm.Kind> all) {
@@ -83,7 +94,7 @@ class OneStoryTest implements HistoryRecorder.Listener {
   public void interval(HistoryInterval interval) {}
 
   @Override
-  public void incident(RecordedIncident incident) {}
+  public void record(HistoryRecord incident) {}
 
   @Override
   public void clockJumped(Duration step) {}

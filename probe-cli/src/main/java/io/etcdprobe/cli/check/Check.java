@@ -24,6 +24,7 @@ import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.explain.LookbackPeriod;
 import io.etcdprobe.core.explain.MemberLog;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.watch.pod.PodReadings;
 import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
 import io.etcdprobe.export.text.check.ClusterChecklist;
 import io.etcdprobe.export.text.check.PodText;
@@ -200,8 +201,9 @@ final class Check {
       cluster.access().announce(target);
     }
     Pods pods = target.pods();
-    return PodText.addTo(
-        watch(target, PodText.place(pods.readings()), past(target)), pods.readings());
+    CheckReport report = watch(target, PodText.place(pods.readings()), past(target));
+    PodReadings readings = pods.readings();
+    return PodText.addTo(report, report.with(readings), readings);
   }
 
   private CheckReport onNode(Target.Running target, NodeSidecar sidecar)
@@ -217,7 +219,7 @@ final class Check {
       if (Objects.requireNonNull(report.watch()).respondingCount() > 0 || !hasExited(target)) {
         return report.status() == Status.OK || request.monitors()
             ? report
-            : supervised(report, target, target.local())
+            : new SupervisionText(report, supervision(target, target.local()), installation(target))
                 .running(
                     report
                         .time()
@@ -272,7 +274,11 @@ final class Check {
       return present;
     }
     CheckReport down =
-        supervised(present, target, null).down(PastCheck.log(environment, log, request.bundle()));
+        down(
+            present,
+            supervision(target, null),
+            PastCheck.log(environment, log, request.bundle()),
+            target);
     Step stray =
         Step.run(
             "A process named etcd outside of etcd's unit was not trusted. To see it",
@@ -361,11 +367,11 @@ final class Check {
             ? new MemberLog("", null, "not found", "")
             : PastCheck.log(environment, installed, request.bundle());
     Instant recent = environment.now().minus(LookbackPeriod.DEFAULT.recent());
-    SupervisionText failed =
-        supervised(MachineCheck.neverStarted(tool(), environment.now()), target, null);
-    Supervision.Unit unit = failed.node().unit();
+    Supervision node = supervision(target, null);
+    Supervision.Unit unit = node.unit();
     if (log.failedSince(recent) || (unit != null && unit.failedSince(recent))) {
-      return Optional.of(failed.down(log));
+      return Optional.of(
+          down(MachineCheck.neverStarted(tool(), environment.now()), node, log, target));
     }
     return Optional.empty();
   }
@@ -440,10 +446,12 @@ final class Check {
     };
   }
 
-  private SupervisionText supervised(
-      CheckReport report, Target target, @Nullable LocalEtcd process) {
-    Installation installation = installation(target);
-    return new SupervisionText(report, machine.supervision(installation, process), installation);
+  private Supervision supervision(Target target, @Nullable LocalEtcd process) {
+    return machine.supervision(installation(target), process);
+  }
+
+  private CheckReport down(CheckReport present, Supervision node, MemberLog log, Target target) {
+    return new SupervisionText(present.with(node, log), node, installation(target)).down(log);
   }
 
   private static String place(Target target) throws UsageException {

@@ -16,12 +16,13 @@ import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.disk.DiskObserver;
 import io.etcdprobe.core.disk.DiskReport;
+import io.etcdprobe.core.explain.Assessment;
+import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.RecordedFinding;
-import io.etcdprobe.core.watch.history.RecordedIncident;
 import io.etcdprobe.core.watch.sidecar.HostReading;
 import io.etcdprobe.export.text.FindingImpactText;
 import io.etcdprobe.export.text.Style;
@@ -44,7 +45,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -188,14 +188,12 @@ final class MachineCheck {
   /** Returns the problems that a sidecar on this machine is recording, or null if it has none. */
   static @Nullable CheckReport recorded(History history, Tool tool) {
     List<RecordedFinding> open =
-        history.last(History.CONTINUED).problems().stream()
-            .filter(problem -> !problem.ended() && !problem.clusterId().isEmpty())
-            .map(RecordedIncident::main)
-            .sorted(
-                Comparator.comparing((RecordedFinding each) -> each.finding().severity())
-                    .reversed())
+        Assessment.of(history.last(History.CONTINUED)).incidents().stream()
+            .filter(each -> each.recorded() != null && !each.recorded().ended())
+            .sorted(Incident.WORST_FIRST)
+            .flatMap(each -> each.main().stream())
             .toList();
-    if (open.isEmpty()) {
+    if (open.isEmpty() || history.records().getLast().clusterId().isEmpty()) {
       return null;
     }
     Finding main = open.getFirst().finding();

@@ -7,8 +7,8 @@ import io.etcdprobe.cli.settings.HistoryOption;
 import io.etcdprobe.cli.settings.SidecarAddress;
 import io.etcdprobe.cli.settings.Target;
 import io.etcdprobe.core.check.CheckReport;
-import io.etcdprobe.core.check.PastJudge;
 import io.etcdprobe.core.check.PastReport;
+import io.etcdprobe.core.check.Retrospect;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.explain.LookbackPeriod;
@@ -72,8 +72,7 @@ record PastCheck(
               now -> {
                 History week =
                     Objects.requireNonNullElse(cluster.pods().history(), History.empty(now));
-                return new HistoryOption.Found(
-                    new History(now, week.intervals(), week.incidents()), null);
+                return new HistoryOption.Found(week.at(now), null);
               };
           case Target.Sidecar sidecar -> SidecarAddress.history(sidecar.address(), access);
           default -> files.start();
@@ -96,7 +95,7 @@ record PastCheck(
     return lookBack(
         present,
         all,
-        PastJudge.totals(all, probe.pastMetrics()),
+        Retrospect.totals(all, probe.pastMetrics()),
         probe.watch().localMember(),
         probe.onNode());
   }
@@ -171,8 +170,8 @@ record PastCheck(
     boolean onNode = local != null || !member.isEmpty();
     // Unrelated clusters of one member have the same ID if they use etcd's defaults.
     boolean identified = onNode || !podLogs.isEmpty() || (!cluster.isEmpty() && all.known() > 1);
-    PastJudge judge =
-        new PastJudge(
+    Retrospect earlier =
+        new Retrospect(
             identified ? found.history().of(cluster) : History.empty(present.time()),
             log,
             all.findings(),
@@ -185,12 +184,12 @@ record PastCheck(
             .orElse(ElectionTiming.DEFAULT);
     List<String> shown = names(Objects.requireNonNullElse(present.watch(), all));
     PastReport past =
-        judge.judge(
+        earlier.report(
             totals,
             all.known(),
-            judge.risks(names(all), timing),
+            earlier.risks(names(all), timing),
             name -> !localOnly || shown.contains(name));
-    CheckReport report = new PastText(present).with(past, log, member);
+    CheckReport report = new PastText(present.with(past)).describe(log, member);
     return found.problem() == null || !onNode
         ? report
         : new PastText(report).withHistoryProblem(found.problem());

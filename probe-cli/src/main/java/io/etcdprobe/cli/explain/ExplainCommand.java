@@ -165,6 +165,9 @@ public final class ExplainCommand extends ProbeCommand implements KubernetesOpti
       } else if (history.given()) {
         readHistory(reader);
       }
+      if (to == null && (kubernetes != null || (sources.isEmpty() && !prometheus.given()))) {
+        reader.endsAt(environment().now());
+      }
       read(reader);
       if (prometheus.given()) {
         reader.read(prometheus.server(), prometheus.selector());
@@ -226,7 +229,7 @@ public final class ExplainCommand extends ProbeCommand implements KubernetesOpti
     if (found.problem() != null) {
       environment().err().println("etcd-probe: history: " + OneLine.of(found.problem()));
     }
-    if (found.history().intervals().isEmpty() && found.history().incidents().isEmpty()) {
+    if (found.history().intervals().isEmpty() && found.history().records().isEmpty()) {
       return false;
     }
     reader.read(found.history(), found.traces(), "the sidecar's history");

@@ -4,7 +4,7 @@ import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.settings.AccessOptions;
 import io.etcdprobe.cli.settings.SidecarAddress;
 import io.etcdprobe.core.check.Episode;
-import io.etcdprobe.core.check.PastJudge;
+import io.etcdprobe.core.check.Retrospect;
 import io.etcdprobe.core.explain.LookbackPeriod;
 import io.etcdprobe.core.explain.evidence.ProcessTotals;
 import io.etcdprobe.core.finding.Finding;
@@ -102,11 +102,11 @@ public interface Reports {
 
     /** Passes on the episodes that check shows. One without a date may have only just ended. */
     private void recall(WatchReport report, Instant start) {
-      List<ProcessTotals> totals = PastJudge.totals(report, probe.pastMetrics());
+      List<ProcessTotals> totals = Retrospect.totals(report, probe.pastMetrics());
       recalled = totals.size();
       List<Episode> episodes =
-          new PastJudge(own(report), null, List.of(), LookbackPeriod.DEFAULT)
-              .judge(totals, report.known(), List.of(), _ -> true).episodes().stream()
+          new Retrospect(own(report), null, List.of(), LookbackPeriod.DEFAULT)
+              .report(totals, report.known(), List.of(), _ -> true).episodes().stream()
                   .filter(Episode::unsteady)
                   .sorted(
                       Comparator.comparing(each -> Objects.requireNonNullElse(each.to(), start)))

@@ -1,7 +1,7 @@
 package io.etcdprobe.cli.node;
 
 import io.etcdprobe.cli.common.Version;
-import io.etcdprobe.core.check.PastJudge;
+import io.etcdprobe.core.check.Retrospect;
 import io.etcdprobe.core.common.json.Json;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.explain.evidence.ProcessTotals;
@@ -60,7 +60,7 @@ public record NodeReport(
         cluster.watch().localMember(),
         report,
         steady,
-        steady ? PastJudge.totals(report, cluster.pastMetrics()) : List.of(),
+        steady ? Retrospect.totals(report, cluster.pastMetrics()) : List.of(),
         cluster.watch().seesFlags(),
         steady
             && report.status() == Status.OK

@@ -121,9 +121,9 @@ public final class HistoryOption extends UsesEnvironment {
       HistoryFiles.Content content = read.content();
       History all = content.history();
       return new Found(
-          new History(now, all.intervals(), all.incidents()).last(History.WEEK),
+          all.at(now).last(History.WEEK),
           content.damaged() == 0
-              ? null
+              ? content.older() ? "ignored the records of an older version in " + directory : null
               : "skipped " + Plural.of(content.damaged(), "damaged record") + " in " + directory,
           read.traces());
     } catch (TimeoutException hangs) {

@@ -97,8 +97,7 @@ public final class SidecarAddress {
                     History week =
                         SidecarHttp.history(
                             credentials, names(credentials, url, access), url, timeout);
-                    return new HistoryOption.Found(
-                        new History(now, week.intervals(), week.incidents()), null);
+                    return new HistoryOption.Found(week.at(now), null);
                   } catch (SourceException failed) {
                     return new HistoryOption.Found(
                         History.empty(now),

@@ -257,7 +257,7 @@ public final class Sidecar implements AutoCloseable {
                 components.history().afterCrash()),
             cluster.watch().quiet());
     metrics.update(report);
-    metrics.updateWrites(components.history().writeNanos());
+    metrics.updateWrites(components.history().writeTimes());
     SidecarReport before = latest;
     latest = report;
     OutputTargets.lines(

@@ -10,8 +10,9 @@ import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.watch.history.History;
+import io.etcdprobe.core.watch.history.HistoryRecord;
 import io.etcdprobe.core.watch.history.RecordedFinding;
-import io.etcdprobe.core.watch.history.RecordedIncident;
+import io.etcdprobe.core.watch.history.WeekBuilder;
 import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.testing.Concurrent;
 import io.etcdprobe.testing.EtcdBuild;
@@ -180,8 +181,8 @@ class LookbackIT {
     Finding down =
         new Finding(
             "m1", Cause.MEMBER_DOWN, Severity.CRITICAL, now, "refused", List.of(), List.of());
-    RecordedIncident open =
-        new RecordedIncident(
+    HistoryRecord open =
+        WeekBuilder.record(
             "20261201T000000Z",
             "c1",
             false,
@@ -222,8 +223,8 @@ class LookbackIT {
               "fsync took 4.2s",
               List.of(),
               List.of());
-      RecordedIncident past =
-          new RecordedIncident(
+      HistoryRecord past =
+          WeekBuilder.record(
               "20261201T000000Z",
               id,
               true,

@@ -12,9 +12,10 @@ import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.HistoryInterval;
+import io.etcdprobe.core.watch.history.HistoryRecord;
 import io.etcdprobe.core.watch.history.LeaderChange;
 import io.etcdprobe.core.watch.history.RecordedFinding;
-import io.etcdprobe.core.watch.history.RecordedIncident;
+import io.etcdprobe.core.watch.history.WeekBuilder;
 import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.text.Style;
 import io.etcdprobe.export.text.explain.ExplainText;
@@ -23,6 +24,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -96,8 +98,8 @@ class ExplainHistoryTest {
         lasting("m3", Cause.MEMBER_DOWN, Severity.CRITICAL));
 
     assertThat(explain())
-        .startsWith("CRITICAL No leader for 55s; m2: member down")
-        .contains("m3, member down");
+        .startsWith("CRITICAL No quorum for 1m (m2 and m3 missing); m2: member down")
+        .contains("culprit m2 and m3");
   }
 
   @Test
@@ -107,7 +109,7 @@ class ExplainHistoryTest {
         List.of(new LeaderChange(at("03:10:00"), "m2", "m3", false)),
         lasting("m2", Cause.MEMBER_DOWN, Severity.CRITICAL));
     assertThat(explain())
-        .startsWith("UNKNOWN m2: member down, but the history cannot tell a crash from a planned")
+        .startsWith("UNKNOWN m2 restarted, 1m, quorum kept, but the history cannot tell a crash")
         .contains("Get the log of m2");
 
     incident(CLUSTER, stall(Cause.DISK_STALL, WaitReason.DEVICE).withSeverity(Severity.WARNING));
@@ -116,8 +118,8 @@ class ExplainHistoryTest {
 
   @Test
   void ratesAMemberThatIsStillDownAsCheckDoesUntilTheHistoryGoesOnWithoutIt() throws IOException {
-    RecordedIncident open =
-        new RecordedIncident(
+    HistoryRecord open =
+        WeekBuilder.record(
             ID,
             CLUSTER,
             false,
@@ -146,7 +148,13 @@ class ExplainHistoryTest {
     LeaderChange transfer = new LeaderChange(at("03:02:01"), "m2", "m3", true);
     HistoryInterval interval =
         new HistoryInterval(
-            at("03:00:00"), at("03:02:05"), CLUSTER, Map.of(), null, List.of(transfer), Map.of());
+            at("03:00:00"),
+            at("03:02:05"),
+            CLUSTER,
+            Map.of(),
+            null,
+            List.of(transfer),
+            Duration.ZERO);
     append("latency-2026-12-01.jsonl", new History(interval.to(), List.of(interval), List.of()));
     assertThat(explain()).startsWith("OK No incident");
   }
@@ -223,14 +231,14 @@ class ExplainHistoryTest {
   private void incident(String cluster, Finding finding, LeaderChange... changes)
       throws IOException {
     RecordedFinding recorded = new RecordedFinding(finding, at("03:15:00"), at("03:15:25"));
-    RecordedIncident incident =
-        new RecordedIncident(ID, cluster, true, List.of(recorded), List.of(changes));
+    HistoryRecord incident =
+        WeekBuilder.record(ID, cluster, true, List.of(recorded), List.of(changes));
     append("incident-" + ID + ".json", new History(incident.to(), List.of(), List.of(incident)));
   }
 
   private void incident(String id, List<LeaderChange> changes, RecordedFinding... findings)
       throws IOException {
-    RecordedIncident incident = new RecordedIncident(id, CLUSTER, true, List.of(findings), changes);
+    HistoryRecord incident = WeekBuilder.record(id, CLUSTER, true, List.of(findings), changes);
     append("incident-" + id + ".json", new History(incident.to(), List.of(), List.of(incident)));
   }
 

@@ -103,8 +103,9 @@ class HistoryIT {
   private static boolean hasTheStall(Path history) {
     try {
       return new HistoryFiles(history)
-          .read(Instant.now()).history().incidents().stream()
-              .anyMatch(each -> each.main().finding().reason() != null && each.main().stalled());
+          .read(Instant.now()).history().records().stream()
+              .flatMap(each -> each.findings().stream())
+              .anyMatch(each -> each.finding().reason() != null && each.stalled());
     } catch (IOException notYet) {
       return false;
     }
@@ -129,7 +130,7 @@ class HistoryIT {
         "the metric is reset",
         () -> get(sidecar, "/metrics").contains("\netcd_probe_self_history_failing 0"));
     assertThat(sidecar.stderr()).containsOnlyOnce("No space left on device");
-    assertThat(new HistoryFiles(history).read(Instant.now()).history().incidents()).isNotEmpty();
+    assertThat(new HistoryFiles(history).read(Instant.now()).history().records()).isNotEmpty();
   }
 
   @Test

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DemoIT {
 
   @Test
-  void servesTheRecordedIncidentOnTheStatusPage(@TempDir Path scratch) throws Exception {
+  void servesTheHistoryRecordOnTheStatusPage(@TempDir Path scratch) throws Exception {
     String address = "127.0.0.1:" + FreePorts.one();
     String url = "http://" + address + "/";
     ProbeProcess demo = ProbeProcess.start(scratch, List.of(), "demo", "--listen=" + address);

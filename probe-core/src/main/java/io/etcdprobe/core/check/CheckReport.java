@@ -5,8 +5,9 @@ import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.disk.DiskReport;
-import io.etcdprobe.core.finding.Harm;
+import io.etcdprobe.core.explain.MemberLog;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.core.watch.history.Risk;
 import io.etcdprobe.core.watch.pod.PodReadings;
 import java.time.Instant;
@@ -81,10 +82,31 @@ public record CheckReport(
     return with(status, Stream.concat(items.stream(), rows.stream()).toList(), earlier);
   }
 
+  /** What a result is about in the first place. */
+  public enum Lead {
+    /** What was measured now. A problem of the present always leads. */
+    PRESENT,
+    /** The first earlier episode. */
+    EPISODE,
+    /** The first member at risk. */
+    RISK
+  }
+
+  /** Returns what has set the status, and so gives the headline, the impact and the steps. */
+  public Lead lead() {
+    if (earlier == null || status == earlier.present()) {
+      return Lead.PRESENT;
+    }
+    return earlier.status() == Status.WARNING || earlier.risks().isEmpty()
+        ? Lead.EPISODE
+        : Lead.RISK;
+  }
+
   /** Returns a copy whose status includes the episodes and the risks of the past. */
   public CheckReport with(PastReport past) {
     Status risk = past.risks().isEmpty() ? status : Risk.STATUS;
-    return with(risk.worse(Objects.requireNonNullElse(past.status(), status)), items, past);
+    return with(
+        risk.worse(Objects.requireNonNullElse(past.status(), status)), items, past.beside(status));
   }
 
   /** Returns a copy whose status includes the placement of the pods. */
@@ -92,9 +114,12 @@ public record CheckReport(
     return with(pods.status(status), items, earlier);
   }
 
-  /** Returns a copy whose status includes harm that only another source shows. */
-  public CheckReport with(Harm.Kind harm) {
-    return with(harm.least(), items, earlier);
+  /**
+   * Returns a copy whose status includes that the supervisor or the log shows the member as down.
+   */
+  public CheckReport with(Supervision node, MemberLog log) {
+    boolean down = node.knowsExit(log) || log.exit().isPresent();
+    return with(down ? Harm.Kind.MEMBER_OUT.least() : status, items, earlier);
   }
 
   private CheckReport with(Status least, List<Item> rows, @Nullable PastReport past) {

@@ -6,14 +6,13 @@ import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.explain.CountedProblem;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.Incident.Culprit;
-import io.etcdprobe.core.explain.MemberLog;
 import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
-import io.etcdprobe.core.finding.Harm;
+import io.etcdprobe.core.timeline.Harm;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -44,6 +43,16 @@ public record Episode(
     @JsonIgnore @Nullable Incident incident,
     @Nullable CountedProblem counted) {
 
+  /**
+   * Orders episodes by their status, and then as the incidents. Counts have no time, so they
+   * follow.
+   */
+  static final Comparator<Episode> WORST_FIRST =
+      Comparator.comparing(Episode::status, Comparator.reverseOrder())
+          .thenComparing(each -> !each.foundedOrSevere())
+          .thenComparing(Episode::incident, Comparator.nullsLast(Incident.WORST_FIRST))
+          .thenComparing(each -> each.to == null);
+
   /** How a cause is known, from the weakest basis to the best. */
   public enum Basis implements Keyed {
     /** The cause is unknown. */
@@ -60,7 +69,8 @@ public record Episode(
     MEASURED
   }
 
-  static Episode of(Incident incident, Status status) {
+  /** Returns an incident as a check shows it if it is recent. */
+  static Episode of(Incident incident) {
     // One member's log reads the same whether its network failed or its peers hung.
     Optional<Culprit> culprit =
         incident
@@ -68,14 +78,10 @@ public record Episode(
             .filter(each -> incident.recorded() != null || each.cause() != Cause.NETWORK_PARTITION);
     Harm harm = incident.harm();
     TimeRange time = incident.timeWithStalls();
-    boolean outage = harm != null && harm.kind().outage();
     return new Episode(
-        status,
-        harm != null && outage ? harm.from() : MemberLog.instant(time.fromNanos()),
-        Collections.max(
-            List.of(
-                MemberLog.instant(time.toNanos()),
-                harm != null && outage ? harm.to() : Instant.MIN)),
+        incident.statusAfterward(),
+        time.from(),
+        time.to(),
         harm == null ? null : harm.kind(),
         incident.crashOrRestart()
             ? incident.suspects().getFirst().member()
@@ -90,7 +96,7 @@ public record Episode(
     Cause cause = problem.kind().cause();
     Duration uptime = problem.totals().uptime();
     return new Episode(
-        problem.warning() ? Status.WARNING : Status.OK,
+        problem.recent() ? Status.WARNING : Status.OK,
         null,
         problem.kind().endsAtStart() && uptime != null ? now.minus(uptime) : null,
         problem.kind().harm(),
@@ -113,8 +119,29 @@ public record Episode(
     return new Episode(other, from, to, harm, member, cause, basis, incident, counted);
   }
 
-  Episode withoutCause() {
-    return new Episode(status, from, to, harm, member, null, Basis.NONE, incident, counted);
+  /** Returns whether this says no more than the findings of the present. */
+  boolean isPresent(List<Finding> present) {
+    if (incident == null) {
+      return present.stream()
+          .anyMatch(now ->
+              (now.harm().isPresent() || now.cause() == cause)
+                  && (cause == null || now.member().equals(member)));
+    }
+    Incident.Measured recorded = incident.recorded();
+    if (recorded == null) {
+      // A member logs that it has no leader until it has received its snapshot.
+      return cause == null
+          && harm == Harm.Kind.MEMBER_OUT
+          && present.stream()
+              .anyMatch(now -> now.cause() == Cause.NOT_SERVING && concerns(now.member()::equals));
+    }
+    return recorded.present()
+        && (atMost(Harm.Kind.LEADER_LOST)
+            || present.stream().anyMatch(now -> atMost(now.harm().orElse(null))))
+        // The present findings do not say that the trouble is much older, or what a log states.
+        && (basis != Basis.STATED || present.stream().anyMatch(now -> now.cause() == cause))
+        && present.stream()
+            .anyMatch(now -> incident.time().from().isAfter(now.since().minusSeconds(60)));
   }
 
   /**
@@ -139,6 +166,12 @@ public record Episode(
         && cause != null
         && cause != Cause.DEFRAGMENTATION
         && (cause.affectsAllMembers() || cause == Cause.NETWORK_PARTITION);
+  }
+
+  /** A count that names a member says more than slow requests without a cause. */
+  private boolean foundedOrSevere() {
+    return basis.compareTo(Basis.COUNTED) >= 0
+        || (incident != null && (incident.recorded() != null || !atMost(Harm.Kind.MEMBER_OUT)));
   }
 
   boolean warns() {

@@ -4,6 +4,9 @@ import io.etcdprobe.core.common.installation.FlagFile;
 import io.etcdprobe.core.common.stall.WaitDetail;
 import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.common.text.Argument.Trusted;
+import io.etcdprobe.core.explain.Incident;
+import io.etcdprobe.core.explain.MemberLog;
+import io.etcdprobe.core.finding.Cause;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +19,24 @@ import org.jspecify.annotations.Nullable;
  * @param limits the limits that the running process has hit
  */
 public record Supervision(@Nullable Unit unit, List<Hit> limits) {
+
+  /**
+   * Returns whether the supervisor knows better than the log why the member is down. It knows who
+   * ended the process, and the log knows why it exited by itself.
+   */
+  public boolean knowsExit(MemberLog log) {
+    if (unit == null || unit.state == State.RUNNING) {
+      return false;
+    }
+    Cause logged = log.exit().map(Incident.Culprit::cause).orElse(null);
+    Exit exit = unit.exit;
+    boolean byItself =
+        exit == null
+            ? logged != null || (unit.state != State.DISABLED && unit.state != State.MASKED)
+            : exit.how == How.ERROR || (exit.how == How.CLEANLY && logged == null);
+    // A member that was removed, or whose data is damaged, must not simply be started.
+    return !byItself && (logged == null || !logged.needsRecovery());
+  }
 
   /**
    * A systemd unit, or a container.

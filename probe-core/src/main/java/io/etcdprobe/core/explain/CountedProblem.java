@@ -3,7 +3,7 @@ package io.etcdprobe.core.explain;
 import io.etcdprobe.core.common.json.Keyed;
 import io.etcdprobe.core.explain.evidence.ProcessTotals;
 import io.etcdprobe.core.finding.Cause;
-import io.etcdprobe.core.finding.Harm;
+import io.etcdprobe.core.timeline.Harm;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,11 +12,11 @@ import org.jspecify.annotations.Nullable;
  * @param kind what was counted
  * @param peer the other member of a lost connection; otherwise null
  * @param count how often it happened
- * @param warning whether it is probably recent or recurring, given the member's uptime
+ * @param recent whether it is probably recent or recurring, given the member's uptime
  * @param totals the member's counters
  */
 public record CountedProblem(
-    Kind kind, @Nullable String peer, long count, boolean warning, ProcessTotals totals) {
+    Kind kind, @Nullable String peer, long count, boolean recent, ProcessTotals totals) {
 
   /** What was counted. Causes come before their effects. */
   public enum Kind implements Keyed {

@@ -33,7 +33,7 @@ public final class CounterJudge {
   private CounterJudge() {}
 
   /**
-   * Returns the problems, with warnings first and causes before effects.
+   * Returns the problems, with recent ones first and causes before effects.
    *
    * @param totals the counters of the members that were scraped
    * @param members the size of the cluster. A member without counters may have restarted
@@ -44,8 +44,8 @@ public final class CounterJudge {
     for (ProcessTotals member : totals) {
       long stalls = count(member.stalls());
       if (stalls > 0) {
-        boolean warning = recent(stalls, member, period) || recurring(stalls, member, period);
-        problems.add(new CountedProblem(Kind.DISK_STALLS, null, stalls, warning, member));
+        boolean likely = recent(stalls, member, period) || recurring(stalls, member, period);
+        problems.add(new CountedProblem(Kind.DISK_STALLS, null, stalls, likely, member));
       }
       ProcessTotals.Share fsyncs = member.fdatasyncs();
       if (fsyncs != null
@@ -92,10 +92,10 @@ public final class CounterJudge {
     totals.stream()
         .sorted(Comparator.comparing(each -> Objects.requireNonNullElse(each.since(), Instant.MAX)))
         .flatMap(member -> leaderChanges(member, totals, members, period).stream())
-        .max(Comparator.comparing(CountedProblem::warning).thenComparingLong(CountedProblem::count))
+        .max(Comparator.comparing(CountedProblem::recent).thenComparingLong(CountedProblem::count))
         .ifPresent(problems::add);
     problems.sort(
-        Comparator.comparing((CountedProblem problem) -> !problem.warning())
+        Comparator.comparing((CountedProblem problem) -> !problem.recent())
             .thenComparing(CountedProblem::kind)
             .thenComparingLong(problem -> -problem.count()));
     return problems;
@@ -119,9 +119,9 @@ public final class CounterJudge {
     boolean alone =
         Majority.reached(witnesses.size(), members)
             && witnesses.stream().allMatch(peer -> unplannedChanges(peer, all, members) <= 0);
-    boolean warning = recent(lost, member, period) || recurring(lost, member, period);
+    boolean likely = recent(lost, member, period) || recurring(lost, member, period);
     return Optional.of(
-        new CountedProblem(alone ? Kind.LOST_LEADER : Kind.ELECTIONS, null, lost, warning, member));
+        new CountedProblem(alone ? Kind.LOST_LEADER : Kind.ELECTIONS, null, lost, likely, member));
   }
 
   /** Finds the waits for the leader that slowed several requests, and no planned change caused. */

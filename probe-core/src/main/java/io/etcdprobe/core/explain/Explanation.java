@@ -5,8 +5,6 @@ import static com.fasterxml.jackson.annotation.JsonProperty.Access.READ_ONLY;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
-import com.fasterxml.jackson.annotation.JsonSetter;
-import com.fasterxml.jackson.annotation.Nulls;
 import io.etcdprobe.core.common.json.Keyed;
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.limit.Status;
@@ -24,9 +22,7 @@ import io.etcdprobe.core.explain.evidence.ProcessTotals;
 import io.etcdprobe.core.explain.evidence.SourceFacts;
 import io.etcdprobe.core.explain.evidence.UnreadMember;
 import io.etcdprobe.core.finding.Cause;
-import io.etcdprobe.core.finding.Harm;
-import io.etcdprobe.core.finding.Verdict;
-import io.etcdprobe.core.timeline.MemberPeriod;
+import io.etcdprobe.core.timeline.Restart;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -56,15 +52,17 @@ import org.jspecify.annotations.Nullable;
  * @param dropped the number of events that were dropped because there were too many different kinds
  *     of event
  * @param working whether the logs and metrics show a working cluster
- * @param planned planned changes, which are not incidents: member joins and removals, clean
- *     restarts and requested leader transfers. Only the last 100 are listed, oldest first
+ * @param planned planned changes, which are not incidents: member joins and removals, and requested
+ *     leader transfers. Only the last 100 are listed, oldest first
+ * @param restarts the restarts after a clean shutdown, which are not incidents either, oldest first
  * @param totals totals from metrics that were scraped only once. A single scrape does not show when
  *     anything happened
  * @param slow the slow requests in the logs; null if there were no slow requests, and also null if
  *     there are incidents
  * @param incidents the incidents, oldest first
  * @param history the time that a sidecar's history covers
- * @param periods what the logs show of each member, for merging with other sources
+ * @param traces the files that {@code watch --replay} can show, by the ID of the history's record
+ * @param logged what the logs show, for merging with other sources
  */
 @JsonPropertyOrder({"verdict", "status", "blames"})
 public record Explanation(
@@ -79,11 +77,13 @@ public record Explanation(
     long dropped,
     Working working,
     List<Event> planned,
+    List<Restart> restarts,
     List<ProcessTotals> totals,
     @Nullable ShortDelays slow,
     List<Incident> incidents,
     HistoryCoverage history,
-    @JsonIgnore @JsonSetter(nulls = Nulls.AS_EMPTY) List<MemberPeriod> periods) {
+    Map<String, String> traces,
+    @JsonIgnore @Nullable Observations logged) {
 
   private static final int MAX_PLANNED = 100;
 
@@ -117,7 +117,11 @@ public record Explanation(
      * The logs or metrics show that etcd started successfully, but they end less than one election
      * timeout later.
      */
-    ONLY_STARTUP
+    ONLY_STARTUP,
+    /**
+     * This node's member was down in the last hour, and no source shows the others in that time.
+     */
+    NOT_WHILE_DOWN
   }
 
   /** The overall result of an analysis, from best to worst. */
@@ -141,9 +145,10 @@ public record Explanation(
     others = List.copyOf(others);
     planned =
         List.copyOf(planned.subList(Math.max(0, planned.size() - MAX_PLANNED), planned.size()));
+    restarts = List.copyOf(restarts);
     totals = List.copyOf(totals);
     incidents = List.copyOf(incidents);
-    periods = List.copyOf(periods);
+    traces = Map.copyOf(traces);
   }
 
   /** Returns the total time range that the logs and metrics cover. */
@@ -230,7 +235,7 @@ public record Explanation(
   public Optional<CountedProblem> counted() {
     // A scrape does not list the members, so assume the usual three.
     return CounterJudge.judge(totals, Math.max(3, totals.size()), LookbackPeriod.DEFAULT).stream()
-        .filter(problem -> problem.warning() && incidents.isEmpty())
+        .filter(problem -> problem.recent() && incidents.isEmpty())
         .findFirst();
   }
 
@@ -253,17 +258,11 @@ public record Explanation(
   /** Returns the status that the output begins with, and that sets the exit status. */
   @JsonProperty(access = READ_ONLY)
   public Status verdict() {
-    List<Incident> decided = incidents.stream().filter(Incident::decided).toList();
-    Status risk =
-        decided.stream().anyMatch(Incident::critical)
-            ? Status.CRITICAL
-            : status() == Conclusion.EXPLAINED || counted().isPresent()
-                ? Status.WARNING
-                : Status.OK;
-    return Verdict.of(
-        decided.stream().flatMap(each -> Stream.ofNullable(each.harm())).map(Harm::kind),
-        risk,
-        status() == Conclusion.QUIET);
+    Status undated =
+        counted().isPresent()
+            ? Status.WARNING
+            : status() == Conclusion.QUIET ? Status.OK : Status.UNKNOWN;
+    return incidents.stream().map(Incident::status).reduce(undated, Status::worse);
   }
 
   /**
@@ -299,6 +298,10 @@ public record Explanation(
     }
     if (incidents.isEmpty() && working == Working.WITH_ERRORS) {
       return List.of(Step.of("Read the log around that error, because its cause is unknown."));
+    }
+    if (incidents.isEmpty() && working == Working.NOT_WHILE_DOWN) {
+      return List.of(
+          Step.run("Compare this log with the other members' counters", "sudo etcd-probe check"));
     }
     if (incidents.isEmpty() && working == Working.ONLY_STARTUP) {
       return List.of(
@@ -343,6 +346,10 @@ public record Explanation(
     }
     if (working == Working.WITH_ERRORS) {
       return "no known incident, but etcd logged errors" + firstError();
+    }
+    if (working == Working.NOT_WHILE_DOWN) {
+      return "no incident in this log, but it does not show whether the others had a quorum while"
+          + " its member was down";
     }
     if (working == Working.ONLY_STARTUP) {
       return "the logs show only a successful start, and end right after it";

@@ -2,9 +2,13 @@ package io.etcdprobe.core.explain;
 
 import static com.fasterxml.jackson.annotation.JsonProperty.Access.READ_ONLY;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.etcdprobe.core.common.json.Keyed;
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.explain.event.Event;
@@ -13,71 +17,122 @@ import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.explain.evidence.ClientRequests;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
-import io.etcdprobe.core.finding.Harm;
 import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.finding.Severity;
-import io.etcdprobe.core.watch.history.RecordedIncident;
+import io.etcdprobe.core.timeline.Harm;
+import io.etcdprobe.core.timeline.Restart;
+import io.etcdprobe.core.timeline.Timeline;
+import io.etcdprobe.core.watch.history.RecordedFinding;
+import java.time.Duration;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A period in which the control plane had problems.
+ * A period in which the control plane had problems, according to all sources.
  *
- * @param time the time range of the incident
+ * @param time the time range of the incident. Its harm may have had gaps
+ * @param phase whether it goes on, has just ended, or is over
  * @param kind whether the leadership was at risk
  * @param elections the number of leaders elected during the incident
  * @param suspects the members that may have caused the incident, most likely first
  * @param missing additional input that would make the cause more certain
- * @param outage the longest period without a leader; null if no log shows such a period
+ * @param lostLeader the leader that another member lost; null if no log names one
  * @param course the timeline, which lists the events in time order. If there were too many events,
  *     it lists only the most relevant
  * @param leftOut the number of events omitted from the timeline
  * @param clients the clients that sent a significant share of the slow requests, by count or by
  *     bytes. The client with the most bytes comes first
- * @param recorded what a sidecar's history has about the incident; null if it is not the source
- * @param trace the file that {@code watch --replay} can show; null if there is none
- * @param harm the worst that clients lost according to any source; null if none shows a loss
+ * @param recorded what a sidecar measured; null if none saw the incident
+ * @param harms the episodes in which clients lost something, oldest first. Only the 50 worst are
+ *     listed
  */
-@JsonPropertyOrder({"culprit", "experience", "impact"})
+@JsonPropertyOrder({"status", "harm", "culprit", "experience", "impact"})
 public record Incident(
     TimeRange time,
+    Phase phase,
     Kind kind,
     int elections,
     List<Suspect> suspects,
     List<MissingInput> missing,
-    @Nullable LeaderOutage outage,
+    @Nullable String lostLeader,
     @JsonProperty("events") List<Event> course,
     @JsonProperty("omitted_events") int leftOut,
     List<ClientRequests> clients,
-    @Nullable RecordedIncident recorded,
-    @Nullable String trace,
-    @Nullable Harm harm) {
+    @Nullable Measured recorded,
+    List<Harm> harms) {
 
   /**
-   * Orders incidents from worst to mildest. An ongoing loss of quorum comes first. Data loss comes
-   * next, because lost data needs a repair.
+   * Orders incidents as every command shows them (decision 0080). Harm that goes on comes first,
+   * and then harm that has just ended. Lost data follows, because it needs a repair. Then failed
+   * writes come before slow ones, and those before an election.
    *
    * <p>If members were only slow, an incident with a known cause comes before a longer incident
    * without a known cause. The length of such an incident says little, because even a long
    * fdatasync is a single log line.
    */
   public static final Comparator<Incident> WORST_FIRST =
-      Comparator.comparing(Incident::critical)
-          .thenComparing(incident -> incident.recorded == null || !incident.recorded.mayBePlanned())
-          .thenComparing(Incident::stillWithoutQuorum)
+      Comparator.comparing((Incident each) ->
+              each.statusAfterward() == Status.WARNING || each.phase == Phase.ONGOING)
+          .thenComparing(each -> each.harms.isEmpty() || !each.decided() ? Phase.OVER : each.phase)
+          .thenComparing(Incident::critical)
           .thenComparing(Incident::dataLost)
-          .thenComparing(Incident::stoppedWrites)
-          .thenComparing(Incident::kind)
-          .thenComparing(Incident::quorumLost)
-          .thenComparingInt(Incident::elections)
-          .thenComparing(incident -> incident.kind == Kind.SLOW && incident.culprit().isPresent())
           .thenComparing(
-              incident -> incident.recorded == null || incident.recorded.main().stalled())
-          .thenComparingDouble(incident -> incident.time.nanos())
+              each -> each.has(Harm.Kind.NO_QUORUM, Harm.Kind.WRITES_REFUSED, Harm.Kind.NO_LEADER))
+          .thenComparing(Incident::failing)
+          .thenComparing(each -> each.recorded != null && each.has(Harm.Kind.SLOW_REQUESTS))
+          .thenComparing(Incident::kind)
+          .thenComparingInt(Incident::elections)
+          .thenComparing(each -> each.kind == Kind.SLOW && each.culprit().isPresent())
+          .thenComparingDouble(each -> each.time.nanos())
           .reversed();
+
+  /**
+   * The usual reasons why a leader stops responding, as reported by operators and etcd's
+   * maintainers (etcd FAQ, "What does the etcd warning 'failed to send out heartbeat on time'
+   * mean?").
+   */
+  private static final String EXPERIENCE =
+      "The usual causes are the leader's disk, then its CPU, then the network. The sources do not"
+          + " confirm any of them.";
+
+  /** The causes that planned work has too. */
+  private static final Set<Cause> MAY_BE_PLANNED =
+      EnumSet.of(Cause.STOPPED, Cause.MEMBER_REMOVED, Cause.NOT_STARTED, Cause.CHANGE_REFUSED);
+
+  /** How recent an incident is, from the oldest to the present. */
+  public enum Phase implements Keyed {
+    /** It ended some time ago, or the sources were saved at an unknown time. */
+    OVER,
+    /** It ended in the last minutes. */
+    JUST_ENDED,
+    /** It goes on at the end of the sources. */
+    ONGOING
+  }
+
+  /**
+   * What a sidecar measured of an incident.
+   *
+   * @param records the IDs of the history's records, oldest first
+   * @param findings the findings, the best-founded first
+   * @param explains whether the first finding gives the incident's cause
+   * @param present whether the running command has found it too
+   * @param ended whether the sidecar saw it end
+   * @param absent whether a member was only down for a while, as after a crash or a planned restart
+   * @param restart that time if it did no other harm; otherwise null
+   */
+  public record Measured(
+      List<String> records,
+      List<RecordedFinding> findings,
+      boolean explains,
+      @JsonIgnore @JsonSetter(nulls = Nulls.SET) boolean present,
+      boolean ended,
+      boolean absent,
+      @Nullable Restart restart) {}
 
   /** Whether an incident put the leadership at risk. The milder kind comes first. */
   public enum Kind implements Keyed {
@@ -87,46 +142,104 @@ public record Incident(
     LEADERSHIP
   }
 
-  /** Copies the lists, and raises the harm to what the events show. */
+  /** Copies the lists. */
   public Incident {
-    harm =
-        Harm.worst(Stream.concat(Stream.ofNullable(harm), IncidentImpact.harm(course, outage)))
-            .orElse(null);
     suspects = List.copyOf(suspects);
     missing = List.copyOf(missing);
     course = List.copyOf(course);
     clients = List.copyOf(clients);
+    harms = List.copyOf(harms);
   }
 
-  /** Creates an incident from logs and metrics. */
-  public Incident(
-      TimeRange time,
-      Kind kind,
-      int elections,
-      List<Suspect> suspects,
-      List<MissingInput> missing,
-      @Nullable LeaderOutage outage,
-      List<Event> course,
-      int leftOut,
-      List<ClientRequests> clients) {
-    this(
-        time, kind, elections, suspects, missing, outage, course, leftOut, clients, null, null,
-        null);
+  /**
+   * Returns the status. It is unknown if planned work may account for all that is known, and ok for
+   * a stall that was too short to matter.
+   */
+  @JsonProperty(access = READ_ONLY)
+  public Status status() {
+    if (!decided()) {
+      return Status.UNKNOWN;
+    }
+    if (critical()) {
+      return Status.CRITICAL;
+    }
+    boolean note =
+        !findings().isEmpty()
+            && course.stream().allMatch(event -> event.is(EventType.WARNED_OF))
+            && findings().stream().allMatch(each -> each.finding().severity() == Severity.INFO);
+    return note ? Status.OK : Status.WARNING;
   }
 
-  /** Returns a copy with the clients that sent the slow requests. */
-  public Incident withClients(List<ClientRequests> named) {
-    return new Incident(
-        time, kind, elections, suspects, missing, outage, course, leftOut, named, recorded, trace,
-        harm);
+  /**
+   * Returns the status that the incident gives a cluster that works again. It is at most warning,
+   * and ok for planned work and for a state that someone has fixed.
+   */
+  public Status statusAfterward() {
+    if (crashOrRestart() || (quorumInDoubt() && !decided())) {
+      return Status.UNKNOWN;
+    }
+    if (critical()) {
+      return Status.WARNING;
+    }
+    RecordedFinding main = main().orElse(null);
+    boolean harmless =
+        main == null
+            ? culprit().filter(this::mayBePlanned).isPresent()
+            : !main.disrupted()
+                && (harms.isEmpty() || main.finding().cause() == Cause.DEFRAGMENTATION);
+    return harmless ? Status.OK : Status.WARNING;
   }
 
-  /** Returns a copy with the harm that another source saw, if that is worse. */
-  public Incident withHarm(Stream<Harm> seen) {
-    Harm worst = Harm.worst(Stream.concat(Stream.ofNullable(harm), seen)).orElse(null);
-    return new Incident(
-        time, kind, elections, suspects, missing, outage, course, leftOut, clients, recorded, trace,
-        worst);
+  /** A member that is stopped closes its connections in an orderly way, and logs the signal. */
+  private boolean mayBePlanned(Culprit culprit) {
+    return culprit.cause() == Cause.MEMBER_DOWN
+        ? course.stream()
+                .noneMatch(event ->
+                    event.is(EventType.STARTED)
+                        && event.member().equals(culprit.member())
+                        && event.time().nanos() > 0)
+            && course.stream()
+                .anyMatch(event -> event.closedCleanly() && event.peer().equals(culprit.member()))
+        : MAY_BE_PLANNED.contains(culprit.cause());
+  }
+
+  /** Returns the worst that clients lost according to any source; null if none shows a loss. */
+  @JsonProperty(access = READ_ONLY)
+  public @Nullable Harm harm() {
+    // The latest of equal ones, such as elections.
+    Harm worst = Harm.worst(harms.reversed().stream()).orElse(null);
+    List<Harm> failed = harms.stream().filter(each -> each.is(Harm.Kind.FAILED_REQUESTS)).toList();
+    // An election itself fails the requests of a few seconds.
+    return worst != null
+            && !worst.kind().outage()
+            && Harm.total(failed.stream()).compareTo(Timeline.GAP.multipliedBy(2)) >= 0
+        ? Harm.worst(failed.stream()).orElseThrow()
+        : worst;
+  }
+
+  private boolean has(Harm.Kind... kinds) {
+    return harms.stream().anyMatch(each -> each.is(kinds));
+  }
+
+  /** Returns the time in which writes failed through all members or through some. */
+  private Duration failing() {
+    return Harm.total(
+        harms.stream().filter(each -> each.kind().outage() || each.is(Harm.Kind.FAILED_REQUESTS)));
+  }
+
+  /** Returns what a sidecar found, the best-founded first. */
+  public List<RecordedFinding> findings() {
+    return recorded == null ? List.of() : recorded.findings();
+  }
+
+  /** Returns the sidecar's finding that gives the cause, unless a log has a better one. */
+  public Optional<RecordedFinding> main() {
+    return findings().stream().findFirst().filter(_ -> recorded != null && recorded.explains());
+  }
+
+  /** Returns the harm if it is a lost quorum. */
+  public Optional<Harm> noQuorum() {
+    return Optional.ofNullable(harm()).filter(each -> each.is(Harm.Kind.NO_QUORUM));
   }
 
   /** Returns the times at which the trouble showed. Only slowness has gaps within the incident. */
@@ -136,6 +249,7 @@ public record Incident(
             .filter(event -> event.type().harm() != null)
             .map(event -> new TimeRange(event.begunNanos(), event.toNanos()))
             .toList();
+    Harm harm = harm();
     return recorded == null
             && harm != null
             && harm.kind() == Harm.Kind.SLOW_REQUESTS
@@ -145,19 +259,15 @@ public record Incident(
   }
 
   /** Returns whether the incident has a cause, or harm that planned work does not account for. */
-  boolean decided() {
-    return culprit().isPresent() || (harm != null && !onlyLeaderChange() && !crashOrRestart());
+  private boolean decided() {
+    return !crashOrRestart()
+        && (culprit().isPresent()
+            || findings().stream().anyMatch(RecordedFinding::disrupted)
+            || (!harms.isEmpty() && !onlyLeaderChange()));
   }
 
   private boolean stoppedWrites() {
-    return harm != null && harm.kind().outage();
-  }
-
-  /** Returns a copy with another timeline. */
-  public Incident withCourse(List<Event> events) {
-    return new Incident(
-        time, kind, elections, suspects, missing, outage, events, leftOut, clients, recorded, trace,
-        harm);
+    return harms.stream().anyMatch(each -> each.kind().outage());
   }
 
   /**
@@ -175,19 +285,7 @@ public record Incident(
    */
   @JsonProperty(access = READ_ONLY)
   public Optional<Culprit> culprit() {
-    if (suspects.isEmpty()) {
-      return Optional.empty();
-    }
-    Suspect first = suspects.getFirst();
-    return Optional.ofNullable(first.confidence())
-        .map(confidence ->
-            new Culprit(
-                first.member(),
-                first.cause(),
-                confidence,
-                alternative(first),
-                recorded == null ? null : recorded.main().finding().reason(),
-                first.evidence()));
+    return Culprit.of(suspects, main().map(each -> each.finding().reason()).orElse(null));
   }
 
   /**
@@ -196,33 +294,17 @@ public record Incident(
    * last longer, and more may follow. Without a culprit, other stalls are incidents of their own.
    */
   public TimeRange timeWithStalls() {
-    if (recorded != null) {
-      return time;
-    }
-    String member = culprit().map(Culprit::member).orElse(Finding.CLUSTER);
+    return findings().isEmpty() ? withStalls(time, course, culprit()) : time;
+  }
+
+  static TimeRange withStalls(TimeRange time, List<Event> course, Optional<Culprit> culprit) {
+    String member = culprit.map(Culprit::member).orElse(Finding.CLUSTER);
     return course.stream()
         .filter(event -> event.is(EventType.SLOW_FDATASYNC) && !event.origin().metrics())
         .filter(event -> member.equals(Finding.CLUSTER) || event.member().equals(member))
         .map(event -> new TimeRange(event.begunNanos(), event.toNanos()))
-        .filter(stall -> culprit().isPresent() || stall.overlaps(time.fromNanos(), time.toNanos()))
+        .filter(stall -> culprit.isPresent() || stall.overlaps(time.fromNanos(), time.toNanos()))
         .reduce(time, TimeRange::and);
-  }
-
-  /**
-   * Returns a second likely cause for the member that is the top suspect. It is returned only if
-   * both causes have low confidence. Otherwise, or if there is no second cause, returns null.
-   */
-  private @Nullable Cause alternative(Suspect first) {
-    if (first.confidence() != Confidence.LOW) {
-      return null;
-    }
-    return suspects.stream()
-        .skip(1)
-        .filter(other -> other.member().equals(first.member()))
-        .filter(other -> other.confidence() == Confidence.LOW)
-        .map(Suspect::cause)
-        .findFirst()
-        .orElse(null);
   }
 
   /**
@@ -231,13 +313,14 @@ public record Incident(
    * It is also critical if the member that caused it lost its data or exited with a fatal error, or
    * if a sidecar recorded a critical disruption, or a critical state that has not ended.
    */
-  public boolean critical() {
+  private boolean critical() {
     return kind == Kind.LEADERSHIP
         || stoppedWrites()
         || course.stream().anyMatch(event -> event.is(EventType.LEASE_LOST))
-        || (recorded != null
-            && (recorded.main().disrupted() || (!recorded.ended() && culprit().isPresent()))
-            && recorded.main().finding().severity() == Severity.CRITICAL)
+        || findings().stream()
+            .anyMatch(each ->
+                each.finding().severity() == Severity.CRITICAL
+                    && (each.disrupted() || phase == Phase.ONGOING))
         || revisionWentBack()
         || dataLost()
         || culprit().map(Culprit::evidence).orElse(List.of()).stream()
@@ -247,7 +330,7 @@ public record Incident(
   /** Returns whether the leader changed without a known cause or effect, as in a transfer. */
   public boolean onlyLeaderChange() {
     return elections > 0
-        && recorded == null
+        && findings().isEmpty()
         && culprit().isEmpty()
         && impact().isEmpty()
         && !stoppedWrites();
@@ -255,7 +338,12 @@ public record Incident(
 
   /** Returns whether a history shows that a member was down, and nothing shows if it crashed. */
   public boolean crashOrRestart() {
-    return recorded != null && recorded.mayBePlanned() && culprit().isEmpty();
+    return recorded != null && recorded.absent();
+  }
+
+  /** Returns whether a member restarted without other harm, and nothing shows if it crashed. */
+  public boolean onlyRestart() {
+    return recorded != null && recorded.restart() != null;
   }
 
   /** Returns whether all that is known is that the quorum may have been lost. */
@@ -276,20 +364,11 @@ public record Incident(
         .isPresent();
   }
 
-  private boolean stillWithoutQuorum() {
-    return kind == Kind.LEADERSHIP && outage != null && outage.quorumLost() && !outage.ended();
-  }
-
   private boolean dataLost() {
     return culprit()
         .map(Culprit::cause)
         .filter(cause -> cause == Cause.DATA_LOST || cause == Cause.RECREATED)
         .isPresent();
-  }
-
-  /** Returns whether too few members were left to elect a leader. */
-  private boolean quorumLost() {
-    return outage != null && outage.quorumLost();
   }
 
   /**
@@ -298,8 +377,10 @@ public record Incident(
    */
   @JsonProperty(access = READ_ONLY)
   public Optional<String> experience() {
-    return culprit().isEmpty() && outage != null && outage.silent()
-        ? Optional.of(LeaderOutage.EXPERIENCE)
+    return culprit().isEmpty()
+            && lostLeader != null
+            && course.stream().noneMatch(event -> event.member().equals(lostLeader))
+        ? Optional.of(EXPERIENCE)
         : Optional.empty();
   }
 
@@ -321,6 +402,32 @@ public record Incident(
       @Nullable Cause alternative,
       @Nullable StallReason reason,
       List<Event> evidence) {
+
+    /** Returns the first suspect, if there is enough evidence against it. */
+    public static Optional<Culprit> of(List<Suspect> suspects, @Nullable StallReason reason) {
+      Suspect first = suspects.isEmpty() ? null : suspects.getFirst();
+      if (first == null || first.confidence() == null) {
+        return Optional.empty();
+      }
+      // If the best cause is only a guess, another one for the same member may fit as well.
+      Cause alternative =
+          suspects.stream()
+              .skip(1)
+              .filter(other -> other.member().equals(first.member()))
+              .filter(other ->
+                  first.confidence() == Confidence.LOW && other.confidence() == Confidence.LOW)
+              .map(Suspect::cause)
+              .findFirst()
+              .orElse(null);
+      return Optional.of(
+          new Culprit(
+              first.member(),
+              first.cause(),
+              first.confidence(),
+              alternative,
+              reason,
+              first.evidence()));
+    }
 
     /** Returns the steps that fix the cause. */
     @JsonProperty(access = READ_ONLY)

@@ -6,14 +6,15 @@ import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.LineOrder;
 import io.etcdprobe.core.explain.event.TimeRange;
-import io.etcdprobe.core.finding.Harm;
+import io.etcdprobe.core.timeline.Harm;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Summarizes the effect of an incident on clients. It uses the Kubernetes logs first. If they show
@@ -27,7 +28,7 @@ final class IncidentImpact {
    * The shortest period without a leader that is reported. A shorter period is just the time that
    * the election itself takes.
    */
-  private static final double MIN_OUTAGE_NANOS = 100e6;
+  private static final long MIN_OUTAGE_MILLIS = 100;
 
   private final Incident incident;
 
@@ -51,11 +52,8 @@ final class IncidentImpact {
   }
 
   /** Returns what clients lost according to the events, with one entry for each kind. */
-  static Stream<Harm> harm(List<Event> course, @Nullable LeaderOutage outage) {
+  static Stream<Harm> harm(List<Event> course) {
     List<Harm> all = new ArrayList<>();
-    if (outage != null && outage.quorumLost()) {
-      all.add(harm(Harm.Kind.NO_QUORUM, outage.out(), outage.time()));
-    }
     for (Harm.Kind kind : Harm.Kind.values()) {
       List<Event> events = course.stream().filter(event -> event.type().harm() == kind).toList();
       List<String> members =
@@ -74,8 +72,9 @@ final class IncidentImpact {
   }
 
   private static Harm harm(Harm.Kind kind, List<String> members, TimeRange time) {
-    long to = LineOrder.is(time.fromNanos()) ? time.fromNanos() : time.toNanos();
-    return new Harm(kind, members, MemberLog.instant(time.fromNanos()), MemberLog.instant(to));
+    // Only the timeline knows for how long there was no leader.
+    boolean moment = kind == Harm.Kind.LEADER_LOST || LineOrder.is(time.fromNanos());
+    return new Harm(kind, members, moment ? time.to() : time.from(), time.to());
   }
 
   /**
@@ -161,26 +160,22 @@ final class IncidentImpact {
    * lost leader only after the election timeout.
    */
   private Optional<String> outage() {
-    Harm harm = incident.harm();
-    LeaderOutage outage = incident.outage();
-    if (harm != null
-        && harm.kind().outage()
-        && quota().isEmpty()
-        && harm.length().toSeconds() > 0) {
+    List<Harm> outages = incident.harms().stream().filter(each -> each.kind().outage()).toList();
+    Duration total = Harm.total(outages.stream());
+    if (quota().isEmpty() && total.toSeconds() > 0) {
+      Duration longest = Collections.max(outages.stream().map(Harm::length).toList());
       return Optional.of(
-          "No write could succeed for at least " + LatencyText.span(harm.length()) + ".");
+          "No write could succeed for at least "
+              + LatencyText.span(total)
+              + (longest.toSeconds() == total.toSeconds()
+                  ? "."
+                  : " in total, and for %s at a time.".formatted(LatencyText.span(longest))));
     }
-    if (outage == null
-        || LineOrder.is(outage.time().fromNanos())
-        || outage.time().nanos() < MIN_OUTAGE_NANOS) {
-      return Optional.empty();
-    }
-    String time = LatencyText.of(outage.time().nanos());
-    return Optional.of(
-        outage.quorumLost()
-            ? "No write could succeed for at least " + time + "."
-            : "%s had no leader for at least %s and could not accept writes."
-                .formatted(outage.member(), time));
+    return Harm.worst(incident.harms().stream().filter(each -> each.is(Harm.Kind.LEADER_LOST)))
+        .filter(gap -> gap.length().toMillis() >= MIN_OUTAGE_MILLIS)
+        .map(gap ->
+            "%s had no leader for at least %s and could not accept writes."
+                .formatted(WordList.of(gap.members()), LatencyText.of(gap.length().toNanos())));
   }
 
   private Optional<String> quota() {

@@ -35,17 +35,6 @@ public record MemberLog(
         || (writers.size() > 1 && writers.stream().anyMatch(each -> each.member().equals(name)));
   }
 
-  /**
-   * Returns whether several logs were read, and a member's begins before a time. That of a new pod
-   * lacks the end of the previous process.
-   */
-  public boolean coversBefore(String name, long nanos) {
-    return explanation != null
-        && explanation.members().size() > 1
-        && explanation.members().stream()
-            .anyMatch(each -> each.member().equals(name) && each.time().fromNanos() < nanos);
-  }
-
   /** Returns the incidents, oldest first. */
   public List<Incident> incidents() {
     return explanation == null ? List.of() : explanation.incidents();

@@ -432,6 +432,30 @@ public enum Cause implements Keyed {
   private static final Set<Cause> WATCHED =
       Collections.unmodifiableSet(EnumSet.range(DISK_SLOW, CLOCK));
 
+  private static final Set<Cause> EXITS =
+      Collections.unmodifiableSet(
+          EnumSet.of(
+              MEMBER_DOWN,
+              STOPPED,
+              DOWN_TOGETHER,
+              RECREATED,
+              OUT_OF_MEMORY,
+              DATA_DAMAGED,
+              DATA_LOST,
+              JOIN_FAILED,
+              DISK_ERROR,
+              DISK_FULL,
+              MEMBER_REMOVED,
+              CONFIGURATION,
+              CERTIFICATE_FILE,
+              PORT_IN_USE,
+              NAME_LOOKUP,
+              DATABASE_LOCKED,
+              NOT_STARTED,
+              NOT_SERVING,
+              CHANGE_REFUSED,
+              CRASHED));
+
   private final String text;
   private final Felt felt;
 
@@ -458,6 +482,28 @@ public enum Cause implements Keyed {
    */
   public boolean affectsAllMembers() {
     return felt == Felt.THROUGH_ALL;
+  }
+
+  /** Returns whether a member with this problem exits, or does not start. */
+  public boolean endsProcess() {
+    return EXITS.contains(this);
+  }
+
+  /** Returns whether a member with this problem runs, but is slow or cut off. */
+  public boolean delays() {
+    return affectsAllMembers()
+        || switch (this) {
+          case NETWORK_PARTITION,
+              SHARED_STALL,
+              FOLLOWER_LAGGING,
+              OVERLOAD,
+              APPLY_BACKLOG,
+              MAINTENANCE,
+              COMPACTION,
+              HIGHER_TERM ->
+              true;
+          default -> false;
+        };
   }
 
   /** Returns whether this only says that the cluster cannot write, and not why. */

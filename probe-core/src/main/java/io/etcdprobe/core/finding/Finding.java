@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.timeline.Harm;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -4,6 +4,7 @@ import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.common.text.Plural;
+import io.etcdprobe.core.timeline.Harm;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;

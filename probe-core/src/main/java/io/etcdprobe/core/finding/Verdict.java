@@ -1,6 +1,7 @@
 package io.etcdprobe.core.finding;
 
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.timeline.Harm;
 import java.util.stream.Stream;
 
 /** Decides the status of a cluster, in the present and in the past (decision 0073). */

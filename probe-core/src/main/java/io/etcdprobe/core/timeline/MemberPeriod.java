@@ -1,25 +1,61 @@
 package io.etcdprobe.core.timeline;
 
+import io.etcdprobe.core.common.json.Keyed;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 
 /**
  * A time in which one member was in one state, as one source saw it. Outside of its periods, a
  * member's state is unknown.
  *
- * @param from the first moment
- * @param to the last moment, which equals {@code from} if the source saw only one
- * @param seenBy the member whose log or counters show it, which may be the member itself
+ * @param member the member's name
+ * @param state what was seen
+ * @param from the first moment, in UTC
+ * @param to the last moment, in UTC. It equals {@code from} if the source saw only one
+ * @param seenBy the member whose log or counters show it, which may be the member itself. It is
+ *     empty if etcd-probe's own requests show it
+ * @param ended whether the source saw the state end
  */
-public record MemberPeriod(String member, State state, Instant from, Instant to, String seenBy) {
+public record MemberPeriod(
+    String member, State state, Instant from, Instant to, String seenBy, boolean ended) {
+
+  /** The value of {@link #seenBy} for what etcd-probe's own requests show. */
+  public static final String POLLED = "";
 
   /** What a source can see of a member. */
-  public enum State {
-    /** It had a leader for longer than it takes to notice a lost quorum, so a majority worked. */
+  public enum State implements Keyed {
+    /** The member list had it as a voter. */
+    VOTER,
+    /** It completed requests or kept its leader, so a majority worked. */
     LED,
     /** Its process ran. */
     RUNNING,
+    /** Requests through it were slow. */
+    SLOW,
+    /** Requests through it failed or timed out. */
+    FAILING,
+    /** Requests through it waited, and nothing was committed. */
+    STALLED,
+    /** It refused writes because of an alarm. */
+    REFUSING,
+    /** It ran without a leader. */
+    LEADERLESS,
+    /** It had just become the leader. */
+    ELECTED,
+    /** It did not serve this client. It may still have voted. */
+    NOT_SERVING,
     /** It had no connection with the member that saw this. It may have had one with the others. */
     UNREACHABLE,
+    /** Its host accepted connections, but its process did not respond. */
+    HUNG,
+    /** It was away after a clean shutdown. Only {@link #DOWN} says when it did not vote. */
+    STOPPED,
     /** Its process did not run. */
     DOWN
   }
@@ -33,5 +69,55 @@ public record MemberPeriod(String member, State state, Instant from, Instant to,
     if (to.isBefore(from)) {
       throw new IllegalArgumentException("a period ends at " + to + ", before " + from);
     }
+  }
+
+  /** Creates a period whose end was seen. */
+  public MemberPeriod(String member, State state, Instant from, Instant to, String seenBy) {
+    this(member, state, from, to, seenBy, true);
+  }
+
+  /** Returns the periods oldest first, with one for each run of equal ones with short gaps. */
+  public static List<MemberPeriod> joined(Collection<MemberPeriod> periods, Duration gap) {
+    List<MemberPeriod> all = new ArrayList<>();
+    Map<List<Object>, Integer> latest = new HashMap<>();
+    for (MemberPeriod next :
+        periods.stream().sorted(Comparator.comparing(MemberPeriod::from)).toList()) {
+      List<Object> key = List.of(next.member, next.state, next.seenBy);
+      Integer index = latest.get(key);
+      // The gaps between stalls are the times in which writes succeeded, and the reverse.
+      Duration most = next.is(State.STALLED, State.LED) ? Duration.ZERO : gap;
+      if (index == null || all.get(index).to.plus(most).isBefore(next.from)) {
+        latest.put(key, all.size());
+        all.add(next);
+      } else if (!next.to.isBefore(all.get(index).to)) {
+        all.set(index, all.get(index).until(next.to, next.ended));
+      }
+    }
+    return all;
+  }
+
+  /** Returns a copy with another end. */
+  public MemberPeriod until(Instant end, boolean seen) {
+    return new MemberPeriod(member, state, from, end, seenBy, seen);
+  }
+
+  /** Returns a copy whose end was not seen. */
+  public MemberPeriod unfinished() {
+    return until(to, false);
+  }
+
+  /** Returns whether the state is one of the given ones. */
+  public boolean is(State... states) {
+    return List.of(states).contains(state);
+  }
+
+  /** Returns whether the period has a moment in common with a time range. */
+  public boolean overlaps(Instant start, Instant end) {
+    return !from.isAfter(end) && !to.isBefore(start);
+  }
+
+  /** Returns whether the period is at least this long. */
+  boolean lasts(Duration least) {
+    return !from.plus(least).isAfter(to);
   }
 }

@@ -1,195 +1,201 @@
 package io.etcdprobe.core.timeline;
 
-import io.etcdprobe.core.common.quorum.Majority;
+import static java.util.function.Predicate.not;
+
 import io.etcdprobe.core.common.quorum.QuorumState;
+import io.etcdprobe.core.timeline.Harm.Kind;
 import io.etcdprobe.core.timeline.MemberPeriod.State;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.function.Predicate;
-import java.util.stream.IntStream;
+import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Finds the outages in the periods of all sources (decision 0080).
+ * What the periods of all sources show together (decision 0080). It knows nothing about causes.
  *
- * <p>The starts and ends of the periods divide the time into slots, in which nothing changes. In a
- * slot, the quorum is lost if no running member reaches a majority. It is unknown if that depends
- * on members that may be down. A member may be down for the whole time between two signs of life,
- * if it was missing at some moment between them.
- *
- * <p>If sources contradict each other about a member, the one that shows it as missing wins. But a
- * member that kept its leader proves a quorum, whatever the others seem to show.
+ * @param harms what clients lost, oldest first
+ * @param doubts the times in which the quorum may have been lost, oldest first
+ * @param restarts the restarts that did no harm beyond their own member, oldest first
+ * @param loops the restarts of members that restart again and again
  */
-public final class Timeline {
+public record Timeline(
+    List<Harm> harms, List<Outage> doubts, List<Restart> restarts, List<Restart> loops) {
 
-  /** A member's states. Each set has one bit per slot. */
-  private static final class Member {
-    final String name;
-    final BitSet running = new BitSet();
-    final BitSet down = new BitSet();
+  /** A time without a commit or a leader is an outage from here on, as in the live rules. */
+  private static final Duration OUTAGE = Duration.ofMillis(2900);
 
-    /** The slots in which it is down or unreachable. */
-    final BitSet missing = new BitSet();
+  /** The precision of a process's start time, and the time that a shutdown takes. */
+  private static final Duration MOMENT = Duration.ofSeconds(2);
 
-    /** The slots in which it is down or may be down. */
-    final BitSet suspect = new BitSet();
+  /**
+   * The sources may name fewer members than the cluster has. And if it has only one or two, each
+   * restart stops it, so its operator expects that.
+   */
+  private static final int LEAST_VOTERS = 3;
 
-    final Map<String, BitSet> unreachableFrom = new HashMap<>();
+  /** A missing member is noticed within this time. */
+  private static final Duration NOTICE = Duration.ofSeconds(30);
 
-    Member(String name) {
-      this.name = name;
+  /** Signs of the same harm that are this close are one episode, because polls have gaps. */
+  public static final Duration GAP = Duration.ofSeconds(5);
+
+  /**
+   * Merges periods.
+   *
+   * @param voters the size of the cluster, for the times in which no period says who votes. If the
+   *     periods name more members, they all count
+   */
+  public static Timeline of(Collection<MemberPeriod> periods, int voters) {
+    List<MemberPeriod> all =
+        periods.stream().sorted(Comparator.comparing(MemberPeriod::from)).toList();
+    QuorumSweep sweep = new QuorumSweep(all, Math.max(LEAST_VOTERS, voters));
+    // Logs that end with the shutdown of the cluster say nothing about the time after it.
+    Instant end = all.stream().map(MemberPeriod::to).max(Instant::compareTo).orElse(Instant.MIN);
+    List<Outage> outages =
+        sweep.outages().stream().filter(each -> end.isAfter(each.from().plus(MOMENT))).toList();
+    List<Outage> doubts = new ArrayList<>(outages.stream().filter(not(Outage::proven)).toList());
+
+    List<Harm> waits = new ArrayList<>(commitStalls(all));
+    List<Harm> gaps = leaderGaps(all, sweep);
+    waits.addAll(gaps);
+    List<Harm> harms = new ArrayList<>();
+    for (Outage outage : outages.stream().filter(Outage::proven).toList()) {
+      List<Harm> during =
+          waits.stream().filter(each -> outage.overlaps(each.from(), each.to())).toList();
+      Harm lost = noQuorum(outage, during, all);
+      harms.add(lost);
+      waits.removeAll(during);
+      during.stream()
+          .filter(each -> each.from().plus(NOTICE).isBefore(outage.from()))
+          .forEach(
+              each -> waits.add(new Harm(each.kind(), each.members(), each.from(), lost.from())));
     }
-
-    void findSuspectSlots() {
-      suspect.or(missing);
-      suspect.andNot(running);
-      suspect.or(down);
-      for (int slot = missing.nextSetBit(0); slot >= 0; ) {
-        int before = running.previousSetBit(slot);
-        int after = running.nextSetBit(slot);
-        if (before >= 0 && after > slot) {
-          suspect.set(before + 1, after);
+    for (Harm wait : waits) {
+      boolean isLong = wait.length().compareTo(OUTAGE) >= 0;
+      Instant middle = wait.from().plus(wait.length().dividedBy(2));
+      if (wait.is(Kind.WRITES_STALLED)) {
+        harms.add(isLong ? wait : wait.as(Kind.SLOW_REQUESTS));
+      } else if (isLong && sweep.canElect(middle) == QuorumState.LOST) {
+        harms.add(wait.as(Kind.NO_LEADER));
+      } else {
+        harms.add(wait);
+        if (isLong && sweep.canElect(middle) == QuorumState.UNKNOWN) {
+          List<String> silent = sweep.silent(middle);
+          doubts.add(new Outage(wait.from(), wait.to(), false, silent, silent));
         }
-        slot = missing.nextSetBit(Math.max(slot + 1, after));
       }
     }
-
-    boolean isUnreachableFrom(Member other, int slot) {
-      BitSet slots = unreachableFrom.get(other.name);
-      return slots != null && slots.get(slot);
-    }
+    harms.addAll(ofMembers(all));
+    harms.sort(Comparator.comparing(Harm::from));
+    doubts.sort(Comparator.comparing(Outage::from));
+    Absences absences = new Absences(all, harms, sweep);
+    return new Timeline(harms, doubts, absences.restarts(), absences.loops());
   }
 
-  /** The start of each slot, and then the end of the last one. */
-  private final List<Instant> starts;
+  /** Returns whether periods that name all voters prove that there was no quorum at a time. */
+  public static boolean quorumLost(List<MemberPeriod> periods, Instant time) {
+    return new QuorumSweep(periods, 0)
+        .outages().stream().anyMatch(each -> each.proven() && each.overlaps(time, time));
+  }
 
-  private final SortedMap<String, Member> members = new TreeMap<>();
+  /** Returns the harm that needs no count of the voters. */
+  private static List<Harm> ofMembers(List<MemberPeriod> all) {
+    List<Harm> harms = new ArrayList<>();
+    for (MemberPeriod period : MemberPeriod.joined(all, GAP)) {
+      Kind kind =
+          switch (period.state()) {
+            case SLOW -> Kind.SLOW_REQUESTS;
+            case FAILING -> Kind.FAILED_REQUESTS;
+            case REFUSING -> Kind.WRITES_REFUSED;
+            case NOT_SERVING, HUNG, DOWN -> Kind.MEMBER_OUT;
+            case VOTER, LED, RUNNING, STALLED, LEADERLESS, ELECTED, UNREACHABLE, STOPPED -> null;
+          };
+      if (kind != null) {
+        harms.add(harm(kind, List.of(period.member()), period));
+      }
+    }
+    return harms;
+  }
 
-  /** The slots in which a member had a leader. */
-  private final BitSet led = new BitSet();
-
-  private final int voters;
-
-  private Timeline(Collection<MemberPeriod> periods, int leastVoters) {
-    starts =
-        periods.stream()
-            .flatMap(period -> Stream.of(period.from(), period.to().plusNanos(1)))
-            .distinct()
-            .sorted()
-            .toList();
-    periods.forEach(this::add);
-    members.values().forEach(Member::findSuspectSlots);
-    voters = Math.max(leastVoters, members.size());
+  private static List<Harm> commitStalls(List<MemberPeriod> all) {
+    return runs(all.stream().filter(each -> each.is(State.STALLED))).stream()
+        .map(run -> harm(Kind.WRITES_STALLED, List.of(), whole(run)))
+        .toList();
   }
 
   /**
-   * Returns the outages, oldest first.
-   *
-   * @param voters the size of the cluster. If the periods name more members, they all count
+   * Returns the times without a leader. One begins when any member loses its leader while no other
+   * keeps it, and ends when any member has a new one.
    */
-  public static List<Outage> outages(Collection<MemberPeriod> periods, int voters) {
-    return new Timeline(periods, voters).outages();
-  }
-
-  private void add(MemberPeriod period) {
-    int from = Collections.binarySearch(starts, period.from());
-    int to = Collections.binarySearch(starts, period.to().plusNanos(1));
-    members.computeIfAbsent(period.seenBy(), Member::new);
-    Member member = members.computeIfAbsent(period.member(), Member::new);
-    BitSet slots =
-        switch (period.state()) {
-          case LED -> led;
-          case RUNNING -> member.running;
-          case DOWN -> member.down;
-          case UNREACHABLE ->
-              member.unreachableFrom.computeIfAbsent(period.seenBy(), _ -> new BitSet());
-        };
-    slots.set(from, to);
-    if (period.state() == State.DOWN || period.state() == State.UNREACHABLE) {
-      member.missing.set(from, to);
+  private static List<Harm> leaderGaps(List<MemberPeriod> all, QuorumSweep sweep) {
+    List<Harm> gaps = new ArrayList<>();
+    for (List<MemberPeriod> run :
+        runs(all.stream().filter(each -> each.is(State.LEADERLESS) && !sweep.led(each.from())))) {
+      MemberPeriod last =
+          run.stream()
+              .filter(MemberPeriod::ended)
+              .min(Comparator.comparing(MemberPeriod::to))
+              .orElse(whole(run));
+      MemberPeriod first = run.getFirst();
+      gaps.add(
+          harm(Kind.LEADER_LOST, List.of(first.member()), first.until(last.to(), last.ended())));
     }
+    return gaps;
   }
 
-  private List<Outage> outages() {
-    List<QuorumState> states = IntStream.range(0, starts.size() - 1).mapToObj(this::state).toList();
-    List<Outage> outages = new ArrayList<>();
-    int first = 0;
-    for (int end = 0; end <= states.size(); end++) {
-      if (end == states.size() || states.get(end) == QuorumState.KEPT) {
-        if (first < end) {
-          outage(IntStream.range(first, end).boxed().toList(), states).ifPresent(outages::add);
-        }
-        first = end + 1;
+  /** Groups periods that overlap. They must be sorted by their start. */
+  private static List<List<MemberPeriod>> runs(Stream<MemberPeriod> periods) {
+    List<List<MemberPeriod>> runs = new ArrayList<>();
+    Instant end = Instant.MIN;
+    for (MemberPeriod period : periods.toList()) {
+      if (period.from().isAfter(end)) {
+        runs.add(new ArrayList<>());
       }
+      runs.getLast().add(period);
+      end = period.to().isAfter(end) ? period.to() : end;
     }
-    return outages;
+    return runs;
   }
 
-  /** Returns the quorum's state in a slot. It counts as kept unless a source suggests otherwise. */
-  private QuorumState state(int slot) {
-    if (led.get(slot)) {
-      return QuorumState.KEPT;
-    }
-    if (noLeaderWithout(member -> member.down.get(slot), slot)) {
-      return QuorumState.LOST;
-    }
-    return noLeaderWithout(member -> member.suspect.get(slot), slot)
-        ? QuorumState.UNKNOWN
-        : QuorumState.KEPT;
+  private static MemberPeriod whole(List<MemberPeriod> run) {
+    MemberPeriod last = Collections.max(run, Comparator.comparing(MemberPeriod::to));
+    return run.getFirst().until(last.to(), last.ended());
   }
 
-  /** Returns whether none of the remaining voters reaches a majority. */
-  private boolean noLeaderWithout(Predicate<Member> out, int slot) {
-    List<Member> rest = members.values().stream().filter(out.negate()).toList();
-    int gone = members.size() - rest.size();
-    if (members.size() < voters) {
-      // A voter that no source names may reach all others.
-      return Majority.lost(gone, voters);
-    }
-    return rest.stream().allMatch(leader -> Majority.lost(gone + cut(leader, rest, slot), voters));
+  /**
+   * Returns the harm of a lost quorum. It lasts for as long as the remaining members waited.
+   *
+   * @param waits the commit stalls and the times without a leader that overlap it
+   */
+  private static Harm noQuorum(Outage outage, List<Harm> waits, List<MemberPeriod> all) {
+    Optional<Harm> last = waits.stream().max(Comparator.comparing(Harm::to));
+    Instant to = last.map(Harm::to).filter(outage.to()::isBefore).orElse(outage.to());
+    // An earlier election may have succeeded between two polls.
+    Instant from =
+        waits.stream()
+            .filter(each -> each.to().isAfter(outage.from().plus(MOMENT)))
+            .map(Harm::from)
+            // A member that was cut off has waited since long before the others failed.
+            .filter(each -> each.plus(NOTICE).isAfter(outage.from()))
+            .reduce(outage.from(), BinaryOperator.minBy(Instant::compareTo));
+    boolean ended =
+        last.map(Harm::ended)
+            .orElseGet(() ->
+                all.stream()
+                    .noneMatch(
+                        each -> each.is(State.DOWN) && !each.ended() && each.to().equals(to)));
+    // Times that the sources give for one moment are no length.
+    return new Harm(
+        Kind.NO_QUORUM, outage.missing(), from.plus(MOMENT).isBefore(to) ? from : to, to, ended);
   }
 
-  private static long cut(Member member, List<Member> peers, int slot) {
-    return peers.stream()
-        .filter(
-            peer -> peer.isUnreachableFrom(member, slot) || member.isUnreachableFrom(peer, slot))
-        .count();
-  }
-
-  /** Returns the outage in a run of slots in which the quorum is not kept. */
-  private Optional<Outage> outage(List<Integer> slots, List<QuorumState> states) {
-    List<Integer> lost =
-        slots.stream().filter(slot -> states.get(slot) == QuorumState.LOST).toList();
-    if (!lost.isEmpty()) {
-      return Optional.of(outage(lost, true));
-    }
-    // Otherwise, a member that is cut off would always put the others' quorum in doubt.
-    return members.values().stream().anyMatch(member -> slots.stream().anyMatch(member.down::get))
-        ? Optional.of(outage(slots, false))
-        : Optional.empty();
-  }
-
-  private Outage outage(List<Integer> slots, boolean proven) {
-    List<String> missing =
-        members.values().stream()
-            .filter(
-                member -> slots.stream().anyMatch((proven ? member.missing : member.suspect)::get))
-            .map(member -> member.name)
-            .toList();
-    return new Outage(
-        starts.get(slots.getFirst()),
-        starts.get(slots.getLast() + 1).minusNanos(1),
-        proven,
-        missing,
-        members.keySet().stream().filter(name -> !missing.contains(name)).toList());
+  private static Harm harm(Kind kind, List<String> members, MemberPeriod time) {
+    return new Harm(kind, members, time.from(), time.to(), time.ended());
   }
 }

@@ -69,7 +69,7 @@ class CounterJudgeTest {
 
   private static List<Kind> warnings(Member... members) {
     return judge(LookbackPeriod.DEFAULT, members).stream()
-        .filter(CountedProblem::warning)
+        .filter(CountedProblem::recent)
         .map(CountedProblem::kind)
         .toList();
   }
@@ -136,7 +136,7 @@ class CounterJudgeTest {
     member.stalls = stalls;
 
     assertThat(judge(LookbackPeriod.DEFAULT, member))
-        .extracting(CountedProblem::warning)
+        .extracting(CountedProblem::recent)
         .containsExactly(warning);
   }
 
@@ -147,7 +147,7 @@ class CounterJudgeTest {
     m1.slowFsyncs = 500;
 
     assertThat(judge(new LookbackPeriod(since, true), m1))
-        .extracting(CountedProblem::warning)
+        .extracting(CountedProblem::recent)
         .containsExactly(warning, warning);
   }
 
@@ -188,7 +188,7 @@ class CounterJudgeTest {
     m1.disconnects = Map.of("id-m2", 1L, "id-removed", 1L);
 
     assertThat(judge(LookbackPeriod.DEFAULT, m1, m2))
-        .filteredOn(CountedProblem::warning)
+        .filteredOn(CountedProblem::recent)
         .extracting(CountedProblem::peer)
         .containsExactly("m2");
   }
@@ -218,7 +218,7 @@ class CounterJudgeTest {
     assertThat(warnings(m1, m2, m3)).isEmpty();
     m3.slowPeers = List.of("id-m2");
     assertThat(judge(LookbackPeriod.DEFAULT, m1, m2, m3))
-        .filteredOn(CountedProblem::warning)
+        .filteredOn(CountedProblem::recent)
         .extracting(problem -> problem.totals().member())
         .containsExactly("m2");
     assertThat(warnings(m1, new Member("m2", Duration.ofMinutes(5)), m3)).isEmpty();

@@ -50,8 +50,9 @@ class SourcesTest {
             .map(each -> cluster.counters(each, clocks.get(each)))
             .toList();
     List<MemberPeriod> counted = CountedPeriods.of(totals, logged, Duration.ofDays(1));
-    return Timeline.outages(
-        Stream.concat(logged.stream(), counted.stream()).toList(), cluster.size());
+    return new QuorumSweep(
+            Stream.concat(logged.stream(), counted.stream()).toList(), cluster.size())
+        .outages();
   }
 
   private static List<Integer> chosen(TrueCluster cluster, int bits) {

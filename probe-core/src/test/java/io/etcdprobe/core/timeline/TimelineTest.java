@@ -19,6 +19,10 @@ class TimelineTest {
     periods.add(new MemberPeriod(member, state, at(from), at(to), observer));
   }
 
+  private static List<Outage> outages(List<MemberPeriod> periods, int voters) {
+    return new QuorumSweep(periods, voters).outages();
+  }
+
   private static Instant at(int second) {
     return Instant.ofEpochSecond(second);
   }
@@ -26,13 +30,13 @@ class TimelineTest {
   @Test
   void provesAnOutageThatNeitherSourceShowsAlone() {
     saw("m2", "m2", DOWN, 10, 70);
-    assertThat(Timeline.outages(periods, 3)).isEmpty();
+    assertThat(outages(periods, 3)).isEmpty();
 
     saw("m3", "m3", DOWN, 30, 90);
 
-    assertThat(Timeline.outages(periods, 3))
+    assertThat(outages(periods, 3))
         .containsExactly(new Outage(at(30), at(70), true, List.of("m2", "m3"), List.of()));
-    assertThat(Timeline.outages(periods, 5)).isEmpty();
+    assertThat(outages(periods, 5)).isEmpty();
   }
 
   @Test
@@ -43,7 +47,7 @@ class TimelineTest {
     saw("m2", "m3", UNREACHABLE, 71, 80);
     saw("m2", "m3", RUNNING, 81, 100);
 
-    assertThat(Timeline.outages(periods, 3))
+    assertThat(outages(periods, 3))
         .singleElement()
         .returns(false, Outage::proven)
         .returns(List.of("m2", "m3"), Outage::missing)
@@ -51,7 +55,7 @@ class TimelineTest {
 
     saw("m1", "m3", RUNNING, 0, 70);
 
-    assertThat(Timeline.outages(periods, 3)).isEmpty();
+    assertThat(outages(periods, 3)).isEmpty();
   }
 
   @Test
@@ -62,18 +66,18 @@ class TimelineTest {
     saw("m1", "new", UNREACHABLE, 80, 89);
     saw("m1", "new", RUNNING, 90, 100);
 
-    assertThat(Timeline.outages(periods, 3)).isEmpty();
+    assertThat(outages(periods, 3)).isEmpty();
   }
 
   @Test
   void doesNotLetAMemberThatIsCutOffSpeakForTheOthers() {
     saw("m1", "m2", UNREACHABLE, 10, 70);
     saw("m1", "m3", UNREACHABLE, 10, 70);
-    assertThat(Timeline.outages(periods, 3)).isEmpty();
+    assertThat(outages(periods, 3)).isEmpty();
 
     saw("m2", "m3", UNREACHABLE, 20, 30);
 
-    assertThat(Timeline.outages(periods, 3))
+    assertThat(outages(periods, 3))
         .singleElement()
         .returns(true, Outage::proven)
         .returns(at(20), Outage::from)
@@ -85,9 +89,18 @@ class TimelineTest {
   void believesAMemberThatKeptItsLeader() {
     saw("m1", "m2", DOWN, 10, 70);
     saw("m1", "m3", DOWN, 10, 70);
+    saw("m1", "m1", LED, 0, 100);
+
+    assertThat(outages(periods, 3)).isEmpty();
+  }
+
+  @Test
+  void doubtsTheQuorumIfAMemberKeptItsLeaderWhileItsPeerSawItDown() {
+    saw("m1", "m2", DOWN, 10, 70);
+    saw("m1", "m3", DOWN, 10, 70);
     saw("m3", "m3", LED, 0, 100);
 
-    assertThat(Timeline.outages(periods, 3)).isEmpty();
+    assertThat(outages(periods, 3)).singleElement().returns(false, Outage::proven);
   }
 
   @Test
@@ -96,6 +109,6 @@ class TimelineTest {
     saw("m1", "m3", DOWN, 10, 70);
     saw("m3", "m3", RUNNING, 0, 100);
 
-    assertThat(Timeline.outages(periods, 3)).singleElement().returns(true, Outage::proven);
+    assertThat(outages(periods, 3)).singleElement().returns(true, Outage::proven);
   }
 }

@@ -12,8 +12,8 @@ import io.etcdprobe.core.explain.Suspect;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.finding.Finding;
-import io.etcdprobe.core.finding.Harm;
-import io.etcdprobe.core.watch.history.RecordedIncident;
+import io.etcdprobe.core.timeline.Harm;
+import io.etcdprobe.core.watch.history.RecordedFinding;
 import io.etcdprobe.export.text.explain.CounterText;
 import io.etcdprobe.export.text.explain.IncidentSummary;
 import io.etcdprobe.export.text.watch.HistoryText;
@@ -78,8 +78,7 @@ record EpisodeText(Episode episode, Instant now) {
     }
     Instant from = Objects.requireNonNull(episode.from());
     Harm harm = incident().harm();
-    Duration length =
-        harm != null && harm.kind().outage() ? harm.length() : Duration.between(from, episode.to());
+    Duration length = Duration.between(from, episode.to());
     return HistoryText.time(from, now)
         + (length.toSeconds() == 0 ? "" : " for " + LatencyText.span(length))
         + (harm == null ? ": " : ": " + harm.kind().title().toLowerCase(Locale.ROOT) + ". ")
@@ -87,17 +86,16 @@ record EpisodeText(Episode episode, Instant now) {
   }
 
   private Optional<String> cause() {
-    Harm harm = incident().harm();
-    // What happens to a survivor during an outage is not its cause.
-    List<String> missing =
-        harm != null && harm.kind() == Harm.Kind.NO_QUORUM ? harm.members() : List.of();
     return culprit()
         .map(each -> {
+          List<String> missing = incident().noQuorum().map(Harm::members).orElse(List.of());
+          // What happens to a survivor during an outage is not its cause.
           List<String> same =
               incident().suspects().stream()
                   .filter(other -> other.cause() == each.cause() && other.confidence() != null)
                   .map(Suspect::member)
                   .filter(name -> !missing.contains(each.member()) || missing.contains(name))
+                  .distinct()
                   .sorted()
                   .toList();
           return (each.member().equals(Finding.CLUSTER) ? "Cluster" : String.join(", ", same))
@@ -109,9 +107,9 @@ record EpisodeText(Episode episode, Instant now) {
 
   /** Describes the main evidence, summed up over the incident. */
   private String evidence() {
-    RecordedIncident recorded = incident().recorded();
-    if (recorded != null) {
-      return HistoryText.evidence(recorded);
+    RecordedFinding main = incident().main().orElse(null);
+    if (main != null) {
+      return HistoryText.evidence(main.finding(), incident().findings());
     }
     List<Event> sums = Event.joined(incident().course());
     return incident()
@@ -179,14 +177,14 @@ record EpisodeText(Episode episode, Instant now) {
       return CounterText.next(episode.counted());
     }
     List<Step> steps = new ArrayList<>();
-    RecordedIncident recorded = incident().recorded();
+    RecordedFinding main = incident().main().orElse(null);
     Harm harm = incident().harm();
     if (harm != null
         && harm.kind() == Harm.Kind.NO_QUORUM
         && !harm.members().stream().allMatch(read)) {
       steps.add(Step.readLog("See why they were missing", WordList.of(harm.members())));
-    } else if (recorded != null) {
-      steps.addAll(HistoryText.next(recorded.main().finding(), episode.member().equals(local)));
+    } else if (main != null) {
+      steps.addAll(HistoryText.next(main.finding(), episode.member().equals(local)));
     } else if (!read.test(episode.member())) {
       String where =
           episode.member().equals(Finding.CLUSTER) ? "the other members" : episode.member();
@@ -199,7 +197,7 @@ record EpisodeText(Episode episode, Instant now) {
     }
     // Selects the time, because explain would otherwise show the worst incident of the week.
     steps.add(
-        recorded == null
+        incident().recorded() == null
             ? TIMELINE
             : TIMELINE
                 .words("--from")
@@ -211,7 +209,9 @@ record EpisodeText(Episode episode, Instant now) {
   }
 
   boolean quorumInDoubt() {
-    return episode.incident() != null && incident().quorumInDoubt();
+    return episode.incident() != null
+        && incident().quorumInDoubt()
+        && episode.status() == Status.UNKNOWN;
   }
 
   private Optional<Culprit> culprit() {

@@ -2,6 +2,7 @@ package io.etcdprobe.export.text.check;
 
 import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.check.CheckReport.Item;
+import io.etcdprobe.core.check.CheckReport.Lead;
 import io.etcdprobe.core.check.Episode;
 import io.etcdprobe.core.check.PastReport;
 import io.etcdprobe.core.check.Topic;
@@ -16,14 +17,15 @@ import io.etcdprobe.export.text.watch.HistoryText;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds what happened earlier to the result of a check. A problem of the present always keeps the
- * headline, the impact and the next step.
+ * Describes what happened before a check.
  *
- * @param present the result for the present
+ * @param present the result, whose words are so far only about the present
  */
 public record PastText(CheckReport present) {
 
@@ -53,22 +55,23 @@ public record PastText(CheckReport present) {
   }
 
   /**
-   * Returns the result with the earlier problems and the members at risk.
+   * Returns the result with the rows and the words for its earlier problems and members at risk.
    *
    * @param log the local member's log; null if there is no local member
    * @param local the name of the member on this machine; empty if there is none
    */
-  public CheckReport with(PastReport past, @Nullable MemberLog log, String local) {
-    boolean problemNow = present.status().compareTo(Status.WARNING) >= 0;
+  public CheckReport describe(@Nullable MemberLog log, String local) {
+    PastReport past = Objects.requireNonNull(present.earlier());
+    boolean problemNow = past.present().compareTo(Status.WARNING) >= 0;
     boolean warns = past.status() == Status.WARNING;
     List<Item> rows = new ArrayList<>();
     if (warns) {
-      rows.addAll(warnings(past, !problemNow));
+      rows.addAll(warnings(past, present.lead() == Lead.EPISODE));
     } else if (!problemNow) {
       rows.add(new Item(Topic.EARLIER, past.status(), withoutWarning(past)));
     }
     for (Risk risk : past.risks()) {
-      boolean leads = !problemNow && !warns && risk.equals(past.risks().getFirst());
+      boolean leads = present.lead() == Lead.RISK && risk.equals(past.risks().getFirst());
       String facts = HistoryText.facts(risk, present.time());
       rows.add(
           new Item(
@@ -87,13 +90,13 @@ public record PastText(CheckReport present) {
     if (log != null && log.problem() != null) {
       rows.add(new Item(Topic.LOG, null, log.problem()));
     }
-    CheckReport report = present.with(past).withRows(rows);
-    if (report.status() == present.status()) {
+    CheckReport report = present.withRows(rows);
+    if (report.lead() == Lead.PRESENT) {
       return report;
     }
     String unknown =
-        present.status() == Status.OK ? "" : ". It may not be over. " + present.headline();
-    if (!warns && !past.risks().isEmpty()) {
+        past.present() == Status.OK ? "" : ". It may not be over. " + present.headline();
+    if (report.lead() == Lead.RISK) {
       Risk risk = past.risks().getFirst();
       List<Step> next = HistoryText.next(risk, risk.member().equals(local));
       return report.withLead(
@@ -149,9 +152,16 @@ public record PastText(CheckReport present) {
       return "not visible from here (no metrics and no log)";
     }
     String notes =
-        past.episodes().stream()
+        Stream.concat(
+                past.episodes().stream().map(each -> text(each).title()),
+                past.planned().reversed().stream()
+                    .map(each ->
+                        each.member()
+                            + " "
+                            + each.text()
+                            + ", at "
+                            + HistoryText.time(each.from(), present.time())))
             .limit(MAX_LISTED)
-            .map(each -> text(each).title())
             .collect(Collectors.joining("; "));
     if (past.episodes().stream()
         .limit(1)

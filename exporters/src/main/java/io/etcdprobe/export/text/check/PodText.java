@@ -36,10 +36,12 @@ public final class PodText {
   }
 
   /**
-   * Adds the rows about the pods, and about what could not be seen. A risky placement is a warning,
-   * but it lasts, so it leads only if nothing else is wrong or in doubt.
+   * Adds the rows about the pods, and about what could not be seen.
+   *
+   * @param report the result without the pods
+   * @param rated the same with {@link CheckReport#with(PodReadings)}
    */
-  public static CheckReport addTo(CheckReport report, PodReadings readings) {
+  public static CheckReport addTo(CheckReport report, CheckReport rated, PodReadings readings) {
     List<Risk> risks = risks(readings);
     List<Item> items = new ArrayList<>();
     items.add(pods(readings, risks, report.status()));
@@ -78,8 +80,8 @@ public final class PodText {
                   "If etcd rejects the credentials in %s, pass others with --user and --password-file, or with --cert and --key."
                       .formatted(secrets(readings))));
     }
-    CheckReport full = report.with(readings).withRows(items);
-    if (report.status() != Status.OK || risks.isEmpty()) {
+    CheckReport full = rated.withRows(items);
+    if (!readings.leads(report.status())) {
       return full.withNext(next);
     }
     Risk lead = risks.getFirst();

@@ -25,7 +25,6 @@ import io.etcdprobe.core.explain.MemberLog;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.FlagError;
 import io.etcdprobe.core.finding.Cause;
-import io.etcdprobe.core.finding.Harm;
 import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.Remedies;
@@ -43,8 +42,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds what the supervisor and the log know about the local member's process to a result. The
- * supervisor knows who ended the process, and the log knows why it exited by itself.
+ * Adds what the supervisor and the log know about the local member's process to a result.
  *
  * @param present the result so far
  */
@@ -89,16 +87,10 @@ public record SupervisionText(CheckReport present, Supervision node, Installatio
       return fromLog(log, logged);
     }
     Exit exit = unit.exit();
-    boolean byItself =
-        exit == null
-            ? logged != null || (unit.state() != State.DISABLED && unit.state() != State.MASKED)
-            : exit.how() == How.ERROR || (exit.how() == How.CLEANLY && logged == null);
-    // A member that was removed, or whose data is damaged, must not simply be started.
-    if (byItself || (logged != null && logged.cause().needsRecovery())) {
+    if (!node.knowsExit(log)) {
       return fromLog(log, logged).withRows(List.of(row(unit, exit)));
     }
     return present
-        .with(Harm.Kind.MEMBER_OUT)
         .withRows(List.of(row(unit, exit)))
         .withLead(
             present.headline()
@@ -283,14 +275,14 @@ public record SupervisionText(CheckReport present, Supervision node, Installatio
     }
     Event error = reason.evidence().getFirst();
     String when = log.time().isEmpty() ? "" : ago(MemberLog.instant(error.toNanos())) + ", ";
-    CheckReport down = present.with(Harm.Kind.MEMBER_OUT);
     // The cluster knows better than the log how to bring back a member that left without an error.
     boolean logKnowsBest =
         present.watch() == null
             || (reason.cause() != Cause.STOPPED
                 && reason.cause() != Cause.MEMBER_REMOVED
                 && onlyMissing());
-    return down.withRows(List.of(new Item(Topic.LOG, down.status(), when + "etcd " + error.text())))
+    return present
+        .withRows(List.of(new Item(Topic.LOG, present.status(), when + "etcd " + error.text())))
         .withLead(
             present.headline()
                 + (reason.cause() == Cause.MEMBER_DOWN

@@ -8,7 +8,6 @@ import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.Incident.Culprit;
 import io.etcdprobe.core.explain.ShortDelays;
-import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.explain.evidence.ProcessTotals;
 import io.etcdprobe.export.text.Page;
@@ -25,6 +24,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Prints the result of {@code explain}. Without {@code -v}, shows the worst incident on one screen.
@@ -77,6 +77,7 @@ public final class ExplainText {
           .connectionError()
           .ifPresent(text -> layout.required(Priority.INPUT, text, 3, 2, row("client")));
       others(incidents.subList(1, incidents.size()));
+      planned(layout.verbose() ? PLANNED : 0);
       input();
       layout.blank();
       worst.addFooter();
@@ -112,6 +113,7 @@ public final class ExplainText {
         || !watched.isEmpty()
         || slow != null
         || !explanation.planned().isEmpty()
+        || !explanation.restarts().isEmpty()
         || !explanation.totals().isEmpty()
         || !problems().isEmpty()) {
       layout.blank();
@@ -119,10 +121,7 @@ public final class ExplainText {
     if (!watched.isEmpty()) {
       history(watched);
     }
-    List<Event> planned = explanation.planned();
-    planned.stream()
-        .skip(layout.verbose() ? 0 : Math.max(0, planned.size() - PLANNED))
-        .forEach(this::planned);
+    planned(layout.verbose() ? Integer.MAX_VALUE : PLANNED);
     explanation.totals().stream()
         .limit(layout.verbose() ? Long.MAX_VALUE : TOTALS)
         .forEach(this::totals);
@@ -155,11 +154,25 @@ public final class ExplainText {
         Priority.INPUT, times.zoned(all) + (watched.size() == 1 ? "" : gaps), 3, 3, row("history"));
   }
 
-  private void planned(Event event) {
-    String text =
-        "%s: %s %s"
-            .formatted(times.day(event.toNanos()), layout.name(event.member()), event.text());
-    layout.optional(Priority.CONTEXT, layout.limited(text, 2, row("planned")));
+  /** Adds a row for each of the latest planned changes. */
+  private void planned(int most) {
+    List<Map.Entry<Instant, String>> all =
+        Stream.concat(
+                explanation.planned().stream()
+                    .map(each ->
+                        Map.entry(
+                            each.time().to(), layout.name(each.member()) + " " + each.text())),
+                explanation.restarts().stream()
+                    .map(each ->
+                        Map.entry(each.from(), layout.name(each.member()) + " " + each.text())))
+            .sorted(Map.Entry.comparingByKey())
+            .toList();
+    for (Map.Entry<Instant, String> each :
+        all.subList(Math.max(0, all.size() - most), all.size())) {
+      String text =
+          times.day(TimeRange.of(each.getKey(), each.getKey()).toNanos()) + ": " + each.getValue();
+      layout.optional(Priority.CONTEXT, layout.limited(text, 2, row("planned")));
+    }
   }
 
   private void totals(ProcessTotals totals) {

@@ -3,12 +3,12 @@ package io.etcdprobe.export.text.explain;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Incident;
-import io.etcdprobe.core.explain.LeaderOutage;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.evidence.UnreadMember;
 import io.etcdprobe.core.finding.Cause;
-import io.etcdprobe.core.watch.history.RecordedIncident;
+import io.etcdprobe.core.timeline.Harm;
+import io.etcdprobe.core.watch.history.RecordedFinding;
 import io.etcdprobe.export.text.FindingImpactText;
 import io.etcdprobe.export.text.Quantity;
 import java.util.ArrayList;
@@ -27,10 +27,12 @@ public record ImpactText(Explanation explanation, Incident incident) {
     if (!incident.impact().isEmpty()) {
       sentences.add(incident.impact());
     }
-    RecordedIncident recorded = incident.recorded();
-    if (sentences.isEmpty() && recorded != null && recorded.main().finding().impact() != null) {
-      sentences.add("Reported at the time: " + FindingImpactText.of(recorded.main().finding()));
-    }
+    incident
+        .main()
+        .map(RecordedFinding::finding)
+        .filter(finding -> sentences.isEmpty() && finding.impact() != null)
+        .ifPresent(
+            finding -> sentences.add("Reported at the time: " + FindingImpactText.of(finding)));
     Cause cause = incident.culprit().map(Incident.Culprit::cause).orElse(null);
     if (cause == Cause.RECREATED) {
       sentences.add("The new cluster has none of the earlier keys.");
@@ -52,15 +54,15 @@ public record ImpactText(Explanation explanation, Incident incident) {
   }
 
   private Optional<String> leadership() {
-    LeaderOutage outage = incident.outage();
-    if (outage != null && outage.quorumLost()) {
+    Harm outage = incident.noQuorum().orElse(null);
+    if (outage != null) {
       return Optional.of(
-          "The cluster of %d members had no quorum%s."
-              .formatted(outage.voters(), outage.ended() ? "" : ", and no log shows a new leader"));
+          "The cluster had no quorum"
+              + (outage.ended() ? "." : ", and no source shows a new leader."));
     }
     String elections = Quantity.count(incident.elections(), "election", "elections");
-    String leader = outage == null ? null : outage.leader();
-    if (outage != null && leader != null && !leader.equals(outage.member())) {
+    String leader = incident.lostLeader();
+    if (leader != null) {
       return Optional.of(
           "The leader %s was lost%s."
               .formatted(
@@ -70,11 +72,17 @@ public record ImpactText(Explanation explanation, Incident incident) {
     if (incident.elections() > 0) {
       return Optional.of("The cluster held " + elections + ".");
     }
-    if (outage != null && !outage.ended()) {
-      return Optional.of("No log shows that " + outage.member() + " found a leader.");
+    List<Harm> gaps =
+        incident.harms().stream()
+            .filter(each -> each.is(Harm.Kind.LEADER_LOST, Harm.Kind.NO_LEADER))
+            .toList();
+    Harm open = gaps.stream().filter(each -> !each.ended()).findFirst().orElse(null);
+    if (open != null) {
+      return Optional.of("No log shows that " + WordList.of(open.members()) + " found a leader.");
     }
     if (incident.kind() == Incident.Kind.LEADERSHIP
-        && (outage == null || incident.impact().isEmpty())) {
+        && (gaps.stream().allMatch(each -> each.length().isZero())
+            || incident.impact().isEmpty())) {
       return Optional.of("The leadership was lost or at risk.");
     }
     return of(EventType.LEADER_MOVED).isEmpty()

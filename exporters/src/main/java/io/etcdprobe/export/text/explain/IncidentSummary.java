@@ -8,14 +8,14 @@ import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Explanation.Blame;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.Incident.Culprit;
-import io.etcdprobe.core.explain.LeaderOutage;
 import io.etcdprobe.core.explain.Suspect;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
+import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
-import io.etcdprobe.core.finding.Headline;
+import io.etcdprobe.core.timeline.Harm;
+import io.etcdprobe.core.timeline.Restart;
 import io.etcdprobe.core.watch.history.RecordedFinding;
-import io.etcdprobe.core.watch.history.RecordedIncident;
 import io.etcdprobe.export.text.CulpritText;
 import io.etcdprobe.export.text.Quantity;
 import io.etcdprobe.export.text.watch.HistoryText;
@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Formats short summaries of incidents and of a whole explanation. */
@@ -53,10 +54,9 @@ public final class IncidentSummary {
     if (incident.quorumInDoubt()) {
       return Optional.of("The quorum may have been lost");
     }
-    return Optional.ofNullable(incident.recorded())
-        .filter(_ -> incident.crashOrRestart())
-        .map(recorded ->
-            Headline.title(recorded.main().finding()) + ", but " + HistoryText.CRASH_OR_RESTART);
+    return incident.crashOrRestart()
+        ? Optional.of(absence(incident) + ", but " + HistoryText.CRASH_OR_RESTART)
+        : Optional.empty();
   }
 
   /** A history counts only with the time that was watched. */
@@ -93,8 +93,8 @@ public final class IncidentSummary {
               first.incidents() == 1 ? "another one" : first.incidents() + " others",
               first.why());
     }
-    LeaderOutage outage = incidents.getFirst().outage();
-    if (incidents.size() == 1 && outage != null && outage.out().size() > 1) {
+    Harm outage = incidents.getFirst().noQuorum().orElse(null);
+    if (incidents.size() == 1 && outage != null && outage.members().size() > 1) {
       return withoutQuorum(outage) + "; " + first.member() + ": " + first.why();
     }
     String caused =
@@ -107,8 +107,8 @@ public final class IncidentSummary {
   }
 
   /** Returns a phrase such as {@code no quorum without m1 and m2}. */
-  public static String withoutQuorum(LeaderOutage outage) {
-    return "no quorum without " + WordList.of(outage.out());
+  public static String withoutQuorum(Harm outage) {
+    return "no quorum without " + WordList.of(outage.members());
   }
 
   /**
@@ -129,8 +129,7 @@ public final class IncidentSummary {
    * had none.
    */
   public static Optional<String> effect(Incident incident) {
-    LeaderOutage outage = incident.outage();
-    if (outage != null && outage.quorumLost()) {
+    if (incident.noQuorum().isPresent()) {
       return Optional.of("no quorum");
     }
     if (incident.elections() > 0) {
@@ -157,11 +156,11 @@ public final class IncidentSummary {
 
   /** Returns what to do about an incident's culprit. For a recorded stall, check says the same. */
   public static List<Step> advice(Incident incident, Culprit culprit) {
-    RecordedIncident recorded = incident.recorded();
-    if (recorded == null || !recorded.main().disrupted()) {
+    RecordedFinding main = incident.main().orElse(null);
+    if (main == null || !main.disrupted()) {
       return culprit.advice();
     }
-    Finding finding = recorded.main().finding();
+    Finding finding = main.finding();
     List<Step> next =
         HistoryText.next(finding, finding.reason() != null || finding.culprit() != null);
     return next.isEmpty() ? culprit.advice() : next;
@@ -169,16 +168,44 @@ public final class IncidentSummary {
 
   /** Describes an event that stands for a recorded finding, with the process behind it. */
   public static Optional<String> recorded(Incident incident, Event event) {
-    RecordedIncident recorded = incident.recorded();
-    if (recorded == null || !event.is(EventType.WARNED_OF)) {
+    if (!event.is(EventType.WARNED_OF)) {
       return Optional.empty();
     }
-    return recorded.findings().stream()
+    return incident.findings().stream()
         .map(RecordedFinding::finding)
         .filter(each -> each.member().equals(event.member()))
         .filter(each -> each.cause().key().equals(event.peer()))
         .findFirst()
         .map(each -> each.member() + ": " + CulpritText.detail(each));
+  }
+
+  /** Returns the culprit's name, or those of all members that were simply down in an outage. */
+  public static List<String> culprits(Incident incident, Culprit culprit) {
+    List<String> missing = incident.noQuorum().map(Harm::members).orElse(List.of());
+    return missing.contains(culprit.member())
+            && (culprit.cause() == Cause.MEMBER_DOWN || culprit.cause() == Cause.STOPPED)
+            && incident.suspects().stream()
+                .filter(each -> each.confidence() != null && missing.contains(each.member()))
+                .allMatch(
+                    each -> each.cause() == Cause.MEMBER_DOWN || each.cause() == Cause.STOPPED)
+        ? missing
+        : List.of(culprit.member());
+  }
+
+  /** Returns the finding with the longest stall of the member that is blamed, if it had one. */
+  public static Optional<RecordedFinding> longestStall(Incident incident) {
+    String member = incident.main().map(each -> each.finding().member()).orElse("");
+    return incident.findings().stream()
+        .filter(each -> each.stalled() && each.finding().member().equals(member))
+        .max(Comparator.comparingLong(each -> each.finding().stallNanos()));
+  }
+
+  /** Describes an incident in which a member was only down for a while. */
+  public static String absence(Incident incident) {
+    Restart restart = Objects.requireNonNull(incident.recorded()).restart();
+    return restart == null
+        ? incident.suspects().getFirst().member() + ": member down"
+        : restart.member() + " " + restart.text();
   }
 
   /** Formats a confidence level, such as {@code (high confidence)}. */

@@ -8,7 +8,6 @@ import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.Incident.Culprit;
-import io.etcdprobe.core.explain.LeaderOutage;
 import io.etcdprobe.core.explain.MissingInput;
 import io.etcdprobe.core.explain.MissingInput.Kind;
 import io.etcdprobe.core.explain.Suspect;
@@ -16,8 +15,7 @@ import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventText;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
-import io.etcdprobe.core.finding.Harm;
-import io.etcdprobe.core.watch.history.RecordedIncident;
+import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.export.text.Page;
 import io.etcdprobe.export.text.StepText;
 import io.etcdprobe.export.text.explain.ScreenLayout.Priority;
@@ -28,6 +26,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Adds the text about one incident to a {@link ScreenLayout}. The text gives the time, the member
@@ -95,10 +94,18 @@ record IncidentText(
       String member =
           culprit.member().equals(Finding.CLUSTER)
               ? "no single member"
-              : layout.name(culprit.member());
+              : WordList.of(
+                  IncidentSummary.culprits(incident, culprit).stream().map(layout::name).toList());
       optional(Priority.CONTEXT, "culprit", member + " (" + IncidentSummary.basis(culprit) + ")");
       evidence(culprit.evidence());
-      suspects("also", others.stream().filter(each -> each.confidence() != null).toList());
+      suspects(
+          "also",
+          others.stream()
+              .filter(each -> each.confidence() != null)
+              .filter(each ->
+                  each.cause() != Cause.MEMBER_DOWN
+                      || !IncidentSummary.culprits(incident, culprit).contains(each.member()))
+              .toList());
     }
     if (culprit == null || layout.verbose()) {
       suspects("possible", others.stream().filter(each -> each.confidence() == null).toList());
@@ -127,17 +134,17 @@ record IncidentText(
 
   /** Returns what only a sidecar's history knows about the length, or else "". */
   private String length() {
-    RecordedIncident recorded = incident.recorded();
+    Incident.Measured recorded = incident.recorded();
     if (recorded == null) {
       return "";
     }
-    long stall = recorded.main().finding().stallNanos();
-    return (stall == 0
-            ? ""
-            : ", longest stall "
-                + LatencyText.of(stall)
-                + " at about "
-                + times.second(recorded.main().longestStallAt().toEpochMilli() * 1_000_000))
+    return IncidentSummary.longestStall(incident)
+            .map(stall ->
+                ", longest stall "
+                    + LatencyText.of(stall.finding().stallNanos())
+                    + " at about "
+                    + times.second(stall.longestStallAt().toEpochMilli() * 1_000_000))
+            .orElse("")
         + (recorded.ended() ? "" : " (its end is not in the history)");
   }
 
@@ -198,7 +205,12 @@ record IncidentText(
                     Step.concat(
                         restoreQuorum(), IncidentSummary.advice(incident, renamed(culprit)))),
             this::missing);
-    String trace = incident.trace();
+    String trace =
+        Optional.ofNullable(incident.recorded()).stream()
+            .flatMap(each -> each.records().stream())
+            .flatMap(id -> Stream.ofNullable(explanation.traces().get(id)))
+            .findFirst()
+            .orElse(null);
     if (trace != null && layout.verbose()) {
       Step replay =
           Step.run("See what the sidecar saw", "sudo etcd-probe watch --replay").reported(trace);
@@ -208,8 +220,8 @@ record IncidentText(
 
   /** If the quorum is still lost, returns advice to start the members that are down. */
   private List<Step> restoreQuorum() {
-    LeaderOutage outage = incident.outage();
-    if (outage == null || !outage.quorumLost() || outage.ended()) {
+    Harm outage = incident.noQuorum().orElse(null);
+    if (outage == null || outage.ended()) {
       return List.of();
     }
     List<String> down =
@@ -218,11 +230,11 @@ record IncidentText(
             .filter(each -> each.cause() == Cause.MEMBER_DOWN || each.cause() == Cause.STOPPED)
             .map(Suspect::member)
             .toList();
-    return down.containsAll(outage.out())
+    return down.containsAll(outage.members())
         ? List.of(
             Step.of(
                 "Start %s first, to restore the quorum."
-                    .formatted(Step.name(layout.name(WordList.of(outage.out()))))))
+                    .formatted(Step.name(layout.name(WordList.of(outage.members()))))))
         : List.of();
   }
 

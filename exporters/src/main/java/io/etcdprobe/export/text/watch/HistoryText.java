@@ -12,7 +12,6 @@ import io.etcdprobe.core.finding.Contributor;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.watch.history.RecordedFinding;
-import io.etcdprobe.core.watch.history.RecordedIncident;
 import io.etcdprobe.core.watch.history.RecordedStall;
 import io.etcdprobe.core.watch.history.Risk;
 import io.etcdprobe.export.text.CulpritText;
@@ -57,10 +56,9 @@ public final class HistoryText {
   }
 
   /** Returns what was measured in an incident, and the process or the keys behind it. */
-  public static String evidence(RecordedIncident incident) {
-    Finding main = incident.main().finding();
+  public static String evidence(Finding main, List<RecordedFinding> all) {
     Finding named =
-        incident.findings().stream()
+        all.stream()
             .map(RecordedFinding::finding)
             .filter(each ->
                 main.cause() == Cause.ALARM

@@ -3,7 +3,7 @@ package io.etcdprobe.export.text.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.check.CheckReport;
-import io.etcdprobe.core.check.PastJudge;
+import io.etcdprobe.core.check.Retrospect;
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.explain.Explanation;
@@ -72,12 +72,11 @@ class PastTextTest {
             List.of(),
             null,
             null);
-    return new PastText(present)
-        .with(
-            new PastJudge(History.empty(NOW), log, List.of(), LookbackPeriod.DEFAULT)
-                .judge(List.of(totals), 3, List.of(), _ -> true),
-            log,
-            "");
+    return new PastText(
+            present.with(
+                new Retrospect(History.empty(NOW), log, List.of(), LookbackPeriod.DEFAULT)
+                    .report(List.of(totals), 3, List.of(), _ -> true)))
+        .describe(log, "");
   }
 
   @Test
@@ -89,12 +88,12 @@ class PastTextTest {
         new History(
             NOW, List.of(), List.of(Weeks.incident(NOW.minusSeconds(300), true, withoutCulprit)));
     CheckReport onNode =
-        new PastText(check())
-            .with(
-                new PastJudge(history, null, List.of(), LookbackPeriod.DEFAULT)
-                    .judge(List.of(), 3, List.of(), _ -> true),
-                null,
-                "m1");
+        new PastText(
+                check()
+                    .with(
+                        new Retrospect(history, null, List.of(), LookbackPeriod.DEFAULT)
+                            .report(List.of(), 3, List.of(), _ -> true)))
+            .describe(null, "m1");
 
     assertThat(StepText.line(onNode.next()))
         .contains("explain -v --from 2026-12-01T11:54 --to 2026-12-01T11:56");

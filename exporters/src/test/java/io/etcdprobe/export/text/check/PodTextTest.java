@@ -27,7 +27,7 @@ class PodTextTest {
                     .with("volume", new PodState.Volume(ephemeral, "", "gp2", 0))
                     .build())
             .toList();
-    return PodText.addTo(
+    CheckReport report =
         new CheckReport(
             Tool.version("1"),
             Instant.EPOCH,
@@ -38,9 +38,11 @@ class PodTextTest {
             "",
             List.of(),
             null,
-            null),
+            null);
+    PodReadings readings =
         new PodReadings(
-            "shop", "etcd", pods, Map.of(), Map.of(), singleNode, List.of(), "", List.of(), 0));
+            "shop", "etcd", pods, Map.of(), Map.of(), singleNode, List.of(), "", List.of(), 0);
+    return PodText.addTo(report, report.with(readings), readings);
   }
 
   @Test

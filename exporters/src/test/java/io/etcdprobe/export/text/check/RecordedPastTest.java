@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.check.Episode;
-import io.etcdprobe.core.check.PastJudge;
 import io.etcdprobe.core.check.PastReport;
+import io.etcdprobe.core.check.Retrospect;
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stall.StallReason;
@@ -16,9 +16,9 @@ import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.explain.LookbackPeriod;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Evidence;
-import io.etcdprobe.core.finding.Harm;
 import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.core.watch.history.Risk;
 import io.etcdprobe.core.watch.history.WeekBuilder;
 import io.etcdprobe.export.text.StepText;
@@ -48,9 +48,10 @@ class RecordedPastTest {
             List.of(),
             null,
             null);
-    PastJudge judge = new PastJudge(week.until(hours), null, List.of(), period);
+    Retrospect judge = new Retrospect(week.until(hours), null, List.of(), period);
     List<Risk> risks = judge.risks(WeekBuilder.MEMBERS, ElectionTiming.DEFAULT);
-    return new PastText(present).with(judge.judge(List.of(), 3, risks, _ -> true), null, "m2");
+    return new PastText(present.with(judge.report(List.of(), 3, risks, _ -> true)))
+        .describe(null, "m2");
   }
 
   private CheckReport check(double hours) {
@@ -140,10 +141,10 @@ class RecordedPastTest {
             steal,
             null);
     PastReport past =
-        new PastJudge(week.until(3.01), null, steal.findings(), LookbackPeriod.DEFAULT)
-            .judge(List.of(), 3, List.of(), _ -> true);
+        new Retrospect(week.until(3.01), null, steal.findings(), LookbackPeriod.DEFAULT)
+            .report(List.of(), 3, List.of(), _ -> true);
 
-    assertThat(rows(new PastText(present).with(past, null, "m2")))
+    assertThat(rows(new PastText(present.with(past)).describe(null, "m2")))
         .singleElement()
         .asString()
         .contains("for 8s");
@@ -190,10 +191,10 @@ class RecordedPastTest {
   @Test
   void leavesOutTheEpisodesOfOtherMembersOnRequest() {
     week.stall("m2", 3, 25_000 * MS);
-    PastJudge judge = new PastJudge(week.until(3.1), null, List.of(), LookbackPeriod.DEFAULT);
+    Retrospect judge = new Retrospect(week.until(3.1), null, List.of(), LookbackPeriod.DEFAULT);
 
-    assertThat(judge.judge(List.of(), 3, List.of(), "m1"::equals).status()).isEqualTo(Status.OK);
-    assertThat(judge.judge(List.of(), 3, List.of(), "m2"::equals).status())
+    assertThat(judge.report(List.of(), 3, List.of(), "m1"::equals).status()).isEqualTo(Status.OK);
+    assertThat(judge.report(List.of(), 3, List.of(), "m2"::equals).status())
         .isEqualTo(Status.WARNING);
   }
 
@@ -252,13 +253,13 @@ class RecordedPastTest {
   }
 
   @Test
-  void leadsWithTheLaterOfTwoStallsInOneIncident() {
+  void keepsTheStallsOfTwoMembersInOneRecordApart() {
     week.incident(
         WeekBuilder.finding("m1", Cause.DISK_STALL, 3, 8000 * MS),
         WeekBuilder.finding("m2", Cause.CPU_STARVED, 3.01, 2000 * MS));
 
-    assertThat(check(3.02).headline()).contains("m2: ");
-    assertThat(rows(check(3.02)).getLast()).contains("m1: disk stalls");
+    assertThat(check(3.02).headline()).contains("m1: disk stalls");
+    assertThat(rows(check(3.02)).getLast()).contains("m2: ");
   }
 
   @Test

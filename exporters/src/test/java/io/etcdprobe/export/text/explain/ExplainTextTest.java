@@ -11,6 +11,7 @@ import io.etcdprobe.export.Golden;
 import io.etcdprobe.export.text.Style;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -68,10 +69,12 @@ class ExplainTextTest {
             quiet.working(),
             List.of(),
             List.of(),
+            List.of(),
             new ShortDelays(3, 250_000_000),
             List.of(),
             HistoryCoverage.NONE,
-            List.of());
+            Map.of(),
+            null);
 
     assertThat(text(explanation, PLAIN))
         .contains("3 requests were slow, taking up to 250ms", "(and 1 more problem)");

@@ -9,7 +9,6 @@ import io.etcdprobe.core.explain.Confidence;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.HistoryCoverage;
 import io.etcdprobe.core.explain.Incident;
-import io.etcdprobe.core.explain.LeaderOutage;
 import io.etcdprobe.core.explain.MissingInput;
 import io.etcdprobe.core.explain.Suspect;
 import io.etcdprobe.core.explain.event.Event;
@@ -23,6 +22,7 @@ import io.etcdprobe.core.explain.evidence.ProcessTotals;
 import io.etcdprobe.core.explain.evidence.SourceFacts;
 import io.etcdprobe.core.explain.evidence.UnreadMember;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.export.Explanations;
 import io.etcdprobe.export.text.StepText;
 import io.etcdprobe.export.text.Style;
 import io.etcdprobe.export.text.TextWidth;
@@ -165,21 +165,22 @@ class OneScreenTest {
       }
       Cause second = each == Cause.CPU_STARVED ? Cause.DISK_STALL : Cause.CPU_STARVED;
       incidents.add(
-          new Incident(
-              TIME,
-              Incident.Kind.LEADERSHIP,
-              count - i,
-              List.of(
-                  new Suspect(name, each, level, events),
-                  new Suspect(name, second, level, events),
-                  new Suspect(name + 2, each, null, events)),
-              List.of(
-                  MissingInput.of(MissingInput.Kind.LOG, name),
-                  MissingInput.of(MissingInput.Kind.METRICS, name)),
-              new LeaderOutage(TIME, true, name, name + 2, true, 5, List.of(name + 2, name + 3)),
-              events,
-              0,
-              List.of(new ClientRequests(path, name, 9, 9))));
+          Explanations.withoutQuorum(
+              Explanations.incident(
+                  TIME,
+                  Incident.Kind.LEADERSHIP,
+                  count - i,
+                  List.of(
+                      new Suspect(name, each, level, events),
+                      new Suspect(name, second, level, events),
+                      new Suspect(name + 2, each, null, events)),
+                  List.of(
+                      MissingInput.of(MissingInput.Kind.LOG, name),
+                      MissingInput.of(MissingInput.Kind.METRICS, name)),
+                  events,
+                  0,
+                  List.of(new ClientRequests(path, name, 9, 9))),
+              List.of(name + 2, name + 3)));
     }
     return crowded(name, path, error, incidents);
   }
@@ -200,6 +201,7 @@ class OneScreenTest {
         9,
         Explanation.Working.NOT_SHOWN,
         List.of(),
+        List.of(),
         Collections.nCopies(
             name.length() % 5,
             new ProcessTotals(
@@ -208,6 +210,7 @@ class OneScreenTest {
         null,
         incidents,
         HistoryCoverage.NONE,
-        List.of());
+        Map.of(),
+        null);
   }
 }

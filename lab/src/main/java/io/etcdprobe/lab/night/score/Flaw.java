@@ -24,6 +24,8 @@ record Flaw(Kind kind, String node, double at, int amount, String text) {
     WRONG_LEAD("headlines during harm without its member"),
     NODES_DISAGREE("disagreements between nodes"),
     COMMANDS_DISAGREE("disagreements between check and explain"),
+    STORIES_DIFFER("troubles with different worst harms or members"),
+    TIME_OFF("incidents that start or end over 5s from the client's harm"),
     NO_ANSWER("questions without an answer"),
     CRASH("crashes");
 

@@ -1,10 +1,16 @@
 package io.etcdprobe.lab.night.score;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.etcdprobe.core.common.json.Json;
+import io.etcdprobe.core.explain.Assessment;
+import io.etcdprobe.core.explain.Incident;
+import io.etcdprobe.core.explain.Suspect;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.lab.night.Entry;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeFormatter;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -14,22 +20,16 @@ import java.util.Optional;
 /** Compares the incidents on a node's last status page with the troubles. */
 final class IncidentJudge {
 
-  private static final DateTimeFormatter ID = DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmssX");
-
-  /** An incident with at least one warning. */
-  private record Listed(String id, List<Blame> warnings) {
-
-    /** Returns when the sidecar opened it. Its findings can date back to an earlier trouble. */
-    Instant opened() {
-      return OffsetDateTime.parse(id, ID).toInstant();
-    }
-
+  /** An incident that the page counts. */
+  private record Listed(Instant opened, Blame blame) {
     boolean fits(Entry.Happened trouble) {
-      return warnings.stream().anyMatch(each -> each.fits(trouble));
+      return blame.fits(trouble);
     }
 
     String text() {
-      return id + " " + warnings.getFirst().text();
+      return LocalTime.ofInstant(opened, ZoneOffset.UTC).truncatedTo(ChronoUnit.SECONDS)
+          + " "
+          + blame.text();
     }
   }
 
@@ -65,22 +65,28 @@ final class IncidentJudge {
     return flaws;
   }
 
-  private static List<Listed> incidents(SavedNight night, String node) {
+  /** Returns the incidents that the last page shows, which come from the history that it served. */
+  static List<Incident> shown(SavedNight night, String node) {
     return night.all(Entry.Page.class).reversed().stream()
         .filter(page -> page.node().equals(node) && !page.history().isEmpty())
         .limit(1)
-        .flatMap(page -> page.history().required("incidents").valueStream())
-        .map(incident -> new Listed(incident.path("id").asText(), warnings(night, incident)))
-        .filter(incident -> !incident.warnings().isEmpty())
+        .map(page -> Json.mapper().convertValue(page.history(), History.class))
+        .flatMap(history -> Assessment.of(history).incidents().stream())
+        .filter(incident -> !incident.onlyRestart())
         .toList();
   }
 
-  private static List<Blame> warnings(SavedNight night, JsonNode incident) {
-    return incident
-        .required("findings")
-        .valueStream()
-        .filter(each -> !each.requiredAt("/finding/severity").asText().equals("info"))
-        .map(each -> new Blame(each.path("finding"), night.span(each)))
+  private static List<Listed> incidents(SavedNight night, String node) {
+    return shown(night, node).stream()
+        .map(incident -> new Listed(incident.time().from(), blame(night, incident)))
         .toList();
+  }
+
+  static Blame blame(SavedNight night, Incident incident) {
+    Suspect first = incident.suspects().isEmpty() ? null : incident.suspects().getFirst();
+    return new Blame(
+        first == null ? Finding.CLUSTER : first.member(),
+        first == null ? "unknown" : first.cause().key(),
+        new Span(night.seconds(incident.time().from()), night.seconds(incident.time().to())));
   }
 }

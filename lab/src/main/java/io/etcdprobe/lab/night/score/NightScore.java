@@ -29,6 +29,7 @@ public final class NightScore {
     alerts = Notified.in(night);
     flaws.addAll(StatusJudge.judge(night, truth));
     flaws.addAll(AnswerJudge.judge(night, truth));
+    flaws.addAll(StoryJudge.judge(night, truth));
     for (String node : night.nodes()) {
       flaws.addAll(IncidentJudge.judge(night, truth, node));
       flaws.addAll(Blame.wrongMembers(night, truth, node));

@@ -5,7 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.etcdprobe.core.common.json.Json;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.history.History;
+import io.etcdprobe.core.watch.history.HistoryRecord;
+import io.etcdprobe.core.watch.history.RecordedFinding;
+import io.etcdprobe.core.watch.history.WeekBuilder;
 import io.etcdprobe.lab.campaign.Observation.Injected;
 import io.etcdprobe.lab.campaign.Observation.Machine;
 import io.etcdprobe.lab.fault.Fault;
@@ -52,7 +59,7 @@ class NightScoreTest {
       entries.add(new Entry.Sample("m1", at, 1000, status("ok")));
     }
     says(105, 210, status("critical", "m2"));
-    lists(incident("m2", 105, 210));
+    lists(incident("m2", 108, 203));
   }
 
   @Test
@@ -91,25 +98,44 @@ class NightScoreTest {
 
   @Test
   void incidentOfAnotherMemberIsInventedAndMissesTheTrouble() {
-    lists(incident("m1", 105, 210));
+    lists(incident("m1", 108, 203));
     assertCounts(Map.of(Kind.MISSED, 1, Kind.INVENTED, 1));
   }
 
   @Test
-  void backdatedIncidentDoesNotBelongToAnOlderTrouble() {
-    ObjectNode late = (ObjectNode) incident("m2", 105, 390);
-    lists(incident("m2", 105, 210), late.put("id", "19700101T000620Z"));
-    assertCounts(Map.of(Kind.INVENTED, 1));
+  void countsAnIncidentWhoseTimeDiffersFromTheClients() {
+    lists(incident("m2", 108, 210));
+    assertCounts(Map.of(Kind.TIME_OFF, 1));
+  }
+
+  @Test
+  void countsACommandThatTellsOfAnotherHarmThanThePage() {
+    Map<String, ?> episode =
+        Map.of(
+            "status",
+            "warning",
+            "from",
+            time(110),
+            "to",
+            time(200),
+            "harm",
+            "no-leader",
+            "member",
+            "m2");
+    JsonNode answer =
+        json(Map.of("status", "warning", "earlier", Map.of("episodes", List.of(episode))));
+    entries.add(new Entry.Asked("m1", "after", "check", 390, 395, 1, "WARNING  m2", answer));
+    assertCounts(Map.of(Kind.STORIES_DIFFER, 1));
   }
 
   @Test
   void countsSurplusIncidents() {
     lists(
         incident("m2", 20, 30),
-        incident("m2", 105, 150),
-        incident("m2", 170, 210),
+        incident("m2", 108, 120),
+        incident("m2", 190, 203),
         incident("m3", 300, 340));
-    assertCounts(Map.of(Kind.INVENTED, 1, Kind.SPLIT, 1, Kind.PLANNED, 1));
+    assertCounts(Map.of(Kind.INVENTED, 1, Kind.SPLIT, 1, Kind.PLANNED, 1, Kind.TIME_OFF, 1));
   }
 
   @Test
@@ -147,7 +173,7 @@ class NightScoreTest {
             1,
             "",
             json(Map.of("incidents", List.of(Map.of("culprit", episode, "time", episode))))));
-    assertCounts(Map.of(Kind.WRONG_MEMBER, 3));
+    assertCounts(Map.of(Kind.WRONG_MEMBER, 3, Kind.STORIES_DIFFER, 1));
   }
 
   @Test
@@ -224,8 +250,9 @@ class NightScoreTest {
             : entry);
   }
 
-  private void lists(JsonNode... incidents) {
-    entries.add(new Entry.Page("m1", "morning", 399, true, json(Map.of("incidents", incidents))));
+  private void lists(HistoryRecord... records) {
+    History history = new History(Instant.ofEpochSecond(399), List.of(), List.of(records));
+    entries.add(new Entry.Page("m1", "morning", 399, true, Json.mapper().valueToTree(history)));
   }
 
   private void asks(String node, String command, String status, String headline) {
@@ -257,13 +284,17 @@ class NightScoreTest {
             Stream.of(members).map(NightScoreTest::finding).toList()));
   }
 
-  private static JsonNode incident(String member, int from, int to) {
-    return json(
-        Map.of(
-            "id",
-            time(from).replaceAll("[-:]", ""),
-            "findings",
-            List.of(Map.of("finding", finding(member), "from", time(from), "to", time(to)))));
+  private static HistoryRecord incident(String member, int from, int to) {
+    Instant start = Instant.ofEpochSecond(from);
+    Finding slow =
+        new Finding(
+            member, Cause.DISK_SLOW, Severity.CRITICAL, start, "slow", List.of(), List.of());
+    return WeekBuilder.record(
+        time(from).replaceAll("[-:]", ""),
+        "",
+        true,
+        List.of(new RecordedFinding(slow, start, Instant.ofEpochSecond(to))),
+        List.of());
   }
 
   private static JsonNode finding(String member) {

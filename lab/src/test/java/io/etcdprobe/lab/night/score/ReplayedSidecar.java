@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.etcdprobe.core.finding.FindingsSummary;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.history.HistoryInterval;
+import io.etcdprobe.core.watch.history.HistoryRecord;
 import io.etcdprobe.core.watch.history.HistoryRecorder;
-import io.etcdprobe.core.watch.history.RecordedIncident;
 import io.etcdprobe.core.watch.judge.ClusterJudge;
 import io.etcdprobe.core.watch.judge.ClusterReport;
 import io.etcdprobe.core.watch.judge.Evaluation;
@@ -87,7 +87,7 @@ final class ReplayedSidecar implements HistoryRecorder.Listener {
   public void interval(HistoryInterval interval) {}
 
   @Override
-  public void incident(RecordedIncident incident) {}
+  public void record(HistoryRecord incident) {}
 
   @Override
   public void clockJumped(Duration step) {}

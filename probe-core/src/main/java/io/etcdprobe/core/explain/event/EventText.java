@@ -57,7 +57,6 @@ public final class EventText {
         .replace("{times}", count == 1 ? "" : ", " + count + " times")
         .replace("{up to}", duration(event, " of ", " of up to ", ", ", ", the slowest "))
         .replace("{took}", duration(event, ", ", ", up to ", ", ", ", "))
-        .replace("{down}", event.timed() ? " and was down for " + seconds(most) : "")
         .replace("{by}", Double.isFinite(most) ? ", by up to " + seconds(most) : "")
         .replace("{peer}", peer.isEmpty() ? "" : " " + peer);
   }

@@ -1,7 +1,7 @@
 package io.etcdprobe.core.explain.event;
 
 import io.etcdprobe.core.common.json.Keyed;
-import io.etcdprobe.core.finding.Harm;
+import io.etcdprobe.core.timeline.Harm;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -113,12 +113,6 @@ public enum EventType implements Keyed {
    * replaces the events that were logged while the cluster waited for the member.
    */
   JOINED(Weight.HINT, "joined the cluster{took} after it was added"),
-  /**
-   * The member was stopped and started without harm to the cluster. This event replaces the events
-   * that were logged while the member was down.
-   */
-  RESTARTED(Weight.HINT, "restarted after a clean shutdown{down}"),
-
   /** The leader dropped heartbeats to a peer that had been inactive for a while. */
   HEARTBEAT_DROPPED(Weight.ANCHOR, "was the leader and could not send heartbeats to{peer}{times}"),
 

@@ -39,6 +39,27 @@ public record TimeRange(long fromNanos, long toNanos) {
     return new TimeRange(nanos(moments.from), nanos(moments.to));
   }
 
+  /** Returns the range between two times. */
+  public static TimeRange of(Instant from, Instant to) {
+    return new TimeRange(nanos(from), nanos(to));
+  }
+
+  /** Returns the start. */
+  public Instant from() {
+    return Instant.EPOCH.plusNanos(fromNanos);
+  }
+
+  /** Returns the end. */
+  public Instant to() {
+    return Instant.EPOCH.plusNanos(toNanos);
+  }
+
+  /** Returns the time between this range and another in nanoseconds. It is 0 if they overlap. */
+  public double gapNanos(TimeRange other) {
+    return Math.max(
+        0, (double) Math.max(fromNanos, other.fromNanos) - Math.min(toNanos, other.toNanos));
+  }
+
   private static @Nullable Instant moment(long nanos) {
     return LineOrder.is(nanos)
         ? null

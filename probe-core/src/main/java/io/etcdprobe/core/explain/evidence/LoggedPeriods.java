@@ -57,6 +57,9 @@ public final class LoggedPeriods {
   private long runningSince;
   private @Nullable Long stoppedAt;
 
+  /** Whether the last process ended after a signal, and without an error. */
+  private boolean signaled;
+
   /** Since when the writer has a leader, or null if it has none or that is unknown. */
   private @Nullable Long ledSince;
 
@@ -87,6 +90,7 @@ public final class LoggedPeriods {
       end(log.toNanos());
     } else {
       add(writer, State.DOWN, stoppedAt, Math.min(log.toNanos(), stoppedAt + NOTICE_NANOS));
+      periods.add(periods.removeLast().unfinished());
     }
   }
 
@@ -98,16 +102,21 @@ public final class LoggedPeriods {
    */
   public static List<MemberPeriod> of(List<Event> events, List<MemberCoverage> members) {
     List<MemberPeriod> all = new ArrayList<>();
-    events.stream()
+    byWriter(events)
+        .forEach((writer, own) -> all.addAll(new LoggedPeriods(writer, own, members).periods));
+    return all;
+  }
+
+  /** Returns each member's log lines in their order. */
+  static Map<String, List<Event>> byWriter(List<Event> events) {
+    return events.stream()
         .filter(event -> !event.origin().metrics())
         // Some logs have only whole seconds, so equal times keep the order of their lines.
         .sorted(
             Comparator.comparingLong(LoggedPeriods::time)
                 .thenComparing(event -> event.origin().source())
                 .thenComparing(event -> event.origin().line()))
-        .collect(Collectors.groupingBy(Event::member))
-        .forEach((writer, own) -> all.addAll(new LoggedPeriods(writer, own, members).periods));
-    return all;
+        .collect(Collectors.groupingBy(Event::member));
   }
 
   /**
@@ -131,6 +140,7 @@ public final class LoggedPeriods {
       runningSince = at;
     }
     if (stoppedAt != null) {
+      signaled &= !event.is(EventType.DIED);
       // A member that shuts down closes the connections that it has.
       if (event.is(EventType.PEER_INACTIVE) && !event.peer().isEmpty()) {
         add(event.peer(), State.RUNNING, stoppedAt, stoppedAt);
@@ -141,6 +151,7 @@ public final class LoggedPeriods {
       case STOPPED, DIED -> {
         end(at);
         stoppedAt = at;
+        signaled = event.is(EventType.STOPPED);
       }
       case LEADER_FOUND, BECAME_LEADER -> {
         ledSince = ledSince == null || leaderAssumed ? at : ledSince;
@@ -159,6 +170,9 @@ public final class LoggedPeriods {
   private void start(long lastLine, long at) {
     if (stoppedAt != null) {
       add(writer, State.DOWN, stoppedAt, at);
+      if (signaled) {
+        add(writer, State.STOPPED, stoppedAt, at);
+      }
     } else if (!links.isEmpty() || lastLine - runningSince > NOTICE_NANOS) {
       // The previous process was killed at some time after its last line.
       end(lastLine);
@@ -185,7 +199,7 @@ public final class LoggedPeriods {
   private void end(long at) {
     add(writer, State.RUNNING, runningSince, at - 1);
     loseLeader(at);
-    links.values().forEach(link -> link.end(at));
+    links.values().forEach(link -> link.end(at, false));
     links.clear();
     firstConnection = null;
     started = false;
@@ -209,6 +223,9 @@ public final class LoggedPeriods {
     /** When the peer last closed a connection. That alone does not mean that it is missing. */
     private @Nullable Long closedAt;
 
+    /** When a peer whose own log is missing closed its connection in an orderly way. */
+    private @Nullable Long leftAt;
+
     /** The first sign that the process of the missing peer is gone. */
     private @Nullable Long downSince;
 
@@ -218,12 +235,20 @@ public final class LoggedPeriods {
 
     void read(Event event, long at) {
       if (missingSince != null && at - lastMissed > PROBE_NANOS + SECOND) {
-        end(at);
+        end(at, false);
       }
       switch (event.type()) {
         case PEER_ACTIVE -> connect(at);
         case CONNECTION_CLOSED -> {
           closedAt = at;
+          // A starting peer often closes its first connection, and opens another.
+          if (event.closedCleanly()
+              && leftAt == null
+              && (missingSince == null || at - missingSince <= SECOND)
+              && (connectedSince == null || at - connectedSince > SECOND)
+              && members.stream().noneMatch(each -> each.member().equals(peer) && each.logs(at))) {
+            leftAt = at;
+          }
           if (silent(at)) {
             miss(event, at);
           }
@@ -250,8 +275,12 @@ public final class LoggedPeriods {
     }
 
     private void connect(long at) {
+      if (leftAt != null && connectedSince == null) {
+        add(peer, State.STOPPED, leftAt, at);
+      }
+      leftAt = null;
       if (connectedSince == null) {
-        end(at - 1);
+        end(at - 1, true);
         connectedSince = at;
       }
       closedAt = null;
@@ -271,6 +300,7 @@ public final class LoggedPeriods {
     private void miss(Event event, long at) {
       if (missingSince == null) {
         long since = closedAt != null && closedJustBefore(at) ? closedAt : at;
+        leftAt = closedJustBefore(at) ? leftAt : null;
         if (connectedSince != null || since < at || event.is(EventType.PEER_INACTIVE)) {
           add(peer, State.RUNNING, connectedSince == null ? since - 1 : connectedSince, since - 1);
         }
@@ -287,7 +317,10 @@ public final class LoggedPeriods {
           .anyMatch(each -> each.member().equals(peer) && each.endsBefore(at + CONNECT_NANOS));
     }
 
-    void end(long at) {
+    /**
+     * Ends what this link shows, either because the peer is back or because the log says no more.
+     */
+    void end(long at, boolean back) {
       if (connectedSince != null) {
         add(peer, State.RUNNING, connectedSince, at);
       }
@@ -296,6 +329,7 @@ public final class LoggedPeriods {
         add(peer, State.UNREACHABLE, missingSince, to);
         if (downSince != null) {
           add(peer, State.DOWN, downSince, to);
+          periods.add(back ? periods.removeLast() : periods.removeLast().unfinished());
         }
       }
       connectedSince = null;

@@ -52,6 +52,11 @@ public final class PeerNames {
     peer(id);
   }
 
+  /** Returns whether any log names a member ID. */
+  public boolean mentions(String id) {
+    return addresses.containsKey(id);
+  }
+
   /** Returns whether a member was recorded with {@link #known}. */
   boolean isKnown(String id) {
     return known.containsKey(id);

@@ -5,10 +5,10 @@ import io.etcdprobe.core.common.quorum.Majority;
 import io.etcdprobe.core.explain.Incident.Kind;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
+import io.etcdprobe.core.explain.event.Events;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -58,33 +58,6 @@ final class CauseScorer {
   private static final Set<Cause> EFFECTS =
       EnumSet.of(
           Cause.NO_LEADER, Cause.LEADER_FLAPPING, Cause.FOLLOWER_LAGGING, Cause.NOT_REACHABLE);
-
-  /**
-   * Reasons for a process to exit or fail to start. Several of them can be true at the same time.
-   */
-  static final Set<Cause> EXIT_CAUSES =
-      Collections.unmodifiableSet(
-          EnumSet.of(
-              Cause.MEMBER_DOWN,
-              Cause.STOPPED,
-              Cause.DOWN_TOGETHER,
-              Cause.RECREATED,
-              Cause.OUT_OF_MEMORY,
-              Cause.DATA_DAMAGED,
-              Cause.DATA_LOST,
-              Cause.JOIN_FAILED,
-              Cause.DISK_ERROR,
-              Cause.DISK_FULL,
-              Cause.MEMBER_REMOVED,
-              Cause.CONFIGURATION,
-              Cause.CERTIFICATE_FILE,
-              Cause.PORT_IN_USE,
-              Cause.NAME_LOOKUP,
-              Cause.DATABASE_LOCKED,
-              Cause.NOT_STARTED,
-              Cause.NOT_SERVING,
-              Cause.CHANGE_REFUSED,
-              Cause.CRASHED));
 
   /** Reasons for a running member to be slow. */
   private static final Set<Cause> STALLS =
@@ -198,7 +171,7 @@ final class CauseScorer {
 
   private void down(String member) {
     List<Event> ends =
-        StatedCauses.withoutEarlierErrors(
+        Events.withoutEarlierErrors(
             incident.own(member, EventType.STOPPED, EventType.DIED, EventType.OUT_OF_MEMORY));
     List<Event> starts = incident.own(member, EventType.STARTED);
     List<Event> missed =
@@ -522,7 +495,7 @@ final class CauseScorer {
   }
 
   private boolean deadFollower(Explanation key) {
-    return EXIT_CAUSES.contains(key.cause) && incident.absentFollowers().contains(key.member);
+    return key.cause.endsProcess() && incident.absentFollowers().contains(key.member);
   }
 
   /**
@@ -564,8 +537,7 @@ final class CauseScorer {
     for (Map.Entry<Explanation, Case> other : cases.entrySet()) {
       boolean companion =
           (other.getKey().cause == explanation.cause
-                  || (EXIT_CAUSES.contains(other.getKey().cause)
-                      && EXIT_CAUSES.contains(explanation.cause))
+                  || (other.getKey().cause.endsProcess() && explanation.cause.endsProcess())
                   // A restore from a snapshot is often the response to another problem, so both
                   // causes can be true.
                   || other.getKey().cause == Cause.REVISION_WENT_BACK

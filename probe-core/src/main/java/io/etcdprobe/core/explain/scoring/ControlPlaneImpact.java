@@ -1,5 +1,6 @@
 package io.etcdprobe.core.explain.scoring;
 
+import io.etcdprobe.core.explain.Claim;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.MissingInput;
 import io.etcdprobe.core.explain.event.Event;
@@ -67,14 +68,14 @@ public final class ControlPlaneImpact {
    * @param events the events of API servers and controllers, oldest first
    * @param members the members whose logs or metrics were read
    */
-  public static List<Incident> add(
-      List<Incident> incidents, List<Event> events, List<MemberCoverage> members) {
+  public static List<Claim> add(
+      List<Claim> incidents, List<Event> events, List<MemberCoverage> members) {
     if (events.isEmpty()) {
       return incidents;
     }
     List<Event> outside = new ArrayList<>();
-    List<Incident> known = attach(incidents, events, outside);
-    List<Incident> unexplained =
+    List<Claim> known = attach(incidents, events, outside);
+    List<Claim> unexplained =
         bursts(outside).stream()
             .filter(burst -> serious(burst, !members.isEmpty()))
             .map(burst -> unexplained(burst, members))
@@ -85,8 +86,8 @@ public final class ControlPlaneImpact {
   }
 
   /** Adds each event to the nearest incident, or to {@code outside} if none is near. */
-  private static List<Incident> attach(
-      List<Incident> incidents, List<Event> events, List<Event> outside) {
+  private static List<Claim> attach(
+      List<Claim> incidents, List<Event> events, List<Event> outside) {
     List<TimeRange> extents = incidents.stream().map(ControlPlaneImpact::extent).toList();
     List<List<Event>> attached = new ArrayList<>();
     incidents.forEach(_ -> attached.add(new ArrayList<>()));
@@ -103,7 +104,7 @@ public final class ControlPlaneImpact {
         outside.add(event);
       }
     }
-    List<Incident> result = new ArrayList<>();
+    List<Claim> result = new ArrayList<>();
     for (int i = 0; i < incidents.size(); i++) {
       result.add(with(incidents.get(i), attached.get(i)));
     }
@@ -114,7 +115,7 @@ public final class ControlPlaneImpact {
    * Returns the incident's time range including its stalls, which can last much longer than an
    * election.
    */
-  private static TimeRange extent(Incident incident) {
+  private static TimeRange extent(Claim incident) {
     return incident.course().stream()
         .filter(event -> event.timed() && !event.origin().metrics())
         .filter(event -> !event.is(EventType.CLOCK_DIFFERENCE))
@@ -126,7 +127,7 @@ public final class ControlPlaneImpact {
    * Returns the incident with the events of API servers and controllers added. Events with the same
    * component, type and error are combined into one event.
    */
-  private static Incident with(Incident incident, List<Event> events) {
+  private static Claim with(Claim incident, List<Event> events) {
     if (events.isEmpty()) {
       return incident;
     }
@@ -193,7 +194,7 @@ public final class ControlPlaneImpact {
     return events.stream().filter(event -> event.is(type)).mapToLong(Event::count).sum();
   }
 
-  private static Incident unexplained(List<Event> burst, List<MemberCoverage> members) {
+  private static Claim unexplained(List<Event> burst, List<MemberCoverage> members) {
     TimeRange time = burst.stream().map(Event::time).reduce(TimeRange::and).orElseThrow();
     boolean logged =
         members.stream().allMatch(member -> member.logs(time.fromNanos(), time.toNanos()));
@@ -202,7 +203,6 @@ public final class ControlPlaneImpact {
             members.isEmpty()
                 ? MissingInput.Kind.ETCD_LOGS
                 : logged ? MissingInput.Kind.ALL_METRICS : MissingInput.Kind.ALL_LOGS);
-    return new Incident(
-        time, Incident.Kind.SLOW, 0, List.of(), List.of(missing), null, List.of(), 0, List.of());
+    return new Claim(time, Incident.Kind.SLOW, 0, List.of(), List.of(missing), null, List.of(), 0);
   }
 }

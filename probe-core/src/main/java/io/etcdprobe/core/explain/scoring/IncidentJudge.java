@@ -2,22 +2,29 @@ package io.etcdprobe.core.explain.scoring;
 
 import io.etcdprobe.core.common.quorum.Majority;
 import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.explain.Claim;
 import io.etcdprobe.core.explain.Confidence;
-import io.etcdprobe.core.explain.Incident;
+import io.etcdprobe.core.explain.Incident.Culprit;
 import io.etcdprobe.core.explain.Incident.Kind;
-import io.etcdprobe.core.explain.LeaderOutage;
+import io.etcdprobe.core.explain.Observations;
 import io.etcdprobe.core.explain.Suspect;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventStore;
 import io.etcdprobe.core.explain.event.EventType;
+import io.etcdprobe.core.explain.event.Events;
 import io.etcdprobe.core.explain.event.LineOrder;
 import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.explain.evidence.LoggedPeriods;
 import io.etcdprobe.core.explain.evidence.MemberCoverage;
+import io.etcdprobe.core.explain.evidence.ServicePeriods;
 import io.etcdprobe.core.explain.evidence.UnreadMember;
 import io.etcdprobe.core.explain.scoring.IncidentEvents.Surroundings;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.core.timeline.MemberPeriod;
+import io.etcdprobe.core.timeline.MemberPeriod.State;
+import io.etcdprobe.core.timeline.Restart;
+import io.etcdprobe.core.timeline.Timeline;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -26,17 +33,14 @@ import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the incidents in the events of a cluster. An incident is a period in which the leadership
- * was at risk, or in which members were slow or absent. Symptoms close together belong to the same
- * incident.
+ * Finds the stretches of trouble in the events of a cluster, and the causes that fit each. In such
+ * a stretch, the leadership was at risk, or members were slow or absent.
  */
 public final class IncidentJudge {
 
@@ -64,11 +68,6 @@ public final class IncidentJudge {
   /** For this long after the first election, members are still connecting to each other. */
   private static final long SETTLED_NANOS = 2 * SECOND;
 
-  /**
-   * The maximum number of events in an incident's timeline, which is more than anyone will read.
-   */
-  private static final int MAX_TIMELINE_EVENTS = 400;
-
   /** The largest realistic cluster size. A higher count comes from garbage input. */
   private static final int MAX_VOTERS = 9;
 
@@ -91,16 +90,7 @@ public final class IncidentJudge {
   }
 
   /**
-   * What the events of a cluster show.
-   *
-   * @param incidents the incidents, oldest first
-   * @param periods the states of the members, apart from first starts and membership changes
-   * @param voters the number of members that the logs and metrics mention
-   */
-  public record Result(List<Incident> incidents, List<MemberPeriod> periods, int voters) {}
-
-  /**
-   * Finds the incidents.
+   * Returns the members' states, and a claim for each stretch of trouble, oldest first.
    *
    * @param store the events, with members identified by name
    * @param members the members whose logs or metrics were read
@@ -108,7 +98,7 @@ public final class IncidentJudge {
    * @param controlPlane the events of API servers and controllers. They can confirm a restore from
    *     a snapshot
    */
-  public Result judge(
+  public Observations judge(
       EventStore store,
       List<MemberCoverage> members,
       List<UnreadMember> others,
@@ -116,7 +106,7 @@ public final class IncidentJudge {
     Set<String> voters = voters(members, others);
     List<Event> all = EmptyStarts.replace(store.events(), members, voters.size());
     LeadershipHistory leaders = new LeadershipHistory(all, LEADERSHIP_GAP_NANOS);
-    Changes changes = Changes.of(store, all, members, controlPlane, voters.size());
+    Changes changes = Changes.of(store, all, members, controlPlane, voters);
     FirstStarts firstStarts =
         new FirstStarts(
             IncidentEvents.where(emptyStarts(store), start -> !changes.joins.added(start.member())),
@@ -131,14 +121,22 @@ public final class IncidentJudge {
     events.removeAll(waiting);
     events.removeAll(singleVoterElections(new EventTimeline(events)));
     EventTimeline timeline = new EventTimeline(events);
-    List<MemberPeriod> periods = periods(all, events, changes, members, voters);
-    List<LeaderOutage> outages =
-        new LeaderOutages(timeline, members, voters.size(), Outages.find(periods, voters.size()))
-            .find();
-    List<Incident> incidents = new ArrayList<>();
+    List<MemberPeriod> periods =
+        periods(
+            all,
+            Stream.concat(events.stream(), changes.restarts.stream()).toList(),
+            members,
+            voters);
+    List<Harm> outages =
+        Timeline.of(periods, voters.size()).harms().stream()
+            .filter(
+                each -> each.is(Harm.Kind.LEADER_LOST, Harm.Kind.NO_LEADER, Harm.Kind.NO_QUORUM))
+            .filter(each -> hasLeaderLoss(each, timeline))
+            .toList();
+    List<Claim> incidents = new ArrayList<>();
     Set<Event> taken = Collections.newSetFromMap(new IdentityHashMap<>());
     List<Event> anchors =
-        timed(events.stream().filter(event -> event.type().ofLeadership()).toList());
+        Events.timed(events.stream().filter(event -> event.type().ofLeadership()).toList());
     Cluster cluster =
         new Cluster(
             leaders,
@@ -164,10 +162,12 @@ public final class IncidentJudge {
           .filter(event -> event.fromNanos() > span.toNanos() + AFTER_NANOS)
           .filter(event -> event.begunNanos() <= span.toNanos())
           .forEach(course::add);
-      Incident election = incident(span, course, cluster, Kind.LEADERSHIP);
+      Claim election = incident(span, course, cluster, Kind.LEADERSHIP);
       // A stall that does not explain the election is still an incident of its own.
       course.stream()
-          .filter(event -> !event.is(EventType.SLOW_FDATASYNC) || election.culprit().isPresent())
+          .filter(event ->
+              !event.is(EventType.SLOW_FDATASYNC)
+                  || Culprit.of(election.suspects(), null).isPresent())
           .forEach(taken::add);
       incidents.add(election);
     }
@@ -182,7 +182,7 @@ public final class IncidentJudge {
     syncs.replaceAll((_, times) -> joined(times, 0));
     SlownessFilter signs = new SlownessFilter(events, timing, excerpt);
     List<Event> slow =
-        timed(
+        Events.timed(
             events.stream()
                 .filter(event -> !taken.contains(event) && signs.isSymptom(event))
                 .filter(event -> !wasStillWaiting(atStake, event) && !waitedForDisk(syncs, event))
@@ -207,7 +207,7 @@ public final class IncidentJudge {
       }
     }
     incidents.sort((one, other) -> Long.compare(one.time().fromNanos(), other.time().fromNanos()));
-    return new Result(Episodes.merge(incidents), periods, voters.size());
+    return new Observations(periods, incidents, voters.size());
   }
 
   /**
@@ -218,11 +218,7 @@ public final class IncidentJudge {
    * @param remaining the events that are not part of a first start or of a planned change
    */
   private static List<MemberPeriod> periods(
-      List<Event> all,
-      List<Event> remaining,
-      Changes changes,
-      List<MemberCoverage> members,
-      Set<String> voters) {
+      List<Event> all, List<Event> remaining, List<MemberCoverage> members, Set<String> voters) {
     if (voters.size() > MAX_VOTERS) {
       return List.of();
     }
@@ -236,16 +232,16 @@ public final class IncidentJudge {
                 EventType.CONNECTION_CLOSED,
                 EventType.LEADER_FOUND,
                 EventType.LEADER_LOST);
-    return LoggedPeriods.of(
-            Stream.concat(
-                    all.stream().filter(ofLife),
-                    Stream.concat(remaining.stream(), changes.restarts.stream())
-                        .filter(ofLife.negate()))
-                .toList(),
-            members)
-        .stream()
-        // Members that have left do not count.
-        .filter(period -> voters.contains(period.member()) && voters.contains(period.seenBy()))
+    List<Event> events =
+        Stream.concat(all.stream().filter(ofLife), remaining.stream().filter(ofLife.negate()))
+            .toList();
+    return Stream.concat(
+            LoggedPeriods.of(events, members).stream(),
+            ServicePeriods.leaderless(remaining).stream())
+        // Members that have left do not count for the quorum.
+        .filter(period ->
+            period.is(State.STOPPED)
+                || (voters.contains(period.member()) && voters.contains(period.seenBy())))
         .toList();
   }
 
@@ -269,29 +265,28 @@ public final class IncidentJudge {
   }
 
   /**
-   * Returns the planned changes, the earliest first. These are members that joined or left, clean
-   * restarts and requested leadership transfers. They are not incidents. The parameters are the
-   * same as for {@link #judge}.
+   * Returns the planned changes, the earliest first. These are members that joined or left, and
+   * requested leadership transfers. They are not incidents. The parameters are the same as for
+   * {@link #judge}.
    */
   public static List<Event> planned(
       EventStore store,
       List<MemberCoverage> members,
       List<UnreadMember> others,
       List<Event> controlPlane) {
-    int voters = voters(members, others).size();
-    List<Event> all = EmptyStarts.replace(store.events(), members, voters);
+    Set<String> voters = voters(members, others);
+    List<Event> all = EmptyStarts.replace(store.events(), members, voters.size());
     return IncidentEvents.where(
         Changes.of(store, all, members, controlPlane, voters).events,
-        event ->
-            event.is(
-                EventType.JOINED, EventType.LEFT, EventType.LEADER_MOVED, EventType.RESTARTED));
+        event -> event.is(EventType.JOINED, EventType.LEFT, EventType.LEADER_MOVED));
   }
 
   /**
    * The planned changes of a cluster.
    *
-   * @param events all events in time order, with one summary in place of each planned change
-   * @param restarts the events that the summaries of restarts have replaced
+   * @param events all events in time order, without those of restarts, and with one summary in
+   *     place of each other planned change
+   * @param restarts the events of the restarts that did no harm
    */
   private record Changes(List<Event> events, List<Event> restarts, Joins joins) {
 
@@ -300,11 +295,17 @@ public final class IncidentJudge {
         List<Event> all,
         List<MemberCoverage> members,
         List<Event> controlPlane,
-        int voters) {
+        Set<String> voters) {
       List<Event> moved = PlannedMoves.replace(all, members);
       Joins joins = new Joins(Removals.replace(moved, emptyStarts(store)), members);
-      List<Event> joined = joins.replace(voters);
-      List<Event> events = RollingRestarts.replace(joined, members, controlPlane, voters);
+      List<Event> joined = joins.replace(voters.size());
+      List<MemberPeriod> periods = new ArrayList<>(periods(all, joined, members, voters));
+      periods.addAll(ServicePeriods.requests(joined));
+      periods.addAll(ServicePeriods.requests(controlPlane));
+      // The only member's restart stops the cluster.
+      List<Restart> restarts =
+          voters.size() < 2 ? List.of() : Timeline.of(periods, voters.size()).restarts();
+      List<Event> events = RestartEvents.remove(joined, restarts);
       Set<Event> kept = Collections.newSetFromMap(new IdentityHashMap<>());
       kept.addAll(events);
       return new Changes(
@@ -378,27 +379,33 @@ public final class IncidentJudge {
       List<UnreadMember> others,
       int voters,
       Set<String> neverStarted,
-      List<LeaderOutage> outages,
+      List<Harm> outages,
       Joins joins,
       EventHistory history) {
 
-    /** Returns the longest period without a leader in an incident, or null if there is none. */
-    @Nullable LeaderOutage outage(TimeRange span) {
+    /** Returns the worst time without a leader in an incident, or null if there is none. */
+    @Nullable Harm outage(TimeRange span) {
       int first =
-          EventTimeline.first(
-              outages.size(), i -> outages.get(i).time().toNanos() >= span.fromNanos());
-      return outages.subList(first, outages.size()).stream()
-          .takeWhile(outage -> outage.time().fromNanos() <= span.toNanos())
-          .max(Comparator.comparingDouble(outage -> outage.time().nanos()))
+          EventTimeline.first(outages.size(), i -> !outages.get(i).from().isBefore(span.from()));
+      return Harm.worst(
+              outages.subList(first, outages.size()).stream()
+                  .takeWhile(outage -> !outage.from().isAfter(span.to())))
           .orElse(null);
     }
+  }
+
+  /** Returns whether a log shows that an outage cost a running member its leader. */
+  private static boolean hasLeaderLoss(Harm outage, EventTimeline timeline) {
+    TimeRange time = TimeRange.of(outage.from(), outage.to());
+    return timeline.within(time.fromNanos(), time.toNanos()).stream()
+        .anyMatch(event -> event.type().ofLeadership());
   }
 
   /**
    * Returns the time ranges of the events and outages, merging those that are at most {@code gap}
    * apart.
    */
-  private static List<TimeRange> spans(List<Event> anchors, List<LeaderOutage> outages, long gap) {
+  private static List<TimeRange> spans(List<Event> anchors, List<Harm> outages, long gap) {
     List<TimeRange> parts = new ArrayList<>();
     for (Event anchor : anchors) {
       // A start event's time range begins at the last log line of the previous process. Use only
@@ -406,7 +413,7 @@ public final class IncidentJudge {
       long from = anchor.type() == EventType.STARTED ? anchor.toNanos() : anchor.fromNanos();
       parts.add(new TimeRange(from, anchor.toNanos()));
     }
-    outages.forEach(outage -> parts.add(outage.time()));
+    outages.forEach(outage -> parts.add(TimeRange.of(outage.from(), outage.to())));
     return joined(parts, gap);
   }
 
@@ -423,22 +430,6 @@ public final class IncidentJudge {
       }
     }
     return spans;
-  }
-
-  /**
-   * Removes an event that comes from metrics if a log has an event in the same period. The log's
-   * time is more precise, because metrics show only the scrape interval.
-   */
-  private static List<Event> timed(List<Event> events) {
-    NavigableSet<Long> logged = new TreeSet<>();
-    events.stream()
-        .filter(event -> !event.origin().metrics())
-        .forEach(event -> logged.add(event.fromNanos()));
-    return events.stream()
-        .filter(event ->
-            !event.origin().metrics()
-                || logged.subSet(event.fromNanos(), true, event.toNanos(), true).isEmpty())
-        .toList();
   }
 
   /**
@@ -523,8 +514,18 @@ public final class IncidentJudge {
     return singleVoterElections;
   }
 
-  private Incident incident(TimeRange span, List<Event> course, Cluster cluster, Kind kind) {
-    LeaderOutage outage = cluster.outage(span);
+  private Claim incident(TimeRange span, List<Event> course, Cluster cluster, Kind kind) {
+    Harm outage = cluster.outage(span);
+    List<String> out =
+        outage != null && outage.is(Harm.Kind.NO_QUORUM) ? outage.members() : List.of();
+    Event lost =
+        IncidentEvents.logged(course).stream()
+            .filter(event -> event.is(EventType.LEADER_LOST))
+            .filter(event -> !event.peer().isEmpty() && !event.peer().equals(event.member()))
+            .filter(
+                event -> outage != null && outage.overlaps(event.time().from(), event.time().to()))
+            .findFirst()
+            .orElse(null);
     String leader = cluster.leaders.before(span.fromNanos());
     IncidentEvidence evidence =
         new IncidentEvidence(
@@ -537,7 +538,7 @@ public final class IncidentJudge {
                 cluster.history,
                 leader,
                 span,
-                outage != null && outage.quorumLost(),
+                !out.isEmpty(),
                 kind,
                 timing));
     int elections = Math.max(elections(course, false), elections(course, true));
@@ -545,18 +546,17 @@ public final class IncidentJudge {
       elections = 1;
     }
     List<Candidate> suspects = causes ? new CauseScorer(evidence).suspects() : List.of();
-    List<Event> shown = mostRelevant(course);
-    return new Incident(
+    List<Event> shown = Events.mostRelevant(course);
+    return new Claim(
         span,
         kind,
         elections,
-        brokenFirst(downFirst(new Ranking(suspects).suspects(shown), outage), evidence),
+        brokenFirst(downFirst(new Ranking(suspects).suspects(shown), out), evidence),
         new MissingSources(cluster.members, cluster.others, evidence.from(), evidence.to())
-            .of(suspects, outage, course, leader),
-        outage,
+            .of(suspects, lost, course, leader),
+        lost == null ? null : lost.peer(),
         shown.stream().map(Event::summed).toList(),
-        (int) (IncidentEvents.count(course) - IncidentEvents.count(shown)),
-        List.of());
+        (int) (IncidentEvents.count(course) - IncidentEvents.count(shown)));
   }
 
   /**
@@ -564,20 +564,18 @@ public final class IncidentJudge {
    * Another member's problem in the same minute matters less, because fixing that problem does not
    * restore the cluster.
    */
-  private static List<Suspect> downFirst(List<Suspect> suspects, @Nullable LeaderOutage outage) {
-    if (outage == null || !outage.quorumLost() || suspects.isEmpty()) {
+  private static List<Suspect> downFirst(List<Suspect> suspects, List<String> out) {
+    if (out.isEmpty() || suspects.isEmpty()) {
       return suspects;
     }
     List<Suspect> down =
         suspects.stream()
-            .filter(
-                each -> each.confidence() != null && CauseScorer.EXIT_CAUSES.contains(each.cause()))
-            .filter(each -> outage.out().contains(each.member()))
+            .filter(each -> each.confidence() != null && each.cause().endsProcess())
+            .filter(each -> out.contains(each.member()))
             .toList();
     // Keep the order if the first suspect also exited, because its exit may be the reason why the
     // other members are missing.
-    return down.size() < outage.out().size()
-            || CauseScorer.EXIT_CAUSES.contains(suspects.getFirst().cause())
+    return down.size() < out.size() || suspects.getFirst().cause().endsProcess()
         ? suspects
         : Stream.concat(down.stream(), suspects.stream()).distinct().toList();
   }
@@ -602,21 +600,6 @@ public final class IncidentJudge {
 
   private static boolean onlyDown(Suspect suspect) {
     return suspect.cause() == Cause.MEMBER_DOWN || suspect.cause() == Cause.STOPPED;
-  }
-
-  /** Returns the most relevant events that fit into an incident's timeline, in time order. */
-  static List<Event> mostRelevant(List<Event> all) {
-    List<Event> leadership = all.stream().filter(event -> event.type().ofLeadership()).toList();
-    Set<Event> vague =
-        new HashSet<>(IncidentEvents.where(leadership, event -> event.origin().metrics()));
-    if (!vague.isEmpty()) {
-      timed(leadership).forEach(vague::remove);
-    }
-    List<Event> course = all.stream().filter(event -> !vague.contains(event)).toList();
-    if (course.size() <= MAX_TIMELINE_EVENTS) {
-      return course;
-    }
-    return Event.sample(Event.folded(course, MAX_TIMELINE_EVENTS / 10), MAX_TIMELINE_EVENTS);
   }
 
   /**

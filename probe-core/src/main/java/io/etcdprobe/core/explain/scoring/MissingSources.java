@@ -1,6 +1,5 @@
 package io.etcdprobe.core.explain.scoring;
 
-import io.etcdprobe.core.explain.LeaderOutage;
 import io.etcdprobe.core.explain.MissingInput;
 import io.etcdprobe.core.explain.MissingInput.Kind;
 import io.etcdprobe.core.explain.event.Event;
@@ -61,16 +60,17 @@ record MissingSources(List<MemberCoverage> members, List<UnreadMember> others, l
   /**
    * Describes the logs and metrics that are missing, most useful first.
    *
+   * @param lost the first loss of another member as the leader; null if there is none
    * @param course the events of the incident
    * @param leader the leader before the incident; empty if unknown
    */
   List<MissingInput> of(
-      List<Candidate> suspects, @Nullable LeaderOutage outage, List<Event> course, String leader) {
+      List<Candidate> suspects, @Nullable Event lost, List<Event> course, String leader) {
     Candidate first = suspects.isEmpty() ? null : suspects.getFirst();
     boolean named = first != null && first.share() >= Candidate.NAMED;
     boolean sure = first != null && first.share() >= Candidate.SURE;
-    if (!sure && outage != null && outage.silent() && outage.leader() != null) {
-      return List.of(logOf(outage.leader()));
+    if (!sure && lost != null && members.stream().noneMatch(each -> showsLeader(each, lost))) {
+      return List.of(logOf(lost.peer()));
     }
     if (!sure && first != null && unread(first.member())) {
       return suspects.stream()
@@ -146,6 +146,11 @@ record MissingSources(List<MemberCoverage> members, List<UnreadMember> others, l
     }
     concerned.remove("");
     return concerned;
+  }
+
+  private static boolean showsLeader(MemberCoverage member, Event lost) {
+    return member.member().equals(lost.peer())
+        && (member.logs(lost.fromNanos()) || member.measured(lost.fromNanos(), lost.toNanos()));
   }
 
   private boolean unread(String member) {

@@ -93,7 +93,9 @@ record Ranking(List<Candidate> candidates) {
     List<Event> statements =
         candidate.evidence().stream().filter(event -> states(event, candidate)).toList();
     boolean cluster = candidate.member().equals(Finding.CLUSTER);
+    // etcd's timing of an fsync includes any wait for a CPU, so that does not prove a slow disk.
     if (statements.stream()
+        .filter(event -> !event.is(EventType.SLOW_FDATASYNC))
         .anyMatch(event -> cluster || event.member().equals(candidate.member()))) {
       return Confidence.HIGH;
     }

@@ -3,6 +3,7 @@ package io.etcdprobe.core.explain.scoring;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.evidence.MemberDirectory;
+import io.etcdprobe.core.timeline.Restart;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -105,7 +106,7 @@ final class Removals {
   /** Returns when a member shut down cleanly before its removal, or the time of the removal. */
   private long shutDown(String member, long removed) {
     long stopped = removed;
-    for (Event event : timeline.within(removed - RollingRestarts.DOWN_NANOS, removed)) {
+    for (Event event : timeline.within(removed - Restart.LONGEST.toNanos(), removed)) {
       boolean about = event.peer().equals(member);
       boolean own = event.member().equals(member);
       if ((own && event.is(EventType.STOPPED)) || (about && event.closedCleanly())) {
@@ -142,7 +143,7 @@ final class Removals {
    */
   private Optional<Event> predecessor(Event start) {
     boolean joined =
-        timeline.within(start.fromNanos(), start.toNanos() + RollingRestarts.DOWN_NANOS).stream()
+        timeline.within(start.fromNanos(), start.toNanos() + Restart.LONGEST.toNanos()).stream()
             .filter(event -> event.member().equals(start.member()))
             .anyMatch(
                 event -> event.is(EventType.LEADER_FOUND) && !event.peer().equals(start.member()));

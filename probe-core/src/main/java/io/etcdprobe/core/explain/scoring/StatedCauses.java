@@ -3,6 +3,7 @@ package io.etcdprobe.core.explain.scoring;
 import io.etcdprobe.core.explain.Incident.Kind;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
+import io.etcdprobe.core.explain.event.Events;
 import io.etcdprobe.core.explain.event.KnownError;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
@@ -55,9 +56,6 @@ record StatedCauses(IncidentEvidence incident, EvidenceSink taker) {
   /** The interval at which etcd probes the clocks of its peers (rafthttp/probing_status.go). */
   private static final long PROBE_NANOS = 5_000_000_000L;
 
-  /** The time within which a process logs the errors of one exit. */
-  private static final long EXIT_NANOS = 1_000_000_000L;
-
   private static final Pattern ADDRESS = Pattern.compile("[0-9.]+|\\[.*");
 
   private static final Pattern LOOPBACK = Pattern.compile("(127\\.|localhost).*|\\[?::1(].*)?");
@@ -105,7 +103,7 @@ record StatedCauses(IncidentEvidence incident, EvidenceSink taker) {
     if (incident.neverStarted(member)) {
       return Cause.NOT_STARTED;
     }
-    List<Event> died = withoutEarlierErrors(incident.of(member, EventType.DIED));
+    List<Event> died = Events.withoutEarlierErrors(incident.of(member, EventType.DIED));
     if (!died.isEmpty()) {
       Cause cause = stated(died).orElse(Cause.CRASHED);
       // etcd reports an invalid configuration when a host name does not resolve.
@@ -138,32 +136,6 @@ record StatedCauses(IncidentEvidence incident, EvidenceSink taker) {
       return Cause.NAME_LOOKUP;
     }
     return incident.joining(member) ? Cause.NOT_SERVING : Cause.MEMBER_DOWN;
-  }
-
-  /**
-   * Leaves out the exits with another known error than the latest exit. Someone who repairs a
-   * member meets one error after another, and only the last is still there.
-   *
-   * @param events events in time order
-   */
-  static List<Event> withoutEarlierErrors(List<Event> events) {
-    List<Event> known =
-        IncidentEvents.where(
-            events, event -> event.is(EventType.DIED) && event.error().isPresent());
-    if (known.isEmpty()) {
-      return events;
-    }
-    // One exit can log several errors, and the first of them is the reason.
-    long from = known.getLast().fromNanos() - EXIT_NANOS;
-    Optional<KnownError> latest =
-        known.stream().filter(event -> event.toNanos() >= from).findFirst().flatMap(Event::error);
-    return IncidentEvents.where(
-        events,
-        event ->
-            !event.is(EventType.DIED)
-                || event.toNanos() >= from
-                || event.error().isEmpty()
-                || event.error().equals(latest));
   }
 
   /** Finds the first recognized error in these events, and returns the cause of that error. */

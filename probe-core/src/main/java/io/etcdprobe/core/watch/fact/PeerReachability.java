@@ -89,6 +89,19 @@ public enum PeerReachability {
     return quorumWorks(cluster, since(member, cluster));
   }
 
+  /**
+   * Returns whether a member that the probe cannot reach is probably still reachable for the other
+   * members.
+   */
+  public static boolean outOfReach(MemberWindow member, ClusterWindow cluster) {
+    return quorumWorksWithout(member, cluster)
+        && switch (of(member, cluster)) {
+          case REACHED -> true;
+          case UNREACHED -> false;
+          case UNKNOWN -> !member.everAnswered();
+        };
+  }
+
   private static long since(MemberWindow member, ClusterWindow cluster) {
     return cluster.nowNanos() - Lookback.failing(member.raft(), cluster.nowNanos());
   }

@@ -1,8 +1,12 @@
 package io.etcdprobe.core.watch.history;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.finding.Finding;
-import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.timeline.MemberPeriod;
+import io.etcdprobe.core.timeline.MemberPeriod.State;
+import io.etcdprobe.core.timeline.Restart;
 import io.etcdprobe.core.watch.heatmap.Heatmap;
 import io.etcdprobe.core.watch.heatmap.HeatmapRecorder;
 import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
@@ -14,6 +18,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,10 +28,12 @@ import java.util.stream.Stream;
  *
  * @param time the end of the week, in UTC
  * @param intervals the periods in which the sidecar watched, oldest first
- * @param incidents the incidents and short stalls, oldest first
+ * @param records what it saw while something was wrong, oldest first
  */
 public record History(
-    Instant time, List<HistoryInterval> intervals, List<RecordedIncident> incidents) {
+    Instant time,
+    List<HistoryInterval> intervals,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) List<HistoryRecord> records) {
 
   /** How far a history goes back. */
   public static final Duration WEEK = Duration.ofDays(7);
@@ -34,18 +41,23 @@ public record History(
   /** A time that is this far in the future comes from a clock that has since been set back. */
   private static final Duration FUTURE = Duration.ofMinutes(1);
 
-  /** The age of an ongoing incident's record, which a sidecar saves at least once per interval. */
+  /** The age of a record that goes on, which a sidecar saves at least once per interval. */
   public static final Duration CONTINUED = HistoryInterval.LENGTH.plusMinutes(1);
 
   /** Copies and sorts the lists. */
   public History {
     intervals = intervals.stream().sorted(Comparator.comparing(HistoryInterval::from)).toList();
-    incidents = incidents.stream().sorted(Comparator.comparing(RecordedIncident::id)).toList();
+    records = records.stream().sorted(Comparator.comparing(HistoryRecord::id)).toList();
   }
 
   /** Returns a history without any record. */
   public static History empty(Instant time) {
     return new History(time, List.of(), List.of());
+  }
+
+  /** Returns the same records as a history that ends at another time. */
+  public History at(Instant end) {
+    return new History(end, intervals, records);
   }
 
   /** Returns the part that reaches into the given time before {@link #time}. */
@@ -57,7 +69,7 @@ public record History(
         intervals.stream()
             .filter(each -> each.to().isAfter(from) && each.from().isBefore(to))
             .toList(),
-        incidents.stream()
+        records.stream()
             .filter(each -> each.to().isAfter(from) && each.from().isBefore(to))
             .toList());
   }
@@ -69,7 +81,7 @@ public record History(
     return new History(
         time,
         intervals.stream().filter(each -> each.from().isAfter(from)).toList(),
-        incidents.stream().filter(each -> each.from().isAfter(from)).toList());
+        records.stream().filter(each -> each.from().isAfter(from)).toList());
   }
 
   /** Returns the part about one cluster. An empty ID is unknown, and matches every cluster. */
@@ -78,25 +90,46 @@ public record History(
     return new History(
         time,
         intervals.stream().filter(each -> same.test(each.clusterId())).toList(),
-        incidents.stream().filter(each -> same.test(each.clusterId())).toList());
-  }
-
-  /** Returns the {@linkplain RecordedIncident#problems separate problems}, without short stalls. */
-  public List<RecordedIncident> problems() {
-    return incidents.stream()
-        .flatMap(incident -> incident.problems().stream())
-        .filter(problem -> problem.severity() != Severity.INFO)
-        .sorted(Comparator.comparing(problem -> problem.main().from()))
-        .toList();
+        records.stream().filter(each -> same.test(each.clusterId())).toList());
   }
 
   /**
-   * Returns whether an incident lasts until the end of this history. An incident also has no end if
-   * its sidecar stopped first, but then later records follow without it.
+   * Returns whether a record goes on at the end of this history. A record is also incomplete if its
+   * sidecar stopped first, but then later intervals follow without it.
    */
-  public boolean lasts(RecordedIncident incident) {
-    return !incident.ended()
-        && intervals.stream().noneMatch(each -> each.to().isAfter(incident.to().plus(CONTINUED)));
+  public boolean lasts(HistoryRecord record) {
+    return !record.ended()
+        && resumed(record).isEmpty()
+        && intervals.stream().noneMatch(each -> each.to().isAfter(record.to().plus(CONTINUED)));
+  }
+
+  /** Returns when a sidecar next began to watch after an incomplete record. */
+  private Optional<Instant> resumed(HistoryRecord record) {
+    Instant watchedUntil = record.to();
+    for (HistoryInterval interval : intervals) {
+      if (interval.from().isAfter(watchedUntil) && watchedUntil.equals(record.to())) {
+        return Optional.of(interval.from());
+      }
+      watchedUntil = Collections.max(List.of(watchedUntil, interval.to()));
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * Returns a record's periods. If the sidecar stopped with its member and watched again soon, as
+   * in a reboot, the member did not serve it until then.
+   */
+  public List<MemberPeriod> periods(HistoryRecord record) {
+    Instant back = record.ended() ? null : resumed(record).orElse(null);
+    if (back == null || back.isAfter(record.to().plus(Restart.LONGEST))) {
+      return record.periods();
+    }
+    Stream<MemberPeriod> meanwhile =
+        record.periods().stream()
+            .filter(each -> each.is(State.DOWN) && !each.ended())
+            .map(each ->
+                new MemberPeriod(each.member(), State.NOT_SERVING, each.to(), back, each.seenBy()));
+    return Stream.concat(record.periods().stream(), meanwhile).toList();
   }
 
   /** Returns how long the sidecar watched within the given time before {@link #time}. */
@@ -122,8 +155,8 @@ public record History(
    */
   public List<RecordedStall> stalls(Duration period, long leastNanos) {
     List<RecordedFinding> found =
-        incidents.stream()
-            .flatMap(incident -> incident.findings().stream())
+        records.stream()
+            .flatMap(record -> record.findings().stream())
             .filter(each -> each.finding().stallNanos() >= leastNanos)
             .filter(each -> !each.finding().member().equals(Finding.CLUSTER))
             .toList();
@@ -187,8 +220,8 @@ public record History(
           probed ? Stream.ofNullable(interval.probe()) : interval.members().values().stream();
       shown.forEach(each -> map.add(interval.from(), each.counts(), each.longestNanos()));
     }
-    for (RecordedIncident incident : day.incidents) {
-      map.mark(incident.findings().stream().map(RecordedFinding::finding).toList(), time);
+    for (HistoryRecord record : day.records) {
+      map.mark(record.findings().stream().map(RecordedFinding::finding).toList(), time);
     }
     if (probe.underWayNanos() > timing.heartbeatNanos()) {
       map.add(time.minusNanos(probe.underWayNanos()).toEpochMilli(), probe.underWayNanos());

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param members the WAL fdatasync calls of each member that made any, by name
  * @param probe the disk probe's fdatasync calls; null if it made none
  * @param transfers the leader changes that were found to be requested with move-leader
- * @param writeNanos for how long writes were available, slow and unavailable, in nanoseconds
+ * @param tested for how long test writes were sent, in nanoseconds
  */
 public record HistoryInterval(
     Instant from,
@@ -30,7 +30,7 @@ public record HistoryInterval(
     Map<String, Fsyncs> members,
     @Nullable Fsyncs probe,
     @JsonSetter(nulls = Nulls.AS_EMPTY) List<LeaderChange> transfers,
-    @JsonSetter(nulls = Nulls.AS_EMPTY) Map<WriteState, Long> writeNanos) {
+    Duration tested) {
 
   /** Intervals end at multiples of this time, so each lies within one column of the heat map. */
   public static final Duration LENGTH = Duration.ofMinutes(5);
@@ -42,9 +42,6 @@ public record HistoryInterval(
    */
   public HistoryInterval {
     members = Map.copyOf(members);
-    Map<WriteState, Long> all = new HashMap<>(writeNanos);
-    Stream.of(WriteState.values()).forEach(state -> all.putIfAbsent(state, 0L));
-    writeNanos = Map.copyOf(all);
     transfers = List.copyOf(transfers);
     if (to.isBefore(from) || Duration.between(from, to).compareTo(LENGTH) > 0) {
       throw new IllegalArgumentException("an interval lasts from " + from + " to " + to);
@@ -58,7 +55,7 @@ public record HistoryInterval(
       String clusterId,
       Map<String, Fsyncs> members,
       @Nullable Fsyncs probe) {
-    this(from, to, clusterId, members, probe, List.of(), Map.of());
+    this(from, to, clusterId, members, probe, List.of(), Duration.ZERO);
   }
 
   /** Returns the time from the start to the end. */
@@ -82,6 +79,6 @@ public record HistoryInterval(
         totals,
         probe == null ? null : probe.withoutCounts(),
         transfers,
-        writeNanos);
+        tested);
   }
 }

@@ -1,10 +1,15 @@
 package io.etcdprobe.core.watch.history;
 
 import io.etcdprobe.core.common.stall.StallOrigin;
+import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.EtcdMetric;
+import io.etcdprobe.core.timeline.MemberPeriod;
+import io.etcdprobe.core.timeline.MemberPeriod.State;
+import io.etcdprobe.core.timeline.Timeline;
+import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.fact.WalSyncs;
 import io.etcdprobe.core.watch.heatmap.Heatmap;
 import io.etcdprobe.core.watch.sidecar.DiskSample;
@@ -13,17 +18,15 @@ import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.Deque;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -39,20 +42,19 @@ public final class HistoryRecorder {
     /** Receives an interval that has ended. */
     void interval(HistoryInterval interval);
 
-    /** Receives an incident, which replaces an earlier one with the same ID. */
-    void incident(RecordedIncident incident);
+    /** Receives a record, which replaces an earlier one with the same ID. */
+    void record(HistoryRecord record);
 
     /** Receives the step by which the wall clock has jumped. It is negative for a step back. */
     void clockJumped(Duration step);
   }
 
-  /** The most incidents that are kept. The least severe are dropped first. */
-  public static final int MAX_INCIDENTS = 200;
+  /** The most records that are kept. The least severe are dropped first. */
+  public static final int MAX_RECORDS = 200;
 
   /** A week of intervals, and some more for restarts, which split an interval. */
   private static final int MAX_INTERVALS = 2200;
 
-  private static final int MAX_OPEN_INCIDENTS = 20;
   private static final int RECENT_LEADER_CHANGES = 20;
 
   /** A longer time between two reports is a gap. It is also the smallest step of the clock. */
@@ -60,8 +62,7 @@ public final class HistoryRecorder {
 
   private final Listener listener;
   private final List<HistoryInterval> intervals = new ArrayList<>();
-  private final Map<String, RecordedIncident> incidents = new HashMap<>();
-  private final Deque<OpenIncident> open = new ArrayDeque<>();
+  private final Map<String, HistoryRecord> records = new HashMap<>();
   private final List<LeaderChange> leaderChanges = new ArrayList<>();
   private final List<LeaderChange> transfers = new ArrayList<>();
   private final Map<String, FsyncTally> members = new HashMap<>();
@@ -69,8 +70,12 @@ public final class HistoryRecorder {
   /** The arrival time of the newest metrics that have been counted, by endpoint. */
   private final Map<String, Long> counted = new HashMap<>();
 
-  private final Map<WriteState, Long> writeNanos = new EnumMap<>(WriteState.class);
-  private final Map<WriteState, Long> allWriteNanos = new EnumMap<>(WriteState.class);
+  private final WriteTimes.Counter writes = new WriteTimes.Counter();
+  private Duration tested = Duration.ZERO;
+  private @Nullable RecordBuffer open;
+
+  /** When something was last wrong. */
+  private Instant wrongAt = Instant.MIN;
 
   private FsyncTally probe = new FsyncTally();
 
@@ -104,18 +109,15 @@ public final class HistoryRecorder {
         listener.clockJumped(step);
       } else if (elapsed.compareTo(GAP) > 0) {
         endInterval(before.time());
-      } else {
-        WriteState.of(window)
-            .ifPresent(state -> {
-              writeNanos.merge(state, elapsed.toNanos(), Long::sum);
-              allWriteNanos.merge(state, elapsed.toNanos(), Long::sum);
-            });
+      } else if (PolledPeriods.testsWrites(window)) {
+        tested = tested.plus(elapsed);
+        writes.tested(elapsed);
       }
     }
     addInterval(window, report);
     addLeader(report);
     addTransfers(window);
-    addFindings(report);
+    addRecord(window, report);
     latest = report;
     latestNanos = window.nowNanos();
   }
@@ -156,7 +158,9 @@ public final class HistoryRecorder {
       double longest = WalSyncs.longestSeconds(member, now, step);
       members.computeIfAbsent(member.name(), _ -> new FsyncTally()).add(step.events(), longest);
       Instant end = window.instantAt(step.toNanos());
-      open.forEach(incident -> incident.addFsync(member.name(), longest, end));
+      if (open != null) {
+        open.addFsync(member.name(), longest, end);
+      }
       counted.put(member.endpoint(), step.toNanos());
     }
   }
@@ -165,7 +169,7 @@ public final class HistoryRecorder {
     HistoryInterval ended = current(to);
     from = null;
     members.clear();
-    writeNanos.clear();
+    tested = Duration.ZERO;
     probe = new FsyncTally();
     if (ended != null) {
       transfers.clear();
@@ -182,7 +186,7 @@ public final class HistoryRecorder {
     Map<String, Fsyncs> totals = new HashMap<>();
     members.forEach((name, tally) ->
         Optional.ofNullable(tally.totals()).ifPresent(fsyncs -> totals.put(name, fsyncs)));
-    return new HistoryInterval(from, to, clusterId, totals, probe.totals(), transfers, writeNanos);
+    return new HistoryInterval(from, to, clusterId, totals, probe.totals(), transfers, tested);
   }
 
   private void addLeader(WatchReport report) {
@@ -228,50 +232,65 @@ public final class HistoryRecorder {
         .isPresent();
   }
 
-  private void addFindings(WatchReport report) {
+  /** Keeps a record open while anything is wrong. A few slow requests alone do not begin one. */
+  private void addRecord(ClusterWindow window, WatchReport report) {
     Instant now = report.time();
-    Map<OpenIncident, List<Finding>> present = new HashMap<>();
-    for (Finding finding : report.findings()) {
-      if (isRecorded(finding)) {
-        present.computeIfAbsent(incidentOf(finding, now), _ -> new ArrayList<>()).add(finding);
-      }
+    List<Finding> findings =
+        report.findings().stream().filter(HistoryRecorder::isRecorded).toList();
+    List<LeaderChange> changes =
+        leaderChanges.stream().filter(each -> each.time().plus(Timeline.GAP).isAfter(now)).toList();
+    boolean wrong = !findings.isEmpty() || !changes.isEmpty();
+    if (open == null && !wrong && !PolledPeriods.unusual(window)) {
+      return;
     }
-    for (OpenIncident incident : open) {
-      incident.update(present.getOrDefault(incident, List.of()), report, leaderChanges);
-      if (incident.due(now)) {
-        save(incident.record(), now);
-      }
+    List<MemberPeriod> periods = new ArrayList<>(PolledPeriods.of(Facts.of(window)));
+    if (wrong || periods.stream().anyMatch(each -> !each.is(State.SLOW, State.LED))) {
+      wrongAt = now;
     }
-    open.removeIf(OpenIncident::over);
+    boolean quiet = wrongAt.plus(Timeline.GAP).isBefore(now);
+    if (open != null && (quiet || open.isFull(findings, now))) {
+      close(true);
+    }
+    if (quiet) {
+      return;
+    }
+    RecordBuffer buffer = open == null ? new RecordBuffer(now) : open;
+    open = buffer;
+    Instant since =
+        periods.stream()
+            .map(MemberPeriod::from)
+            .reduce(latest == null ? now : latest.time(), BinaryOperator.minBy(Instant::compareTo));
+    periods.addAll(PolledPeriods.voters(window, Collections.min(List.of(since, now))));
+    buffer.add(report, findings, periods, changes);
+    if (buffer.due()) {
+      save(buffer.record(false));
+    }
+  }
+
+  private void close(boolean ended) {
+    if (open != null) {
+      HistoryRecord last = open.record(ended);
+      writes.count(last, true);
+      save(last);
+    }
+    open = null;
   }
 
   /**
-   * Returns whether a finding belongs in the history. A problem with the setup is no event. A short
-   * stall needs no action, but may turn out to recur.
+   * Returns whether a finding belongs in the history. A problem with the setup is no event, and the
+   * elections are recorded one by one. A short stall needs no action, but may turn out to recur.
    */
   private static boolean isRecorded(Finding finding) {
     return finding.severity() == Severity.INFO
         ? finding.stallNanos() > 0 && finding.latestStall() != null
-        : !finding.cause().permanent();
+        : !finding.cause().permanent() && finding.cause() != Cause.LEADER_FLAPPING;
   }
 
-  private OpenIncident incidentOf(Finding finding, Instant now) {
-    for (OpenIncident incident : open) {
-      if (incident.continues(finding)) {
-        return incident;
-      }
+  private void save(HistoryRecord record) {
+    if (records.put(record.id(), record) == null) {
+      trim(record.to());
     }
-    if (open.isEmpty() || (!open.getLast().accepts(now) && open.size() < MAX_OPEN_INCIDENTS)) {
-      open.addLast(new OpenIncident(now));
-    }
-    return open.getLast();
-  }
-
-  private void save(RecordedIncident incident, Instant now) {
-    if (incidents.put(incident.id(), incident) == null) {
-      trim(now);
-    }
-    listener.incident(incident);
+    listener.record(record);
   }
 
   /**
@@ -286,15 +305,15 @@ public final class HistoryRecorder {
     if (intervals.size() == MAX_INTERVALS) {
       Instant oldest =
           Collections.min(List.of(intervals.getFirst().from(), now.minus(History.WEEK)));
-      incidents.values().removeIf(incident -> incident.to().isBefore(oldest));
+      records.values().removeIf(record -> record.to().isBefore(oldest));
     }
-    Comparator<RecordedIncident> byValue =
-        Comparator.comparing((RecordedIncident each) -> each.to().isAfter(now.minus(History.WEEK)))
+    Comparator<HistoryRecord> byValue =
+        Comparator.comparing((HistoryRecord each) -> each.to().isAfter(now.minus(History.WEEK)))
             .thenComparing(each -> each.to().isAfter(now.minus(HistoryInterval.LENGTH)))
-            .thenComparing(RecordedIncident::severity)
-            .thenComparing(RecordedIncident::id);
-    while (incidents.size() > MAX_INCIDENTS) {
-      incidents.remove(Collections.min(incidents.values(), byValue).id());
+            .thenComparing(HistoryRecord::severity)
+            .thenComparing(HistoryRecord::id);
+    while (records.size() > MAX_RECORDS) {
+      records.remove(Collections.min(records.values(), byValue).id());
     }
   }
 
@@ -303,9 +322,9 @@ public final class HistoryRecorder {
     WatchReport last = latest;
     if (last != null) {
       endInterval(last.time());
-      open.forEach(incident -> save(incident.record(), last.time()));
     }
-    open.clear();
+    close(false);
+    wrongAt = Instant.MIN;
     leaderChanges.clear();
     leader = "";
     latest = null;
@@ -316,26 +335,31 @@ public final class HistoryRecorder {
     Set<Instant> known = intervals.stream().map(HistoryInterval::from).collect(Collectors.toSet());
     intervals.addAll(
         0, earlier.intervals().stream().filter(each -> !known.contains(each.from())).toList());
-    earlier.incidents().forEach(incident -> incidents.putIfAbsent(incident.id(), incident));
+    earlier.records().forEach(record -> records.putIfAbsent(record.id(), record));
     trim(earlier.time());
   }
 
-  /** Returns for how many nanoseconds this process has seen each state of the writes. */
-  public synchronized Map<WriteState, Long> writeNanos() {
-    return Map.copyOf(allWriteNanos);
+  /** Returns for how long this process has seen writes succeed and fail. */
+  public synchronized WriteTimes writeTimes() {
+    if (open != null) {
+      writes.count(open.record(false), false);
+    }
+    return writes.times();
   }
 
-  /** Returns the IDs of the incidents that are kept. */
-  public synchronized Set<String> incidentIds() {
-    return Set.copyOf(incidents.keySet());
+  /** Returns the IDs of the records that are kept. */
+  public synchronized Set<String> recordIds() {
+    return Set.copyOf(records.keySet());
   }
 
   /** Returns the current cluster's last week, including what has not been saved yet. */
   public synchronized History snapshot(Instant now) {
     List<HistoryInterval> all = new ArrayList<>(intervals);
     Optional.ofNullable(latest == null ? null : current(latest.time())).ifPresent(all::add);
-    Map<String, RecordedIncident> known = new HashMap<>(incidents);
-    open.stream().map(OpenIncident::record).forEach(each -> known.put(each.id(), each));
+    Map<String, HistoryRecord> known = new HashMap<>(records);
+    Optional.ofNullable(open)
+        .map(each -> each.record(false))
+        .ifPresent(each -> known.put(each.id(), each));
     return new History(now, all, List.copyOf(known.values())).of(clusterId).last(History.WEEK);
   }
 }

@@ -6,12 +6,12 @@ import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
-import io.etcdprobe.core.finding.Harm;
 import io.etcdprobe.core.finding.Impact;
 import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.StallPeriod;
 import io.etcdprobe.core.member.EtcdMetric;
+import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.core.watch.Thresholds;
 import java.time.Instant;
 import java.util.Collections;
@@ -62,7 +62,8 @@ public record RecordedFinding(Finding finding, Instant from, Instant to) {
           Measure.UNANSWERED_SECONDS,
           Measure.WITHOUT_COMMIT_SECONDS);
 
-  static RecordedFinding of(Finding found, Instant now) {
+  /** Returns the record of a finding that is open at a time. */
+  public static RecordedFinding of(Finding found, Instant now) {
     StallPeriod stall = found.latestStall();
     // A finding can be older than its stall, because it began with something else, such as steal.
     Instant from =
@@ -215,19 +216,12 @@ public record RecordedFinding(Finding finding, Instant from, Instant to) {
     return finding.cause() == Cause.CPU_STARVED && !stalled() && finding.reason() == null;
   }
 
-  boolean withoutQuorum() {
+  private boolean withoutQuorum() {
     return finding.harm().equals(Optional.of(Harm.Kind.NO_QUORUM));
   }
 
-  /** Returns whether this began while there already was no quorum, and so cannot be the cause. */
-  public boolean beganDuringOutage(List<RecordedFinding> all) {
-    return all.stream()
-        .anyMatch(
-            each -> each.withoutQuorum() && from.isAfter(each.from) && from.isBefore(each.to));
-  }
-
   /** Returns whether a member was missing, as after a crash or in a planned restart. */
-  boolean absent() {
+  public boolean absent() {
     Cause cause = finding.cause();
     return cause == Cause.MEMBER_DOWN || cause == Cause.NOT_STARTED || cause == Cause.NOT_SERVING;
   }

@@ -18,6 +18,9 @@ import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.HealthReading;
 import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.member.ReadResult;
+import io.etcdprobe.core.timeline.MemberPeriod;
+import io.etcdprobe.core.timeline.MemberPeriod.State;
+import io.etcdprobe.core.timeline.Timeline;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.PeerReachability;
 import io.etcdprobe.core.watch.pod.PodReadings.LoggedExit;
@@ -117,7 +120,7 @@ public record PodJudge(PodReadings readings, ClusterWindow window, Duration look
               text,
               List.of(
                   new Evidence(Measure.MEMBERS_RESPONDING, (double) running(), SOURCE),
-                  new Evidence(Measure.QUORUM, Math.floorDiv(voters(report), 2) + 1, SOURCE)),
+                  new Evidence(Measure.QUORUM, Majority.of(voters(report)), SOURCE)),
               List.of()));
     }
     scaledDown(report, findings);
@@ -150,7 +153,7 @@ public record PodJudge(PodReadings readings, ClusterWindow window, Duration look
     List<Evidence> evidence =
         List.of(
             new Evidence(Measure.MEMBERS_RESPONDING, (double) running(), SOURCE),
-            new Evidence(Measure.QUORUM, Math.floorDiv(members, 2) + 1, SOURCE));
+            new Evidence(Measure.QUORUM, Majority.of(members), SOURCE));
     findings.removeIf(podless.and(_ -> outage));
     for (Finding each :
         take(findings, outage ? found -> found.cause() == Cause.NO_LEADER : podless)) {
@@ -272,7 +275,23 @@ public record PodJudge(PodReadings readings, ClusterWindow window, Duration look
 
   /** A cluster can have members outside of the pods, so a known leader overrules their number. */
   private boolean quorumLost(WatchReport report) {
-    return !Majority.reached(running(), voters(report)) && report.cluster().leader().isEmpty();
+    List<MemberPeriod> periods = new ArrayList<>();
+    readings
+        .pods()
+        .forEach(
+            pod -> periods.add(now(pod.name(), pod.phase().runs() ? State.RUNNING : State.DOWN)));
+    // A member without a pod does not run.
+    for (int i = readings.pods().size(); i < voters(report); i++) {
+      periods.add(now("member " + i, State.DOWN));
+    }
+    if (!report.cluster().leader().isEmpty() && !periods.isEmpty()) {
+      periods.add(now(periods.getFirst().member(), State.LED));
+    }
+    return Timeline.quorumLost(periods, window.now());
+  }
+
+  private MemberPeriod now(String member, State state) {
+    return new MemberPeriod(member, state, window.now(), window.now(), MemberPeriod.POLLED);
   }
 
   private Optional<Finding> killedRecently(PodState pod, String name) {

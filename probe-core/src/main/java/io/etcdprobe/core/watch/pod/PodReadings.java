@@ -63,6 +63,13 @@ public record PodReadings(
     return down || ephemeral() || !crowded().isEmpty() ? Status.WARNING : Status.OK;
   }
 
+  /**
+   * Returns whether a risky placement is the headline. It lasts, so any other problem comes first.
+   */
+  public boolean leads(Status cluster) {
+    return cluster == Status.OK && status(cluster) != Status.OK;
+  }
+
   /** Returns the pods of a node that runs a majority of several members, or else none. */
   public static List<PodState> onOneNode(List<PodState> pods) {
     return pods.stream()

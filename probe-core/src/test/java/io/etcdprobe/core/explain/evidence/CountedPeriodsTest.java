@@ -2,9 +2,9 @@ package io.etcdprobe.core.explain.evidence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.core.timeline.MemberPeriod;
 import io.etcdprobe.core.timeline.MemberPeriod.State;
-import io.etcdprobe.core.timeline.Outage;
 import io.etcdprobe.core.timeline.Timeline;
 import java.time.Duration;
 import java.time.Instant;
@@ -43,8 +43,12 @@ class CountedPeriodsTest {
         member, State.RUNNING, Instant.ofEpochSecond(from), Instant.ofEpochSecond(to), "m1");
   }
 
-  private static List<Outage> outages(List<MemberPeriod> logged, ProcessTotals... totals) {
-    return Timeline.outages(CountedPeriods.of(List.of(totals), logged, Duration.ofDays(1)), 3);
+  private static List<Harm> outages(List<MemberPeriod> logged, ProcessTotals... totals) {
+    return Timeline.of(CountedPeriods.of(List.of(totals), logged, Duration.ofDays(1)), 3)
+        .harms()
+        .stream()
+        .filter(each -> each.is(Harm.Kind.NO_QUORUM))
+        .toList();
   }
 
   @ParameterizedTest

@@ -3,6 +3,7 @@ package io.etcdprobe.core.explain.scoring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.explain.Confidence;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.Incident.Culprit;
@@ -63,7 +64,7 @@ class EmptyStartsTest {
             .orElseThrow();
 
     assertThat(worst.culprit().orElseThrow().cause()).isEqualTo(Cause.DATA_LOST);
-    assertThat(worst.critical()).isTrue();
+    assertThat(worst.status()).isEqualTo(Status.CRITICAL);
   }
 
   @Test
@@ -82,7 +83,7 @@ class EmptyStartsTest {
     assertThat(incident.suspects())
         .extracting(Suspect::member, Suspect::cause)
         .containsExactly(tuple(Finding.CLUSTER, Cause.RECREATED));
-    assertThat(incident.critical()).isTrue();
+    assertThat(incident.status()).isEqualTo(Status.CRITICAL);
   }
 
   @Test

@@ -6,7 +6,6 @@ import io.etcdprobe.core.explain.Confidence;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.Incident.Culprit;
 import io.etcdprobe.core.explain.Incident.Kind;
-import io.etcdprobe.core.explain.LeaderOutage;
 import io.etcdprobe.core.explain.MissingInput;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
@@ -42,7 +41,7 @@ class IncidentJudgeTest {
     Culprit culprit = incident.culprit().orElseThrow();
     assertThat(culprit.member()).isEqualTo("a");
     assertThat(culprit.cause()).isEqualTo(Cause.DISK_STALL);
-    assertThat(culprit.confidence()).isEqualTo(Confidence.HIGH);
+    assertThat(culprit.confidence()).isEqualTo(Confidence.MEDIUM);
     assertThat(culprit.evidence())
         .anySatisfy(trace -> assertThat(trace.type()).isEqualTo(EventType.SLOW_FDATASYNC));
     assertThat(incident.kind()).isEqualTo(Kind.LEADERSHIP);
@@ -432,8 +431,8 @@ class IncidentJudgeTest {
 
     Incident incident = only(story);
 
-    assertThat(incident.outage().out()).containsExactlyInAnyOrder("b", "c");
-    assertThat(incident.time().nanos()).isEqualTo(598e9);
+    assertThat(incident.noQuorum().orElseThrow().members()).containsExactlyInAnyOrder("b", "c");
+    assertThat(incident.time().nanos()).isEqualTo(600e9);
     assertThat(incident.culprit().map(Culprit::cause)).hasValue(Cause.STOPPED);
   }
 
@@ -447,7 +446,7 @@ class IncidentJudgeTest {
                 .then(10.4, "b", EventType.LEADER_FOUND, "c"));
 
     assertThat(incident.culprit()).isEmpty();
-    assertThat(incident.experience()).hasValue(LeaderOutage.EXPERIENCE);
+    assertThat(incident.experience()).isPresent();
     assertThat(incident.missing()).containsExactly(MissingInput.of(MissingInput.Kind.LOG, "a"));
   }
 

@@ -49,11 +49,11 @@ class RankingTest {
   }
 
   @Test
-  void confidenceIsHighWhenTheMembersOwnLogStatesTheCause() {
+  void aSlowFsyncInTheMembersOwnLogDoesNotProveASlowDisk() {
     Suspect first =
         new Ranking(List.of(m1(Cause.DISK_STALL, 0.6, LATE, SYNC))).suspects(List.of()).getFirst();
 
-    assertThat(first.confidence()).isEqualTo(Confidence.HIGH);
+    assertThat(first.confidence()).isEqualTo(Confidence.MEDIUM);
     assertThat(first.evidence()).containsExactly(SYNC, LATE);
   }
 

@@ -2,6 +2,7 @@ package io.etcdprobe.core.explain.scoring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.Incident.Culprit;
 import io.etcdprobe.core.explain.Suspect;
@@ -10,6 +11,7 @@ import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.timeline.Restart;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -52,12 +54,12 @@ class RestartsTest {
     restartAllInTurn();
 
     assertThat(story.judged()).isEmpty();
-    assertThat(story.planned())
+    assertThat(story.restarts())
         .extracting(event -> event.member() + " " + event.text())
         .containsExactly(
-            "a restarted after a clean shutdown and was down for 2s",
-            "b restarted after a clean shutdown and was down for 2s",
-            "c restarted after a clean shutdown and was down for 2s");
+            "a restarted, 2s, quorum kept",
+            "b restarted, 2s, quorum kept",
+            "c restarted, 2s, quorum kept");
   }
 
   @Test
@@ -76,8 +78,8 @@ class RestartsTest {
     restartAllInTurn();
     story.then(101, "c", EventType.LEADER_LOST, "b").then(101.5, "c", EventType.BECAME_LEADER);
 
-    assertThat(story.judged()).anyMatch(Incident::critical);
-    assertThat(story.planned()).extracting(Event::member).containsExactly("a", "c");
+    assertThat(story.judged()).anyMatch(each -> each.status() == Status.CRITICAL);
+    assertThat(story.restarts()).extracting(Restart::member).containsExactly("a", "c");
   }
 
   @Test
@@ -104,12 +106,15 @@ class RestartsTest {
   }
 
   @Test
-  void reportsMembersThatAreAllStoppedAgainAndAgain() {
+  void reportsOnlyAMemberThatIsStoppedAgainAndAgain() {
     restartAllInTurn();
     restart("a", 300, 302);
+    assertThat(story.judged()).isEmpty();
 
-    assertThat(story.judged()).isNotEmpty();
-    assertThat(story.planned()).isEmpty();
+    restart("a", 600, 602);
+
+    assertThat(onlyCulprit().member()).isEqualTo("a");
+    assertThat(story.restarts()).extracting(Restart::member).containsExactly("b", "c");
   }
 
   @Test
@@ -128,7 +133,7 @@ class RestartsTest {
     restart("a", 0, 2);
 
     assertThat(story.judged()).isEmpty();
-    assertThat(story.planned()).extracting(Event::member).containsExactly("a");
+    assertThat(story.restarts()).extracting(Restart::member).containsExactly("a");
   }
 
   @Test
@@ -137,7 +142,7 @@ class RestartsTest {
     restart("a", 0, 2);
 
     assertThat(story.judged()).isNotEmpty();
-    assertThat(story.planned()).isEmpty();
+    assertThat(story.restarts()).isEmpty();
   }
 
   @Test
@@ -158,7 +163,7 @@ class RestartsTest {
     restart("c", 200, 202);
 
     assertThat(story.judged()).isNotEmpty();
-    assertThat(story.planned()).isEmpty();
+    assertThat(story.restarts()).extracting(Restart::member).containsExactly("c");
   }
 
   @Test

@@ -23,10 +23,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.Incident.Kind;
-import io.etcdprobe.core.explain.LeaderOutage;
 import io.etcdprobe.core.explain.Suspect;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.timeline.Harm;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -54,8 +54,8 @@ class SeveralMembersTest {
     return incidents.getFirst();
   }
 
-  private static LeaderOutage outage(Story story) {
-    return Objects.requireNonNull(only(story).outage());
+  private static Harm outage(Story story) {
+    return Objects.requireNonNull(only(story).harm());
   }
 
   private static Story ledByA() {
@@ -104,7 +104,7 @@ class SeveralMembersTest {
             .then(10.5, "a", REFUSED, "b")
             .then(10.5, "a", REFUSED, "c");
 
-    assertThat(outage(story).out()).containsExactly("b", "c");
+    assertThat(outage(story).members()).containsExactly("b", "c");
     assertThat(outage(story).ended()).isFalse();
   }
 
@@ -120,7 +120,7 @@ class SeveralMembersTest {
             .then(15, "a", STREAM_LOST, "c")
             .then(16, "a", CAMPAIGN);
 
-    assertThat(outage(story).out()).containsExactly("b", "c");
+    assertThat(outage(story).members()).containsExactly("b", "c");
     assertThat(answers(story)).containsExactly("b: member-down");
   }
 

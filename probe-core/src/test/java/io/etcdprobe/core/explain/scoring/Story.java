@@ -1,12 +1,14 @@
 package io.etcdprobe.core.explain.scoring;
 
 import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.explain.Assessment;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.Event.Origin;
 import io.etcdprobe.core.explain.event.EventStore;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.evidence.MemberCoverage;
+import io.etcdprobe.core.timeline.Restart;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -110,12 +112,22 @@ final class Story {
 
   /** Returns the incidents, given these events of API servers and controllers. */
   List<Incident> judged(List<Event> controlPlane) {
-    return new IncidentJudge(ElectionTiming.DEFAULT, false, true)
-        .judge(eventStore, witnesses, List.of(), controlPlane)
-        .incidents();
+    return assessed(controlPlane).incidents();
   }
 
-  /** Returns the joins, leader transfers and rolling restarts. */
+  private Assessment assessed(List<Event> controlPlane) {
+    return Assessment.of(
+        new IncidentJudge(ElectionTiming.DEFAULT, false, true)
+            .judge(eventStore, witnesses, List.of(), controlPlane),
+        null);
+  }
+
+  /** Returns the restarts that did no harm. */
+  List<Restart> restarts() {
+    return assessed(List.of()).planned();
+  }
+
+  /** Returns the joins and leader transfers. */
   List<Event> planned() {
     return IncidentJudge.planned(eventStore, witnesses, List.of(), List.of());
   }

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.etcdprobe.core.common.stall.StallOrigin;
 import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.explain.Assessment;
+import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Finding;
@@ -26,7 +28,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
@@ -39,7 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class HistoryRecorderTest implements HistoryRecorder.Listener {
 
   private final List<HistoryInterval> intervals = new ArrayList<>();
-  private final List<RecordedIncident> saved = new ArrayList<>();
+  private final List<HistoryRecord> saved = new ArrayList<>();
   private final List<Duration> jumps = new ArrayList<>();
   private final HistoryRecorder recorder = new HistoryRecorder(this);
   private UnaryOperator<WatchReport> edit = UnaryOperator.identity();
@@ -54,13 +55,24 @@ class HistoryRecorderTest implements HistoryRecorder.Listener {
   }
 
   @Override
-  public void incident(RecordedIncident incident) {
+  public void record(HistoryRecord incident) {
     saved.add(incident);
   }
 
   @Override
   public void clockJumped(Duration step) {
     jumps.add(step);
+  }
+
+  private List<Incident> incidents() {
+    return Assessment.of(history()).incidents();
+  }
+
+  private static long longestStall(Incident incident) {
+    return incident.findings().stream()
+        .mapToLong(each -> each.finding().stallNanos())
+        .max()
+        .orElseThrow();
   }
 
   private History history() {
@@ -79,7 +91,7 @@ class HistoryRecorderTest implements HistoryRecorder.Listener {
                 .mapToLong(each -> each.members().get("m2").count())
                 .sum())
         .isEqualTo(3990);
-    assertThat(history().incidents()).isEmpty();
+    assertThat(history().records()).isEmpty();
   }
 
   @Test
@@ -89,8 +101,8 @@ class HistoryRecorderTest implements HistoryRecorder.Listener {
     cluster.stall(1.5).healthy(60);
 
     assertThat(saved.getFirst().ended()).isFalse();
-    assertThat(history().incidents()).containsExactly(saved.getLast());
-    RecordedFinding main = saved.getLast().main();
+    assertThat(history().records()).containsExactly(saved.getLast());
+    RecordedFinding main = incidents().getFirst().main().orElseThrow();
     assertThat(saved.getLast().ended()).isTrue();
     assertThat(main.finding())
         .returns("m2", Finding::member)
@@ -118,10 +130,10 @@ class HistoryRecorderTest implements HistoryRecorder.Listener {
     }
     cluster.healthy(100);
 
-    RecordedIncident incident = history().incidents().getFirst();
+    Incident incident = incidents().getFirst();
     assertThat(incident.findings()).anyMatch(each -> each.finding().cause() == Cause.DISK_SLOW);
-    assertThat(incident.main().finding().stallNanos()).isCloseTo(1700 * MS, within(100 * MS));
-    assertThat(incident.main().to())
+    assertThat(longestStall(incident)).isCloseTo(1700 * MS, within(100 * MS));
+    assertThat(incident.time().to())
         .isCloseTo(stalled.plusSeconds(21), within(2, ChronoUnit.SECONDS));
   }
 
@@ -136,8 +148,8 @@ class HistoryRecorderTest implements HistoryRecorder.Listener {
   void keepsAShortStallAsANoteAndALaterOneAsAnotherIncident() {
     cluster.healthy(20).stall(0.3).healthy(60).stall(1.5);
 
-    assertThat(history().incidents())
-        .extracting(RecordedIncident::severity)
+    assertThat(history().records())
+        .extracting(HistoryRecord::severity)
         .containsExactly(Severity.INFO, Severity.WARNING);
   }
 
@@ -151,9 +163,11 @@ class HistoryRecorderTest implements HistoryRecorder.Listener {
 
     cluster.healthy(90).stall(1.5);
 
-    assertThat(history().incidents())
-        .extracting(each -> each.main().finding().cause(), RecordedIncident::ended)
-        .containsExactly(tuple(Cause.QUOTA, false), tuple(Cause.DISK_STALL, true));
+    assertThat(incidents())
+        .extracting(each -> each.culprit().orElseThrow().cause(), Incident::phase)
+        .containsExactly(
+            tuple(Cause.QUOTA, Incident.Phase.ONGOING),
+            tuple(Cause.DISK_STALL, Incident.Phase.JUST_ENDED));
   }
 
   @Test
@@ -188,7 +202,7 @@ class HistoryRecorderTest implements HistoryRecorder.Listener {
         .run(25, () -> cluster.follower.silent(ReadError.Kind.TIMEOUT, 1))
         .healthy(60);
 
-    RecordedFinding main = history().incidents().getFirst().main();
+    RecordedFinding main = incidents().getFirst().main().orElseThrow();
     assertThat(main.finding().text()).containsPattern("2\\d(\\.\\d)?s");
     assertThat(Duration.between(main.from(), main.to()).toSeconds()).isBetween(23L, 32L);
   }
@@ -215,9 +229,7 @@ class HistoryRecorderTest implements HistoryRecorder.Listener {
         .healthy(40)
         .stall(1.5);
 
-    assertThat(history().incidents())
-        .extracting(RecordedIncident::mayBePlanned)
-        .containsExactly(true, false);
+    assertThat(incidents()).extracting(Incident::crashOrRestart).containsExactly(true, false);
   }
 
   @Test
@@ -234,7 +246,7 @@ class HistoryRecorderTest implements HistoryRecorder.Listener {
     assertThat(saved.getLast().leaderChanges())
         .extracting(LeaderChange::from, LeaderChange::to)
         .containsExactly(tuple("m1", "m3"));
-    assertThat(saved.getLast().elections()).isEqualTo(1);
+    assertThat(incidents().getFirst().elections()).isEqualTo(1);
   }
 
   @Test
@@ -254,12 +266,12 @@ class HistoryRecorderTest implements HistoryRecorder.Listener {
   void keepsItsRecordsWhenTheClockIsWrongForAWhile(int days) {
     cluster.healthy(20).stall(1.5).setClock(Duration.ofDays(days));
     cluster.healthy(10);
-    assertThat(history().incidents()).isEmpty();
+    assertThat(history().records()).isEmpty();
     cluster.setClock(Duration.ofDays(-days));
     cluster.healthy(10);
 
     assertThat(jumps).containsExactly(Duration.ofDays(days), Duration.ofDays(-days));
-    assertThat(history().incidents()).hasSize(1);
+    assertThat(history().records()).hasSize(1);
     assertThat(history().watched(History.WEEK)).isEqualTo(Duration.ofSeconds(68));
   }
 
@@ -271,10 +283,10 @@ class HistoryRecorderTest implements HistoryRecorder.Listener {
     }
     recorder.restore(noisy.until(168));
 
-    assertThat(recorder.snapshot(WeekBuilder.at(168)).incidents())
-        .hasSize(HistoryRecorder.MAX_INCIDENTS)
+    assertThat(recorder.snapshot(WeekBuilder.at(168)).records())
+        .hasSize(HistoryRecorder.MAX_RECORDS)
         .first()
-        .returns(Severity.WARNING, RecordedIncident::severity);
+        .returns(Severity.WARNING, HistoryRecord::severity);
   }
 
   @Test
@@ -349,26 +361,30 @@ class HistoryRecorderTest implements HistoryRecorder.Listener {
   }
 
   @Test
-  void countsTheSecondsOfEachWriteStateButNotThoseWithoutAccess() {
+  void dividesTheTimeWithTestWrites() {
+    cluster
+        .healthy(20)
+        .run(8, () -> cluster.follower.silent(ReadError.Kind.TIMEOUT, 1))
+        .healthy(40);
+
+    WriteTimes times = recorder.writeTimes();
+
+    assertThat(times.degraded())
+        .isPositive()
+        .isEqualTo(Assessment.of(history()).availability().degraded());
+    assertThat(times.available().plus(times.degraded()).plus(times.unavailable()))
+        .isEqualTo(Duration.ofSeconds(67));
+  }
+
+  @Test
+  void countsNoTimeWithoutAccess() {
     Samples member = Samples.leader();
-    List<Runnable> seconds = new ArrayList<>(Collections.nCopies(4, () -> member.healthy(1)));
-    seconds.add(() -> member.second(1, Samples.SECOND, 1, 1));
-    seconds.addAll(Collections.nCopies(2, () -> member.silent(ReadError.Kind.TIMEOUT, 1)));
-    seconds.add(() -> member.silent(ReadError.Kind.FORBIDDEN, 1));
-    for (Runnable second : seconds) {
-      second.run();
+    for (int second = 0; second < 5; second++) {
+      member.silent(ReadError.Kind.FORBIDDEN, 1);
       ClusterWindow window = Samples.cluster(member);
       recorder.add(window, WatchReport.unknown(window.now()));
     }
 
-    assertThat(recorder.writeNanos())
-        .isEqualTo(
-            Map.of(
-                WriteState.AVAILABLE,
-                3 * Samples.SECOND,
-                WriteState.SLOW,
-                Samples.SECOND,
-                WriteState.UNAVAILABLE,
-                2 * Samples.SECOND));
+    assertThat(recorder.writeTimes()).isEqualTo(WriteTimes.NONE);
   }
 }

@@ -7,8 +7,10 @@ import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.StallPeriod;
+import io.etcdprobe.core.timeline.MemberPeriod;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +40,7 @@ public final class WeekBuilder {
           null);
 
   private final NavigableMap<Instant, Map<String, Fsyncs>> intervals = new TreeMap<>();
-  private final List<RecordedIncident> incidents = new ArrayList<>();
+  private final List<HistoryRecord> incidents = new ArrayList<>();
 
   /** Returns the time that is some hours after {@link #START}. */
   public static Instant at(double hours) {
@@ -84,7 +86,7 @@ public final class WeekBuilder {
   /** Adds an incident whose findings last 30s, or as long as their stalls. */
   public WeekBuilder incident(Finding... findings) {
     incidents.add(
-        new RecordedIncident(
+        WeekBuilder.record(
             findings[0].since().toString().replaceAll("[-:]", ""),
             "c1",
             true,
@@ -116,6 +118,33 @@ public final class WeekBuilder {
             all.add(
                 new HistoryInterval(from, from.plus(HistoryInterval.LENGTH), "c1", members, null)));
     return new History(at(hours), all, incidents).last(History.WEEK);
+  }
+
+  /** Returns a record with the periods that a sidecar would have seen beside the findings. */
+  public static HistoryRecord record(
+      String id,
+      String cluster,
+      boolean ended,
+      List<RecordedFinding> findings,
+      List<LeaderChange> changes) {
+    Instant to = Collections.max(findings.stream().map(RecordedFinding::to).toList());
+    List<MemberPeriod> periods = new ArrayList<>();
+    for (RecordedFinding each : findings) {
+      MemberPeriod.State state =
+          switch (each.finding().cause()) {
+            case MEMBER_DOWN -> MemberPeriod.State.DOWN;
+            case ALARM -> MemberPeriod.State.REFUSING;
+            case WRITES_STALLED -> MemberPeriod.State.STALLED;
+            case NO_LEADER -> MemberPeriod.State.LEADERLESS;
+            default -> null;
+          };
+      if (state != null) {
+        String member = each.finding().member().replace(Finding.CLUSTER, "m1");
+        periods.add(
+            new MemberPeriod(member, state, each.from(), each.to(), MemberPeriod.POLLED, ended));
+      }
+    }
+    return new HistoryRecord(id, cluster, to, ended, Map.of(), periods, findings, changes);
   }
 
   /** Returns the records of findings that lasted 30s. */

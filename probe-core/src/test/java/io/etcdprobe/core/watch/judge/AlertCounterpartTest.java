@@ -58,7 +58,7 @@ class AlertCounterpartTest {
         () ->
             cluster(
                 List.of(),
-                List.of(-300 * SECOND, -200 * SECOND, -100 * SECOND, -50 * SECOND),
+                List.of(10 * SECOND, 13 * SECOND, 16 * SECOND, 19 * SECOND),
                 leader().healthy(25),
                 follower("m2").healthy(25),
                 follower("m3").healthy(25))),

@@ -71,7 +71,7 @@ public final class AvailabilityRule implements Rule {
       if (error != null && error.kind() == ReadError.Kind.NO_ROUTE && !network) {
         continue; // The probe's own network is down.
       }
-      if (error != null && outOfReach(member, cluster)) {
+      if (error != null && PeerReachability.outOfReach(member, cluster)) {
         suspicions.add(notReachable(member, cluster, error));
       } else if (error != null && neverResolved(member, cluster, error)) {
         suspicions.add(refusesUs(member, cluster));
@@ -96,19 +96,6 @@ public final class AvailabilityRule implements Rule {
       suspicions.add(noLeader(quorum));
     }
     return suspicions;
-  }
-
-  /**
-   * Returns whether a member that the probe cannot reach is probably still reachable for the other
-   * members.
-   */
-  private static boolean outOfReach(MemberWindow member, ClusterWindow cluster) {
-    return PeerReachability.quorumWorksWithout(member, cluster)
-        && switch (PeerReachability.of(member, cluster)) {
-          case REACHED -> true;
-          case UNREACHED -> false;
-          case UNKNOWN -> !member.everAnswered();
-        };
   }
 
   /**

@@ -29,7 +29,7 @@ import java.util.List;
  *
  * <p>etcd's own alert fires at four leader changes in 15 minutes (etcdHighNumberOfLeaderChanges in
  * the etcd mixin). A rolling restart causes up to one change per member, so a cluster of five or
- * seven members can exceed that count. This rule therefore allows one change per restarted member.
+ * seven members can exceed that count. This rule therefore allows one change before each restart.
  * Changes that were requested with move-leader do not count.
  */
 public final class RaftRule implements Rule {
@@ -58,11 +58,13 @@ public final class RaftRule implements Rule {
         suspicions.add(readsTimeOut(member, facts));
       }
     }
-    long changes =
+    List<Long> ages =
         cluster.electionsNanos().stream()
-            .filter(change -> cluster.nowNanos() - change <= FLAPPING_NANOS)
-            .count();
-    if (changes >= Math.max(FLAPPING, recentlyStarted(cluster) + 1)) {
+            .map(change -> cluster.nowNanos() - change)
+            .filter(age -> age <= FLAPPING_NANOS)
+            .toList();
+    int changes = ages.size();
+    if (withoutHandovers(ages, cluster) >= FLAPPING) {
       suspicions.add(
           Suspicion.of(Finding.CLUSTER, Cause.LEADER_FLAPPING, Severity.WARNING)
               .text("the cluster elected a leader " + changes + " times in the last 15m")
@@ -136,20 +138,29 @@ public final class RaftRule implements Rule {
   }
 
   /**
-   * Returns the number of members that started in the last 15 minutes. Leader changes are counted
-   * over the same period.
+   * Counts the elections, apart from the last one before each member's start. A leader that shuts
+   * down hands over, which looks like any election.
+   *
+   * @param ages how many nanoseconds ago each election was
    */
-  private static int recentlyStarted(ClusterWindow cluster) {
-    int started = 0;
+  private static int withoutHandovers(List<Long> ages, ClusterWindow cluster) {
+    List<Long> left = new ArrayList<>(ages);
     for (MemberWindow member : cluster.members()) {
-      MetricsReading page = Lookback.last(member.metrics());
+      ReadResult<MetricsReading> result =
+          member.metrics().reversed().stream().filter(ReadResult::ok).findFirst().orElse(null);
+      MetricsReading page = result == null ? null : result.answer();
       Long time = page == null ? null : page.serverSeconds();
-      if (page != null && time != null) {
-        double runs = (time - page.value(EtcdMetric.PROCESS_START)) * Lookback.SECOND;
-        started += runs <= FLAPPING_NANOS ? 1 : 0;
+      if (result != null && page != null && time != null) {
+        double uptime =
+            (time - page.value(EtcdMetric.PROCESS_START)) * Lookback.SECOND
+                + (cluster.nowNanos() - result.endNanos());
+        left.stream()
+            .filter(age -> age >= uptime - Thresholds.FRESH_NANOS)
+            .min(Long::compare)
+            .ifPresent(left::remove);
       }
     }
-    return started;
+    return left.size();
   }
 
   private static void suspectFollowers(

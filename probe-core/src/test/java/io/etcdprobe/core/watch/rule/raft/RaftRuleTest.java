@@ -30,12 +30,12 @@ class RaftRuleTest {
    * that restarts next.
    */
   @ParameterizedTest
-  @CsvSource({"5, 5, false", "5, 6, true", "0, 4, true", "0, 3, false"})
+  @CsvSource({"3, 4, false", "5, 8, false", "5, 9, true", "0, 4, true", "0, 3, false"})
   void doesNotReportFlappingIfEachRestartCausesOneLeaderChange(
       int restarted, int changes, boolean named) {
     Samples[] members = {leader(), follower("m2"), follower("m3"), follower("m4"), follower("m5")};
     for (int i = 0; i < members.length; i++) {
-      members[i].value(EtcdMetric.PROCESS_START, i < restarted ? 10 * i : -100_000).healthy(60);
+      members[i].value(EtcdMetric.PROCESS_START, i < restarted ? 20 + 5 * i : -100_000).healthy(60);
     }
     List<Long> times = LongStream.rangeClosed(1, changes).map(i -> i * SECOND).boxed().toList();
 
@@ -47,7 +47,7 @@ class RaftRuleTest {
   @ParameterizedTest
   @CsvSource({"6, false", "3, false", "2, true"})
   void doesNotCountRequestedLeadershipMovesAsLeaderFlapping(int moves, boolean flapping) {
-    List<Long> changes = LongStream.rangeClosed(1, 6).map(i -> i * SECOND).boxed().toList();
+    List<Long> changes = LongStream.rangeClosed(11, 16).map(i -> i * SECOND).boxed().toList();
     ClusterWindow window =
         RecordBuilder.from(
                 cluster(

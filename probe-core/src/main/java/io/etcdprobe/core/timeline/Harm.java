@@ -1,4 +1,4 @@
-package io.etcdprobe.core.finding;
+package io.etcdprobe.core.timeline;
 
 import io.etcdprobe.core.common.json.Keyed;
 import io.etcdprobe.core.common.latency.LatencyText;
@@ -12,14 +12,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What clients lost, whatever the cause.
+ * An episode in which clients lost something, whatever the cause.
  *
  * @param kind what was lost
  * @param members the members through which it was lost, or without which there was no quorum
  * @param from when it began, in UTC
  * @param to when it was last seen, in UTC
+ * @param ended whether a source saw it end
  */
-public record Harm(Kind kind, List<String> members, Instant from, Instant to) {
+public record Harm(Kind kind, List<String> members, Instant from, Instant to, boolean ended) {
 
   /** What clients can lose, from the mildest to the worst. */
   public enum Kind implements Keyed {
@@ -65,6 +66,38 @@ public record Harm(Kind kind, List<String> members, Instant from, Instant to) {
   /** Copies and sorts the members. */
   public Harm {
     members = members.stream().distinct().sorted().toList();
+  }
+
+  /** Creates an episode that has ended. */
+  public Harm(Kind kind, List<String> members, Instant from, Instant to) {
+    this(kind, members, from, to, true);
+  }
+
+  Harm as(Kind other) {
+    return new Harm(other, members, from, to, ended);
+  }
+
+  /** Returns whether the kind is one of the given ones. */
+  public boolean is(Kind... kinds) {
+    return List.of(kinds).contains(kind);
+  }
+
+  /** Returns whether the episode has a moment in common with a time range. */
+  public boolean overlaps(Instant start, Instant end) {
+    return !from.isAfter(end) && !to.isBefore(start);
+  }
+
+  /** Returns the time that at least one of the episodes covers. */
+  public static Duration total(Stream<Harm> all) {
+    Duration sum = Duration.ZERO;
+    Instant counted = Instant.MIN;
+    for (Harm each : all.sorted(Comparator.comparing(Harm::from)).toList()) {
+      if (each.to.isAfter(counted)) {
+        sum = sum.plus(Duration.between(each.from.isAfter(counted) ? each.from : counted, each.to));
+        counted = each.to;
+      }
+    }
+    return sum;
   }
 
   /** Returns the worst kind of harm, and the longest of that kind. */

@@ -1,0 +1,168 @@
+package io.etcdprobe.core.explain;
+
+import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.explain.event.Event;
+import io.etcdprobe.core.explain.event.EventType;
+import io.etcdprobe.core.explain.event.TimeRange;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.timeline.Availability;
+import io.etcdprobe.core.timeline.Harm;
+import io.etcdprobe.core.timeline.Restart;
+import io.etcdprobe.core.timeline.Timeline;
+import io.etcdprobe.core.watch.history.History;
+import io.etcdprobe.core.watch.history.RecordedFinding;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The one conclusion from all observations, which {@code check}, {@code explain}, the status page
+ * and {@code can-stop} share (decision 0080).
+ *
+ * @param incidents the incidents, oldest first. See {@link Incident#WORST_FIRST}
+ * @param notes the stalls that were too short to be incidents, oldest first
+ * @param planned the restarts after a clean shutdown that did no harm, oldest first
+ * @param availability how long clients were harmed
+ */
+public record Assessment(
+    List<Incident> incidents,
+    List<Incident> notes,
+    List<Restart> planned,
+    Availability availability) {
+
+  /** A member that has started can be slow, and findings about it can last, for this long. */
+  private static final Duration SETTLING = Duration.ofSeconds(30);
+
+  /** Concludes from a history alone. */
+  public static Assessment of(History history) {
+    return of(Observations.of(history), history.time());
+  }
+
+  /**
+   * Concludes from observations. Planned work is set aside first. The remaining claims are grouped
+   * by member, and each episode of harm goes to the group that accounts for it best.
+   *
+   * @param now the present; null if the sources were saved at an unknown time
+   */
+  public static Assessment of(Observations seen, @Nullable Instant now) {
+    Timeline timeline = Timeline.of(seen.periods(), seen.voters());
+    List<Claim> claims = withoutTransfers(seen.claims());
+    List<Harm> harms = new ArrayList<>(timeline.harms());
+    claims.removeAll(claims.stream().filter(each -> isAftermath(each, claims, timeline)).toList());
+    List<Restart> planned = new ArrayList<>();
+    List<Trouble> restarts = new ArrayList<>();
+    for (Restart restart : timeline.restarts()) {
+      if (claims.stream().noneMatch(each -> contradicts(each, restart))) {
+        List<Claim> own = claims.stream().filter(each -> isPartOf(each, restart)).toList();
+        claims.removeAll(own);
+        harms.removeIf(each -> isPartOf(each, restart));
+        if (restart.clean()) {
+          planned.add(restart);
+        } else {
+          restarts.add(Trouble.of(restart, own));
+        }
+      }
+    }
+
+    Grouping grouping = new Grouping(claims);
+    grouping.add(harms);
+    timeline.loops().forEach(grouping::add);
+    timeline.doubts().forEach(grouping::add);
+    Map<Boolean, List<Incident>> all =
+        Stream.concat(grouping.troubles().stream(), restarts.stream())
+            .map(trouble -> trouble.incident(now))
+            .sorted(Comparator.comparingLong(each -> each.time().fromNanos()))
+            .collect(Collectors.groupingBy(each -> each.status() == Status.OK));
+    return new Assessment(
+        all.getOrDefault(false, List.of()),
+        all.getOrDefault(true, List.of()),
+        planned,
+        Availability.of(timeline));
+  }
+
+  /** Removes the elections in logs that a sidecar has seen to be requested transfers. */
+  private static List<Claim> withoutTransfers(List<Claim> claims) {
+    List<Claim> transfers = claims.stream().filter(Trouble::isTransfer).toList();
+    List<Claim> all = new ArrayList<>();
+    for (Claim claim : claims) {
+      boolean moved =
+          claim.polled() == null
+              && claim.elections() > 0
+              && claim.culprit().isEmpty()
+              && claim.elections()
+                  <= transfers.stream()
+                      .filter(each -> each.time().gapNanos(claim.time()) <= Timeline.GAP.toNanos())
+                      .count();
+      (moved ? claim.withoutElections() : Optional.of(claim)).ifPresent(all::add);
+    }
+    return all;
+  }
+
+  /**
+   * Returns whether a finding is a short delay that harmed nobody, and began just when other harm
+   * ended. An average such as etcd's round trip time shows a fault only then.
+   */
+  private static boolean isAftermath(Claim claim, List<Claim> claims, Timeline timeline) {
+    RecordedFinding found = claim.finding();
+    if (found == null || found.stalled() || !found.finding().cause().delays() || claim.lasts()) {
+      return false;
+    }
+    Instant soon = found.from().plusSeconds(2);
+    Instant earlier = found.from().minus(Timeline.GAP);
+    boolean follows =
+        timeline.restarts().stream()
+                .anyMatch(each -> each.from().isBefore(earlier) && each.to().isAfter(earlier))
+            || claims.stream()
+                .flatMap(each -> Stream.ofNullable(each.finding()))
+                .filter(each -> each.finding().severity() != Severity.INFO)
+                .anyMatch(each -> each.from().isBefore(earlier) && each.to().isAfter(earlier));
+    List<Harm> near =
+        timeline.harms().stream().filter(each -> each.overlaps(earlier, found.to())).toList();
+    return follows
+        && found.finding().severity() != Severity.CRITICAL
+        && found.to().isBefore(found.from().plus(SETTLING))
+        && near.stream().anyMatch(each -> each.length().compareTo(Timeline.GAP) > 0)
+        && near.stream().noneMatch(each -> each.to().isAfter(soon));
+  }
+
+  /** Returns whether a log shows that something was wrong with a member when it restarted. */
+  private static boolean contradicts(Claim claim, Restart restart) {
+    return claim.polled() == null
+        && claim.time().gapNanos(TimeRange.of(restart.from(), restart.to()))
+            <= Timeline.GAP.toNanos()
+        && claim.culprit().filter(each -> each.member().equals(restart.member())).isPresent();
+  }
+
+  /** Returns whether a sidecar's claim is about a restarting member, or about its handover. */
+  private static boolean isPartOf(Claim claim, Restart restart) {
+    Event event = claim.polled() == null ? null : claim.course().getFirst();
+    RecordedFinding found = claim.finding();
+    // A disk or a CPU that holds the new process up is a problem of its own.
+    boolean own = found != null && found.explains() && found.finding().cause().stalls();
+    return event != null
+        && !own
+        && (event.is(EventType.BECAME_LEADER)
+            ? event.peer().equals(restart.member())
+                && event.time().from().isBefore(restart.to().plus(Timeline.GAP))
+            : event.member().equals(restart.member()))
+        && isDuring(claim.time().from(), claim.time().to(), restart);
+  }
+
+  private static boolean isPartOf(Harm harm, Restart restart) {
+    return harm.members().equals(List.of(restart.member()))
+        && isDuring(harm.from(), harm.to(), restart);
+  }
+
+  private static boolean isDuring(Instant from, Instant to, Restart restart) {
+    return !from.isBefore(restart.from().minus(Timeline.GAP))
+        && !from.isAfter(restart.to().plus(Timeline.GAP.multipliedBy(2)))
+        && !to.isAfter(restart.to().plus(SETTLING));
+  }
+}

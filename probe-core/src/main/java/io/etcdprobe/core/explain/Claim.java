@@ -1,0 +1,147 @@
+package io.etcdprobe.core.explain;
+
+import io.etcdprobe.core.explain.Incident.Culprit;
+import io.etcdprobe.core.explain.event.Event;
+import io.etcdprobe.core.explain.event.EventType;
+import io.etcdprobe.core.explain.event.TimeRange;
+import io.etcdprobe.core.explain.evidence.ClientRequests;
+import io.etcdprobe.core.timeline.Harm;
+import io.etcdprobe.core.watch.history.RecordedFinding;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one source says about a stretch of trouble: its signs, and the causes that fit them.
+ *
+ * @param kind whether the signs include a lost or endangered leadership
+ * @param suspects the members that may have caused it, most likely first
+ * @param missing additional input that would make the cause more certain
+ * @param lostLeader the leader that another member lost; null if no log names one
+ * @param course the events in time order
+ * @param leftOut the number of events that were too many to list
+ * @param clients the clients that sent a significant share of the slow requests
+ * @param reported the harm that a report of etcd-probe states, apart from what the events show
+ * @param polled where it is from if etcd-probe measured it; null if it is from logs and metrics
+ */
+public record Claim(
+    TimeRange time,
+    Incident.Kind kind,
+    int elections,
+    List<Suspect> suspects,
+    List<MissingInput> missing,
+    @Nullable String lostLeader,
+    List<Event> course,
+    int leftOut,
+    List<ClientRequests> clients,
+    List<Harm> reported,
+    @Nullable Polled polled) {
+
+  /**
+   * The origin of a measured claim.
+   *
+   * @param record the ID of the history's record; empty if the running command measured it
+   * @param finding the finding; null if the claim is a leader change
+   * @param ended whether its end was seen
+   * @param lasts whether it goes on at the end of the history
+   */
+  public record Polled(
+      String record, @Nullable RecordedFinding finding, boolean ended, boolean lasts) {}
+
+  /** Creates a claim from logs and metrics that names no clients. */
+  public Claim(
+      TimeRange time,
+      Incident.Kind kind,
+      int elections,
+      List<Suspect> suspects,
+      List<MissingInput> missing,
+      @Nullable String lostLeader,
+      List<Event> course,
+      int leftOut) {
+    this(
+        time,
+        kind,
+        elections,
+        suspects,
+        missing,
+        lostLeader,
+        course,
+        leftOut,
+        List.of(),
+        List.of(),
+        null);
+  }
+
+  /** Returns a copy with other events. */
+  public Claim withCourse(List<Event> events) {
+    return new Claim(
+        time,
+        kind,
+        elections,
+        suspects,
+        missing,
+        lostLeader,
+        events,
+        leftOut,
+        clients,
+        reported,
+        polled);
+  }
+
+  /** Returns a copy with the clients and the reported harm of its time. */
+  public Claim with(List<ClientRequests> named, List<Harm> harm) {
+    return new Claim(
+        time, kind, elections, suspects, missing, lostLeader, course, leftOut, named, harm, polled);
+  }
+
+  /**
+   * Returns what remains if all its elections were requested transfers, which a follower's log
+   * shows like any other. It is empty if nothing else was a problem.
+   */
+  Optional<Claim> withoutElections() {
+    List<Event> rest = course.stream().filter(event -> !event.type().ofLeadership()).toList();
+    return rest.stream()
+        .filter(event ->
+            event.is(
+                    EventType.LEASE_LOST,
+                    EventType.API_REQUEST_FAILED,
+                    EventType.API_REQUEST_TIMED_OUT)
+                || (event.type().harm() != null
+                    && event.trouble()
+                    && !event.is(EventType.REQUEST_WITHOUT_LEADER)))
+        .map(Event::time)
+        .reduce(TimeRange::and)
+        .map(when ->
+            new Claim(
+                when,
+                Incident.Kind.SLOW,
+                0,
+                suspects,
+                missing,
+                null,
+                rest,
+                leftOut,
+                clients,
+                reported,
+                null));
+  }
+
+  @Nullable RecordedFinding finding() {
+    return polled == null ? null : polled.finding;
+  }
+
+  boolean lasts() {
+    return polled != null && polled.lasts;
+  }
+
+  Optional<Culprit> culprit() {
+    RecordedFinding recorded = finding();
+    return Culprit.of(suspects, recorded == null ? null : recorded.finding().reason());
+  }
+
+  /** Returns what clients lost according to this source alone. */
+  Stream<Harm> harms() {
+    return Stream.concat(reported.stream(), IncidentImpact.harm(course));
+  }
+}

@@ -1,0 +1,141 @@
+package io.etcdprobe.core.explain;
+
+import io.etcdprobe.core.explain.event.TimeRange;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.timeline.Harm;
+import io.etcdprobe.core.timeline.Outage;
+import io.etcdprobe.core.timeline.Restart;
+import io.etcdprobe.core.timeline.Timeline;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Decides which claims and which harm are one incident. Claims about different members stay apart,
+ * so that long trouble on one does not hide another's, unless they lost the quorum together.
+ */
+final class Grouping {
+
+  /** How far the times of one event differ between sources. */
+  static final long NEAR_NANOS = Duration.ofSeconds(10).toNanos();
+
+  private final List<Trouble> troubles = new ArrayList<>();
+
+  Grouping(List<Claim> claims) {
+    Map<List<Object>, Trouble> latest = new HashMap<>();
+    for (Claim claim :
+        claims.stream()
+            .sorted(Comparator.comparingLong(each -> each.time().fromNanos()))
+            .toList()) {
+      Trouble next = new Trouble(claim);
+      Trouble earlier = latest.get(next.key());
+      if (earlier != null && earlier.continuesWith(claim)) {
+        earlier.add(next);
+      } else {
+        troubles.add(next);
+        latest.put(next.key(), next);
+      }
+    }
+    List<Trouble> polled = troubles.stream().filter(Trouble::polled).toList();
+    for (Trouble weak : troubles.stream().sorted(Trouble.WEAKEST_FIRST).toList()) {
+      // Each log has already been divided with all its lines in view.
+      closest(
+              weak.time(),
+              (weak.polled() ? troubles : polled)
+                  .stream()
+                      .filter(other -> other.time().gapNanos(weak.time()) <= NEAR_NANOS)
+                      .filter(other ->
+                          !other.equals(weak) && !other.empty() && other.accountsFor(weak)))
+          .ifPresent(better -> merge(better, weak));
+    }
+    troubles.removeIf(Trouble::onlyTransfers);
+  }
+
+  List<Trouble> troubles() {
+    return troubles;
+  }
+
+  private void merge(Trouble into, Trouble other) {
+    into.add(other);
+    troubles.remove(other);
+  }
+
+  /** Returns the trouble that shares most of a time, or else began closest to it. */
+  private static Optional<Trouble> closest(TimeRange time, Stream<Trouble> candidates) {
+    return candidates
+        .filter(each -> each.time().gapNanos(time) <= NEAR_NANOS)
+        .min(
+            Comparator.comparingDouble((Trouble each) ->
+                    Math.max(0, each.time().fromNanos() - NEAR_NANOS - (double) time.fromNanos())
+                        + Math.max(0, (double) time.toNanos() - NEAR_NANOS - each.time().toNanos()))
+                .thenComparing(each -> each.member().equals(Finding.CLUSTER))
+                .thenComparingDouble(
+                    each -> Math.abs((double) each.time().fromNanos() - time.fromNanos())));
+  }
+
+  /** Adds each episode to the trouble that accounts for it. An outage needs none. */
+  void add(List<Harm> harms) {
+    for (Harm harm : harms.stream().sorted(Comparator.comparing(Harm::kind).reversed()).toList()) {
+      TimeRange time = TimeRange.of(harm.from(), harm.to());
+      List<Trouble> near =
+          troubles.stream().filter(each -> each.time().gapNanos(time) <= NEAR_NANOS).toList();
+      List<Trouble> blamed =
+          near.stream()
+              .filter(each -> harm.members().contains(each.member()) && each.canCause(harm))
+              .toList();
+      Optional<Trouble> own = closest(time, blamed.stream());
+      if (own.isEmpty() && !harm.is(Harm.Kind.MEMBER_OUT)) {
+        own = closest(time, near.stream().filter(each -> each.mayHaveCaused(harm)));
+      }
+      if (own.isEmpty() && standsAlone(harm)) {
+        own = Optional.of(new Trouble(time));
+        troubles.add(own.get());
+      }
+      own.ifPresent(trouble -> {
+        trouble.add(harm);
+        if (harm.is(Harm.Kind.NO_QUORUM, Harm.Kind.WRITES_REFUSED)) {
+          near.stream()
+              .filter(each -> !each.equals(trouble) && each.belongsTo(harm))
+              .forEach(each -> merge(trouble, each));
+        }
+      });
+    }
+  }
+
+  /** A few slow or failed requests are normal, and a rule would have reported more. */
+  private static boolean standsAlone(Harm harm) {
+    return harm.kind().outage()
+        || (harm.is(Harm.Kind.FAILED_REQUESTS) && harm.length().compareTo(Timeline.GAP) >= 0);
+  }
+
+  /** Adds a round of a restart loop, which may be too short for any finding. */
+  void add(Restart round) {
+    TimeRange time = TimeRange.of(round.from(), round.to());
+    if (!round.clean()
+        && troubles.stream()
+            .noneMatch(each ->
+                each.member().equals(round.member()) && each.time().gapNanos(time) <= NEAR_NANOS)) {
+      troubles.add(new Trouble(time));
+      troubles
+          .getLast()
+          .add(new Harm(Harm.Kind.MEMBER_OUT, List.of(round.member()), round.from(), round.to()));
+    }
+  }
+
+  /** Adds a possible outage, which is an incident unless a worse one has that time. */
+  void add(Outage doubt) {
+    TimeRange time = TimeRange.of(doubt.from(), doubt.to());
+    Trouble own =
+        closest(time, troubles.stream().filter(Trouble::critical))
+            .orElseGet(() -> {
+              troubles.add(new Trouble(time));
+              return troubles.getLast();
+            });
+    own.add(doubt);
+  }
+}

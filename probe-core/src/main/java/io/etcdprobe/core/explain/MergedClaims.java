@@ -1,0 +1,333 @@
+package io.etcdprobe.core.explain;
+
+import static java.util.function.Predicate.not;
+
+import io.etcdprobe.core.explain.event.Event;
+import io.etcdprobe.core.explain.event.EventType;
+import io.etcdprobe.core.explain.event.Events;
+import io.etcdprobe.core.explain.event.LineOrder;
+import io.etcdprobe.core.explain.event.TimeRange;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.timeline.Harm;
+import io.etcdprobe.core.timeline.Outage;
+import io.etcdprobe.core.timeline.Restart;
+import io.etcdprobe.core.watch.history.RecordedFinding;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes one incident of the claims and the harm that belong together.
+ *
+ * @param claims the claims, the best-founded first
+ * @param harms the episodes of the timeline
+ * @param extent the time of all claims, or that of the harm if there is none
+ */
+record MergedClaims(List<Claim> claims, List<Harm> harms, TimeRange extent) {
+
+  /** The most episodes of harm that an incident lists. */
+  private static final int MAX_HARMS = 50;
+
+  /** The longest time for which a finding stays open after its last sign. */
+  private static final Duration LINGER = Duration.ofSeconds(30);
+
+  /** Trouble that a source saw this shortly before the present may still go on. */
+  private static final Duration STILL = Duration.ofSeconds(10);
+
+  /** Trouble that ended within this time is probably why the user asks. */
+  private static final Duration JUST_NOW = Duration.ofMinutes(2);
+
+  /** People ask about an outage for this many times its length, in addition. */
+  private static final int AFTERMATH = 10;
+
+  Incident incident(@Nullable Restart restart, @Nullable Outage doubt, @Nullable Instant now) {
+    List<Event> course = course();
+    List<Event> shown = claims.size() == 1 ? course : Events.mostRelevant(course);
+    List<Harm> all = restart == null ? allHarms() : harms;
+    TimeRange time = restart == null ? time() : extent;
+    boolean absent = restart != null || onlyAbsent();
+    String member = restart != null ? restart.member() : absent ? blamed(claims.getFirst()) : "";
+    boolean leadership =
+        harms.stream().anyMatch(each -> each.is(Harm.Kind.NO_QUORUM, Harm.Kind.NO_LEADER))
+            || claims.stream().anyMatch(each -> each.kind() == Incident.Kind.LEADERSHIP);
+    return new Incident(
+        time,
+        phase(time, all, now),
+        leadership && !absent ? Incident.Kind.LEADERSHIP : Incident.Kind.SLOW,
+        absent ? 0 : Math.max(elections(true), elections(false)),
+        // Only a log tells a crash from a planned restart.
+        absent ? List.of(new Suspect(member, Cause.MEMBER_DOWN, null, shown)) : suspects(course),
+        absent ? List.of(MissingInput.of(MissingInput.Kind.LOG, member)) : missing(doubt),
+        claims.stream()
+            .flatMap(each -> Stream.ofNullable(each.lostLeader()))
+            .findFirst()
+            .orElse(null),
+        shown,
+        claims.stream().mapToInt(Claim::leftOut).sum() + (int) (count(course) - count(shown)),
+        claims.stream()
+            .map(Claim::clients)
+            .filter(not(List::isEmpty))
+            .findFirst()
+            .orElse(List.of()),
+        recorded(absent, restart),
+        all);
+  }
+
+  private static String blamed(Claim claim) {
+    return claim.suspects().getFirst().member();
+  }
+
+  private static long count(List<Event> events) {
+    return events.stream().mapToLong(Event::count).sum();
+  }
+
+  private Stream<Claim.Polled> polled() {
+    return claims.stream().flatMap(each -> Stream.ofNullable(each.polled()));
+  }
+
+  /** Returns whether all that is known is that a sidecar missed a member once, for a short time. */
+  private boolean onlyAbsent() {
+    RecordedFinding main = claims.isEmpty() ? null : claims.getFirst().finding();
+    return main != null
+        && main.absent()
+        && claims.stream().allMatch(each -> each.polled() != null && !each.polled().lasts())
+        && harms.stream().noneMatch(each -> each.kind().outage() || each.is(Harm.Kind.LEADER_LOST))
+        && claims.stream().noneMatch(each -> each.finding() != null && each.finding().disrupted())
+        && claims.stream()
+                .filter(each -> each.finding() != null)
+                .map(Claim::polled)
+                .distinct()
+                .count()
+            < Restart.LOOP
+        && extent.nanos() <= Restart.LONGEST.toNanos();
+  }
+
+  /** Logs and a sidecar show the same elections, so they are counted separately. */
+  private int elections(boolean polled) {
+    return claims.stream()
+        .filter(each -> (each.polled() != null) == polled)
+        .mapToInt(Claim::elections)
+        .sum();
+  }
+
+  /** Returns the events in time order. A leader change that a log shows is not listed again. */
+  private List<Event> course() {
+    if (claims.size() == 1) {
+      return claims.getFirst().course();
+    }
+    Set<Event> logged = Collections.newSetFromMap(new IdentityHashMap<>());
+    List<Event> all = new ArrayList<>();
+    claims.stream()
+        .filter(each -> each.polled() == null)
+        .flatMap(each -> each.course().stream())
+        .filter(logged::add)
+        .forEach(all::add);
+    claims.stream()
+        .filter(each -> each.polled() != null)
+        .map(each -> each.course().getFirst())
+        .filter(event ->
+            logged.stream()
+                .noneMatch(other ->
+                    other.is(event.type())
+                        && other.member().equals(event.member())
+                        && other.time().gapNanos(event.time()) <= Grouping.NEAR_NANOS))
+        .forEach(all::add);
+    all.sort(Comparator.comparingLong(Event::fromNanos));
+    return all;
+  }
+
+  /** Returns the worst and longest episodes, oldest first. The timeline's replace a claim's. */
+  private List<Harm> allHarms() {
+    Stream<Harm> claimed =
+        claims.stream()
+            .flatMap(Claim::harms)
+            .filter(each ->
+                (each.is(Harm.Kind.LEADER_LOST) && each.length().isZero())
+                    || harms.stream().noneMatch(other -> other.is(each.kind())));
+    return Stream.concat(harms.stream(), claimed)
+        // The positions of lines without timestamps give no length.
+        .map(each ->
+            LineOrder.is(extent.fromNanos())
+                ? new Harm(each.kind(), each.members(), each.to(), each.to(), each.ended())
+                : each)
+        .distinct()
+        .sorted(Comparator.comparing(Harm::kind).thenComparing(Harm::length).reversed())
+        .limit(MAX_HARMS)
+        .sorted(Comparator.comparing(Harm::from))
+        .toList();
+  }
+
+  /** A sidecar has better times than a log, unless it saw only a part. */
+  private TimeRange time() {
+    Stream<TimeRange> outages =
+        harms.stream()
+            .filter(each -> each.kind().outage())
+            .map(each -> TimeRange.of(each.from(), each.to()));
+    if (polled().allMatch(each -> each.finding() == null)) {
+      return Stream.concat(claims.stream().map(Claim::time), outages)
+          .reduce(TimeRange::and)
+          .orElse(extent);
+    }
+    boolean anyWarning = claims.stream().anyMatch(MergedClaims::warns);
+    TimeRange measured =
+        Stream.concat(
+                claims.stream()
+                    .filter(each -> each.finding() != null && (warns(each) || !anyWarning))
+                    .map(this::withoutLinger),
+                outages)
+            .reduce(TimeRange::and)
+            .orElseThrow();
+    long slack = 2 * LINGER.toNanos();
+    return claims.stream()
+        .filter(each -> each.polled() == null)
+        .map(Claim::time)
+        .filter(each ->
+            each.fromNanos() < measured.fromNanos() - slack
+                || each.toNanos() > measured.toNanos() + slack)
+        .reduce(measured, TimeRange::and);
+  }
+
+  private static boolean warns(Claim claim) {
+    RecordedFinding recorded = claim.finding();
+    return recorded != null && recorded.finding().severity() != Severity.INFO;
+  }
+
+  /** Returns the time of a finding, which ends with its harm unless it has a stall of its own. */
+  private TimeRange withoutLinger(Claim claim) {
+    Claim.Polled polled = Objects.requireNonNull(claim.polled());
+    RecordedFinding recorded = Objects.requireNonNull(polled.finding());
+    Instant last = harms.stream().map(Harm::to).max(Instant::compareTo).orElse(Instant.MIN);
+    boolean lingered =
+        polled.ended()
+            && recorded.finding().latestStall() == null
+            && last.isBefore(recorded.to())
+            && last.plus(LINGER).isAfter(recorded.to());
+    return lingered
+        ? TimeRange.of(Collections.min(List.of(recorded.from(), last)), last)
+        : claim.time();
+  }
+
+  private Incident.Phase phase(TimeRange time, List<Harm> all, @Nullable Instant now) {
+    boolean withoutQuorum =
+        harms.stream().anyMatch(each -> each.is(Harm.Kind.NO_QUORUM) && !each.ended());
+    if (polled().anyMatch(Claim.Polled::lasts)
+        || (withoutQuorum && now == null && polled().findAny().isEmpty())) {
+      return Incident.Phase.ONGOING;
+    }
+    if (now == null) {
+      return Incident.Phase.OVER;
+    }
+    Instant end = polled().findAny().isEmpty() ? time.and(extent).to() : time.to();
+    if (polled().findAny().isEmpty() && end.plus(STILL).isAfter(now)) {
+      return Incident.Phase.ONGOING;
+    }
+    Duration outage = Harm.total(all.stream().filter(each -> each.kind().outage()));
+    Duration aftermath =
+        Collections.min(List.of(outage.multipliedBy(AFTERMATH), Duration.ofHours(1)));
+    return end.plus(JUST_NOW).plus(aftermath).isAfter(now)
+        ? Incident.Phase.JUST_ENDED
+        : Incident.Phase.OVER;
+  }
+
+  /** Returns the best claim's suspects, and then the members that the other claims blame. */
+  private List<Suspect> suspects(List<Event> course) {
+    if (claims.size() <= 1) {
+      return claims.stream().flatMap(each -> each.suspects().stream()).toList();
+    }
+    Map<List<Object>, Suspect> all = new LinkedHashMap<>();
+    for (Claim claim : claims) {
+      boolean first = claim.equals(claims.getFirst());
+      for (Suspect suspect : claim.suspects()) {
+        List<Object> key = List.of(suspect.member(), suspect.cause());
+        Suspect known = all.get(key);
+        if (known == null && (first || alsoCaused(suspect, claim))) {
+          all.put(key, withAllExits(suspect, course));
+        } else if (known != null && claim.polled() == null && claims.getFirst().polled() != null) {
+          all.put(key, confirmed(known, suspect));
+        }
+      }
+    }
+    return List.copyOf(all.values());
+  }
+
+  private boolean alsoCaused(Suspect suspect, Claim claim) {
+    RecordedFinding recorded = claim.finding();
+    return suspect.confidence() != null
+        && ((recorded != null && recorded.explains())
+            || harms.stream()
+                .anyMatch(each ->
+                    each.is(Harm.Kind.NO_QUORUM) && each.members().contains(suspect.member())));
+  }
+
+  private static Suspect confirmed(Suspect known, Suspect logged) {
+    return new Suspect(
+        known.member(),
+        known.cause(),
+        logged.confidence() == Confidence.HIGH ? Confidence.HIGH : known.confidence(),
+        Stream.concat(known.evidence().stream(), logged.evidence().stream()).distinct().toList());
+  }
+
+  /** Returns a copy whose evidence counts all exits and starts in the incident. */
+  private static Suspect withAllExits(Suspect suspect, List<Event> course) {
+    List<Event> evidence = new ArrayList<>();
+    for (Event event : suspect.evidence()) {
+      List<Event> all =
+          event.member().equals(suspect.member()) && event.is(EventType.DIED, EventType.STARTED)
+              ? course.stream()
+                  .filter(each -> each.is(event.type()) && each.member().equals(event.member()))
+                  .toList()
+              : List.of();
+      evidence.add(all.isEmpty() ? event : Event.sum(Events.withoutEarlierErrors(all)));
+    }
+    return new Suspect(suspect.member(), suspect.cause(), suspect.confidence(), evidence);
+  }
+
+  private List<MissingInput> missing(@Nullable Outage doubt) {
+    Stream<MissingInput> usual =
+        claims.isEmpty()
+            ? harms.stream()
+                .limit(1)
+                .map(each ->
+                    each.is(Harm.Kind.NO_QUORUM)
+                        ? new MissingInput(MissingInput.Kind.LOG, each.members())
+                        : MissingInput.of(MissingInput.Kind.ALL_LOGS))
+            : claims.getFirst().missing().stream();
+    boolean proven = harms.stream().anyMatch(each -> each.is(Harm.Kind.NO_QUORUM));
+    return Stream.concat(
+            Stream.ofNullable(doubt)
+                .filter(each -> !proven && (claims.isEmpty() || !each.witnesses().isEmpty()))
+                .map(each -> new MissingInput(MissingInput.Kind.WITNESS_LOG, each.witnesses())),
+            usual)
+        .toList();
+  }
+
+  private Incident.@Nullable Measured recorded(boolean absent, @Nullable Restart restart) {
+    if (restart == null && polled().findAny().isEmpty()) {
+      return null;
+    }
+    return new Incident.Measured(
+        polled()
+            .map(Claim.Polled::record)
+            .filter(not(String::isEmpty))
+            .distinct()
+            .sorted()
+            .toList(),
+        claims.stream().flatMap(each -> Stream.ofNullable(each.finding())).toList(),
+        !claims.isEmpty() && claims.getFirst().finding() != null,
+        polled().anyMatch(each -> each.record().isEmpty() && each.lasts()),
+        restart != null || polled().allMatch(Claim.Polled::ended),
+        absent,
+        restart);
+  }
+}

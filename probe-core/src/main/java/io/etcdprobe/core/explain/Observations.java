@@ -1,0 +1,214 @@
+package io.etcdprobe.core.explain;
+
+import io.etcdprobe.core.explain.event.Event;
+import io.etcdprobe.core.explain.event.EventType;
+import io.etcdprobe.core.explain.event.TimeRange;
+import io.etcdprobe.core.explain.evidence.CountedPeriods;
+import io.etcdprobe.core.explain.evidence.ProcessTotals;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.timeline.Harm;
+import io.etcdprobe.core.timeline.MemberPeriod;
+import io.etcdprobe.core.timeline.MemberPeriod.State;
+import io.etcdprobe.core.watch.history.History;
+import io.etcdprobe.core.watch.history.HistoryRecord;
+import io.etcdprobe.core.watch.history.LeaderChange;
+import io.etcdprobe.core.watch.history.RecordedFinding;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What sources saw, before anything is concluded from it.
+ *
+ * @param periods the states of the members
+ * @param claims the signs of trouble, and the causes that fit them
+ * @param voters the number of members that the sources know of
+ */
+public record Observations(List<MemberPeriod> periods, List<Claim> claims, int voters) {
+
+  /** Nothing at all. */
+  public static final Observations NONE = new Observations(List.of(), List.of(), 0);
+
+  /** How late a sidecar sees a leader change, and how far two sidecars differ about its time. */
+  private static final Duration POLLED = Duration.ofSeconds(5);
+
+  /** Returns what both saw. */
+  public Observations and(Observations other) {
+    return new Observations(
+        Stream.concat(periods.stream(), other.periods.stream()).toList(),
+        Stream.concat(claims.stream(), other.claims.stream()).toList(),
+        Math.max(voters, other.voters));
+  }
+
+  /**
+   * Adds the restarts that the counters of one scrape show beside these logs. It then leaves out
+   * the members that neither has seen running, such as the learner of a failed join, unless a
+   * member had no leader without them.
+   *
+   * @param within the age of the oldest restart of interest
+   */
+  public Observations withCounters(List<ProcessTotals> totals, Duration within) {
+    List<MemberPeriod> all = new ArrayList<>(periods);
+    all.addAll(CountedPeriods.of(totals, periods, within));
+    Set<String> ran =
+        all.stream()
+            .filter(each -> each.is(State.RUNNING))
+            .map(MemberPeriod::member)
+            .collect(Collectors.toSet());
+    List<MemberPeriod> leaderless = all.stream().filter(each -> each.is(State.LEADERLESS)).toList();
+    all.removeIf(each ->
+        !ran.contains(each.member())
+            && leaderless.stream().noneMatch(other -> other.overlaps(each.from(), each.to())));
+    return new Observations(all, claims, voters);
+  }
+
+  /** Returns a copy whose logs have no election without a cause, because all were transfers. */
+  public Observations withOnlyTransfers() {
+    return new Observations(
+        periods,
+        claims.stream()
+            .flatMap(each ->
+                each.polled() == null && each.elections() > 0 && each.culprit().isEmpty()
+                    ? each.withoutElections().stream()
+                    : Stream.of(each))
+            .toList(),
+        voters);
+  }
+
+  /** Returns the findings of the running command. */
+  public static Observations of(List<Finding> present, Instant now) {
+    return new Observations(
+        List.of(),
+        present.stream()
+            .map(each -> claim(new Claim.Polled("", RecordedFinding.of(each, now), false, true)))
+            .toList(),
+        0);
+  }
+
+  /** Returns what one or more sidecars have recorded about one cluster. */
+  public static Observations of(History history) {
+    List<MemberPeriod> periods = new ArrayList<>();
+    List<Claim> claims = new ArrayList<>();
+    Map<LeaderChange, String> changes = new LinkedHashMap<>();
+    history.intervals().forEach(each -> each.transfers().forEach(moved -> changes.put(moved, "")));
+    for (HistoryRecord record : history.records()) {
+      periods.addAll(history.periods(record));
+      boolean lasts = history.lasts(record);
+      for (RecordedFinding finding : record.findings()) {
+        boolean ended = record.sawEndOf(finding);
+        claims.add(claim(new Claim.Polled(record.id(), finding, ended, lasts && !ended)));
+      }
+      record.leaderChanges().forEach(change -> changes.put(change, record.id()));
+    }
+    List<LeaderChange> known = new ArrayList<>();
+    for (LeaderChange change :
+        changes.keySet().stream().sorted(Comparator.comparing(each -> !each.planned())).toList()) {
+      if (known.stream().noneMatch(other -> same(change, other))) {
+        known.add(change);
+        claims.add(claim(change, changes.getOrDefault(change, "")));
+        periods.add(
+            new MemberPeriod(
+                change.to(), State.ELECTED, change.time(), change.time(), MemberPeriod.POLLED));
+      }
+    }
+    return new Observations(
+        periods,
+        claims,
+        history.records().isEmpty() ? 0 : history.records().getLast().names().size());
+  }
+
+  private static boolean same(LeaderChange one, LeaderChange other) {
+    return one.from().equals(other.from())
+        && one.to().equals(other.to())
+        && Duration.between(one.time(), other.time()).abs().compareTo(POLLED) < 0;
+  }
+
+  private static Claim claim(Claim.Polled polled) {
+    RecordedFinding recorded = Objects.requireNonNull(polled.finding());
+    Finding finding = recorded.finding();
+    TimeRange time = TimeRange.of(recorded.from(), recorded.to());
+    Event warning =
+        event(
+            EventType.WARNED_OF,
+            finding.member(),
+            finding.cause().key(),
+            time,
+            polled.record(),
+            finding.text());
+    boolean onlySymptom =
+        recorded.disrupted() && !recorded.explains() && finding.member().equals(Finding.CLUSTER);
+    Confidence confidence =
+        finding.reason() != null || !recorded.disrupted() ? Confidence.HIGH : Confidence.MEDIUM;
+    return new Claim(
+        time,
+        finding.cause() == Cause.NO_LEADER ? Incident.Kind.LEADERSHIP : Incident.Kind.SLOW,
+        0,
+        List.of(
+            new Suspect(
+                finding.member(),
+                finding.cause(),
+                onlySymptom ? null : confidence,
+                List.of(warning))),
+        onlySymptom ? List.of(MissingInput.of(MissingInput.Kind.ALL_LOGS)) : List.of(),
+        null,
+        List.of(warning),
+        0,
+        List.of(),
+        // A finding outlasts an outage, and goes on between two of them, so only the periods count.
+        finding.harm().stream()
+            .map(kind ->
+                new Harm(
+                    kind.outage() && kind != Harm.Kind.WRITES_REFUSED
+                        ? Harm.Kind.SLOW_REQUESTS
+                        : kind,
+                    finding.member().equals(Finding.CLUSTER)
+                        ? List.of()
+                        : List.of(finding.member()),
+                    recorded.from(),
+                    kind == Harm.Kind.LEADER_LOST ? recorded.from() : recorded.to()))
+            .toList(),
+        polled);
+  }
+
+  private static Claim claim(LeaderChange change, String record) {
+    TimeRange at = TimeRange.of(change.time(), change.time());
+    Event event =
+        change.planned()
+            ? event(EventType.LEADER_MOVED, change.from(), change.to(), at, record, null)
+            : event(EventType.BECAME_LEADER, change.to(), change.from(), at, record, null);
+    return new Claim(
+        at,
+        change.planned() ? Incident.Kind.SLOW : Incident.Kind.LEADERSHIP,
+        change.planned() ? 0 : 1,
+        List.of(),
+        List.of(MissingInput.of(MissingInput.Kind.LOG, change.from())),
+        null,
+        List.of(event),
+        0,
+        List.of(),
+        List.of(),
+        new Claim.Polled(record, null, true, false));
+  }
+
+  private static Event event(
+      EventType type,
+      String member,
+      String about,
+      TimeRange time,
+      String record,
+      @Nullable String quote) {
+    String file = record.isEmpty() ? "history" : "incident-" + record + ".json";
+    return new Event(
+        type, member, about, time, 1, null, new Event.Origin(file, 1L, null, quote), List.of());
+  }
+}

@@ -1,0 +1,321 @@
+package io.etcdprobe.core.explain;
+
+import io.etcdprobe.core.explain.Incident.Culprit;
+import io.etcdprobe.core.explain.event.EventType;
+import io.etcdprobe.core.explain.event.TimeRange;
+import io.etcdprobe.core.explain.evidence.MemberDirectory;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.timeline.Harm;
+import io.etcdprobe.core.timeline.Outage;
+import io.etcdprobe.core.timeline.Restart;
+import io.etcdprobe.core.watch.history.RecordedFinding;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The claims and the harm of one incident, while they are collected. */
+final class Trouble {
+
+  /** Orders troubles by how well their cause is founded. */
+  static final Comparator<Trouble> WEAKEST_FIRST = Comparator.comparing(Trouble::support);
+
+  /** The same trouble recurs if it comes back within this time. */
+  private static final long RECURS_NANOS = Duration.ofSeconds(60).toNanos();
+
+  /** Mild trouble that has lasted longer than this does not explain what happens next. */
+  private static final long LASTING_NANOS = Duration.ofMinutes(10).toNanos();
+
+  /** The kinds of cause. Only claims of one kind continue each other. */
+  private enum Family {
+    /** No member is blamed. */
+    UNKNOWN,
+    /** The member was slow or cut off. */
+    DELAY,
+    /** The member's process ended or did not start. */
+    EXIT,
+    /** A stall that needs no action. */
+    NOTE,
+    /** A state that can go on beside anything else, such as a nearly full database. */
+    STATE
+  }
+
+  /** How well a claim's cause is founded, from the weakest to the best. */
+  private enum Support {
+    NONE,
+    GUESS,
+    SYMPTOM,
+    LOG,
+    RULE,
+    STATED_EXIT,
+    MEASURED
+  }
+
+  private static final Comparator<Claim> BEST_FOUNDED =
+      Comparator.comparing((Claim each) -> family(each) != Family.NOTE)
+          .thenComparing(Trouble::support)
+          .thenComparing(each -> cause(each) != Cause.MEMBER_DOWN)
+          .thenComparing(Claim::finding, Comparator.nullsFirst(RecordedFinding.BY_IMPORTANCE))
+          .thenComparing(Claim::kind)
+          .thenComparingInt(Claim::elections)
+          .thenComparingDouble(each -> each.time().nanos());
+
+  private final List<Claim> claims = new ArrayList<>();
+  private final List<Harm> harms = new ArrayList<>();
+  private @Nullable Claim best;
+  private @Nullable Outage doubt;
+  private @Nullable Restart restart;
+  private TimeRange time;
+
+  Trouble(TimeRange time) {
+    this.time = time;
+  }
+
+  Trouble(Claim claim) {
+    this(Incident.withStalls(claim.time(), claim.course(), claim.culprit()));
+    claims.add(claim);
+    best = claim;
+  }
+
+  /** Returns a restart that may have been a crash, with the findings that it caused. */
+  static Trouble of(Restart restart, List<Claim> claims) {
+    Trouble trouble = new Trouble(TimeRange.of(restart.from(), restart.to()));
+    trouble.restart = restart;
+    trouble.claims.addAll(claims);
+    trouble.harms.add(
+        new Harm(Harm.Kind.MEMBER_OUT, List.of(restart.member()), restart.from(), restart.to()));
+    return trouble;
+  }
+
+  static boolean isTransfer(Claim claim) {
+    return claim.polled() != null && claim.course().getFirst().is(EventType.LEADER_MOVED);
+  }
+
+  private static @Nullable Cause cause(Claim claim) {
+    return claim.culprit().map(Culprit::cause).orElse(null);
+  }
+
+  private static Family family(Claim claim) {
+    Cause cause = cause(claim);
+    RecordedFinding recorded = claim.finding();
+    if (recorded != null && recorded.finding().severity() == Severity.INFO) {
+      return Family.NOTE;
+    }
+    if (cause == null) {
+      return Family.UNKNOWN;
+    }
+    if (recorded != null && recorded.background()) {
+      return Family.STATE;
+    }
+    if (cause.endsProcess() && (recorded == null || cause != Cause.DISK_FULL)) {
+      return Family.EXIT;
+    }
+    return cause.delays() ? Family.DELAY : Family.STATE;
+  }
+
+  private static Support support(Claim claim) {
+    Culprit culprit = claim.culprit().orElse(null);
+    RecordedFinding recorded = claim.finding();
+    if (culprit == null) {
+      return Support.NONE;
+    }
+    if (recorded != null) {
+      return culprit.reason() != null
+          ? Support.MEASURED
+          : recorded.explains() ? Support.RULE : Support.SYMPTOM;
+    }
+    return switch (culprit.confidence()) {
+      case LOW -> Support.GUESS;
+      case MEDIUM -> Support.LOG;
+      case HIGH -> culprit.cause().endsProcess() ? Support.STATED_EXIT : Support.LOG;
+    };
+  }
+
+  private Support support() {
+    return best == null ? Support.NONE : support(best);
+  }
+
+  private Family family() {
+    return best == null ? Family.UNKNOWN : family(best);
+  }
+
+  private @Nullable Cause cause() {
+    return best == null ? null : cause(best);
+  }
+
+  /** Returns the member that is blamed, or else {@code cluster}. */
+  String member() {
+    return best == null
+        ? Finding.CLUSTER
+        : best.culprit().map(Culprit::member).orElse(Finding.CLUSTER);
+  }
+
+  TimeRange time() {
+    return time;
+  }
+
+  boolean empty() {
+    return claims.isEmpty();
+  }
+
+  boolean polled() {
+    return claims.stream().anyMatch(each -> each.polled() != null);
+  }
+
+  boolean onlyTransfers() {
+    return claims.stream().allMatch(Trouble::isTransfer);
+  }
+
+  /** Returns what two troubles must have in common for one to continue the other. */
+  List<Object> key() {
+    Cause cause = cause();
+    return cause == Cause.QUOTA || cause == Cause.ALARM
+        ? List.of(Cause.QUOTA)
+        : List.of(member(), family() == Family.STATE && cause != null ? cause : family());
+  }
+
+  /** Returns whether a later claim with the same {@link #key} is this trouble again, or worse. */
+  boolean continuesWith(Claim next) {
+    long gap = next.time().fromNanos() - time.toNanos();
+    Cause cause = cause(next);
+    boolean logged = next.polled() == null && !polled();
+    if (family() == Family.UNKNOWN) {
+      return !logged && gap <= Grouping.NEAR_NANOS;
+    }
+    boolean same = claims.stream().map(Trouble::cause).anyMatch(each -> alike(each, cause));
+    if (family() == Family.EXIT) {
+      // One round of a crash loop may show only the restart, and not why the process exited.
+      return (alike(cause(), cause)
+              || cause == Cause.MEMBER_DOWN
+              || cause() == Cause.MEMBER_DOWN
+              || !logged)
+          && gap <= (logged ? Restart.BACKOFF.toNanos() : RECURS_NANOS);
+    }
+    boolean loops = same && next.course().stream().anyMatch(each -> each.is(EventType.DIED));
+    return gap <= (loops ? Restart.BACKOFF.toNanos() : same ? RECURS_NANOS : Grouping.NEAR_NANOS);
+  }
+
+  private static boolean alike(@Nullable Cause one, @Nullable Cause other) {
+    return one == other
+        || Stream.of(one, other)
+            .allMatch(each -> each == Cause.DISK_SLOW || each == Cause.DISK_STALL);
+  }
+
+  /** Returns whether other trouble at the same time is only an effect of this, or a guess at it. */
+  boolean accountsFor(Trouble other) {
+    boolean sameMember = MemberDirectory.sameNode(member(), other.member());
+    if (!disrupts(other.time) || support().compareTo(other.support()) < 0) {
+      return false;
+    }
+    return switch (other.family()) {
+      case UNKNOWN -> true;
+      case NOTE -> sameMember;
+      case STATE -> !other.polled() && other.support() == Support.GUESS;
+      // To its peers, a member that stalls looks cut off or down.
+      case DELAY, EXIT ->
+          other.polled()
+              ? sameMember && other.support() == Support.SYMPTOM
+              : other.support() != Support.STATED_EXIT
+                  && (sameMember || other.support() == Support.GUESS || support() != Support.LOG)
+                  && (sameMember || !other.stated());
+    };
+  }
+
+  private boolean stated() {
+    return best != null
+        && best.culprit().filter(each -> each.confidence() == Confidence.HIGH).isPresent();
+  }
+
+  /** Returns whether this trouble can account for harm or an election at a time. */
+  private boolean disrupts(TimeRange when) {
+    boolean acute =
+        when.fromNanos() - time.fromNanos() < LASTING_NANOS
+            || claims.stream()
+                .map(Claim::finding)
+                .anyMatch(each -> each == null || each.finding().severity() == Severity.CRITICAL);
+    return switch (family()) {
+      case UNKNOWN -> !onlyTransfers() || empty();
+      case DELAY, EXIT -> acute;
+      case STATE -> cause() == Cause.ALARM || !polled();
+      case NOTE -> false;
+    };
+  }
+
+  /** Returns whether this trouble can be why its own member had some harm. */
+  boolean canCause(Harm harm) {
+    return harm.is(Harm.Kind.WRITES_REFUSED)
+        ? key().equals(List.of(Cause.QUOTA))
+        : disrupts(TimeRange.of(harm.from(), harm.to()));
+  }
+
+  /** Returns whether this trouble can account for harm to other members. */
+  boolean mayHaveCaused(Harm harm) {
+    // What a sidecar sees on a survivor during an outage is not its cause.
+    return harm.is(Harm.Kind.NO_QUORUM) ? belongsTo(harm) || !polled() : canCause(harm);
+  }
+
+  /** Returns whether this is a part of an outage, whichever member it is about. */
+  boolean belongsTo(Harm outage) {
+    if (outage.is(Harm.Kind.WRITES_REFUSED)) {
+      return canCause(outage) || harms.stream().anyMatch(each -> each.is(outage.kind()));
+    }
+    TimeRange during = TimeRange.of(outage.from(), outage.to());
+    return disrupts(during)
+        && (outage.members().contains(member())
+            || family() == Family.UNKNOWN
+            || (support() == Support.SYMPTOM
+                && during.overlaps(time.fromNanos(), time.fromNanos())));
+  }
+
+  /** Takes over the claims and the harm of other trouble. */
+  void add(Trouble other) {
+    claims.addAll(other.claims);
+    harms.addAll(other.harms);
+    time = time.and(other.time);
+    best =
+        best == null || (other.best != null && BEST_FOUNDED.compare(other.best, best) > 0)
+            ? other.best
+            : best;
+    other.claims.clear();
+  }
+
+  void add(Harm harm) {
+    harms.add(harm);
+  }
+
+  void add(Outage possible) {
+    doubt = possible;
+  }
+
+  /** Returns whether this is known to be worse than a possible outage. */
+  boolean critical() {
+    return (claims.stream().anyMatch(each -> each.kind() == Incident.Kind.LEADERSHIP)
+            && (support() != Support.NONE || polled()))
+        || harms.stream().anyMatch(each -> each.kind().outage());
+  }
+
+  /** Returns the incident, with the best-founded cause first. */
+  Incident incident(@Nullable Instant now) {
+    List<String> missing =
+        harms.stream()
+            .filter(each -> each.is(Harm.Kind.NO_QUORUM))
+            .flatMap(each -> each.members().stream())
+            .toList();
+    List<Claim> ranked =
+        claims.stream()
+            .sorted(
+                Comparator.comparing((Claim each) ->
+                        each.culprit()
+                            .filter(blamed -> missing.contains(blamed.member()))
+                            .isPresent())
+                    .thenComparing(BEST_FOUNDED)
+                    .reversed())
+            .toList();
+    return new MergedClaims(ranked, harms, time).incident(restart, doubt, now);
+  }
+}

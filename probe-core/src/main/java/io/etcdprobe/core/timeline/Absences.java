@@ -1,0 +1,191 @@
+package io.etcdprobe.core.timeline;
+
+import static java.util.function.Predicate.not;
+
+import io.etcdprobe.core.timeline.MemberPeriod.State;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Tells the restarts that did no harm from the other times in which a member was away. */
+final class Absences {
+
+  /** The kubelet stops a member that has failed its liveness probe for about this long. */
+  private static final Duration LIVENESS = Duration.ofSeconds(60);
+
+  /** A shutdown begins up to this long before a source notices it. */
+  private static final Duration UNNOTICED = Duration.ofSeconds(3);
+
+  /** Shorter waits are normal when a leader hands over. */
+  private static final Duration NOTICEABLE = Duration.ofSeconds(1);
+
+  /** The periods that can make a restart harmful. */
+  private final List<MemberPeriod> periods;
+
+  private final QuorumSweep sweep;
+  private final List<Harm> outages;
+  private final List<Harm> leaderGaps;
+
+  /** The periods of each time in which a member was away, oldest first. */
+  private final List<List<MemberPeriod>> absences = new ArrayList<>();
+
+  /** Takes periods that are sorted by their start, and the harm that they show. */
+  Absences(List<MemberPeriod> periods, List<Harm> harms, QuorumSweep sweep) {
+    this.sweep = sweep;
+    this.periods =
+        periods.stream()
+            .filter(each ->
+                each.is(State.SLOW, State.FAILING, State.HUNG, State.STALLED, State.ELECTED))
+            .toList();
+    outages = harms.stream().filter(each -> each.kind().outage()).toList();
+    leaderGaps = harms.stream().filter(each -> each.is(Harm.Kind.LEADER_LOST)).toList();
+    Map<String, List<MemberPeriod>> latest = new HashMap<>();
+    Map<String, Instant> ends = new HashMap<>();
+    for (MemberPeriod period : periods) {
+      List<MemberPeriod> open = latest.get(period.member());
+      boolean away = period.is(State.DOWN, State.STOPPED);
+      Instant end = ends.getOrDefault(period.member(), Instant.MIN);
+      boolean continues = !end.plus(Timeline.GAP).isBefore(period.from());
+      // A host that reboots refuses connections only before and after it is silent.
+      if (open != null && continues && (away || period.is(State.NOT_SERVING))) {
+        open.add(period);
+      } else if (away) {
+        absences.add(new ArrayList<>(List.of(period)));
+        latest.put(period.member(), absences.getLast());
+      } else {
+        continue;
+      }
+      ends.put(period.member(), period.to().isAfter(end) ? period.to() : end);
+    }
+  }
+
+  /** Returns the restarts that did no harm, oldest first. */
+  List<Restart> restarts() {
+    List<Restart> all = absences.stream().map(this::time).toList();
+    return withoutOutage().stream()
+        .filter(not(Set.copyOf(loops())::contains))
+        .filter(each -> alone(each, all) && !ailing(each) && !hurtOthers(each))
+        .toList();
+  }
+
+  /** Returns the restarts that would be harmless if their member did not have so many. */
+  List<Restart> loops() {
+    List<Restart> all = withoutOutage();
+    return Stream.concat(
+            series(all, Restart.BACKOFF, Restart.LOOP),
+            series(all, Duration.ofHours(1), Restart.LOOP + 1))
+        .distinct()
+        .toList();
+  }
+
+  private List<Restart> withoutOutage() {
+    return absences.stream()
+        .filter(each -> cameBack(each, time(each)))
+        .map(this::time)
+        .filter(each -> !overlapsAny(each, outages.stream()))
+        .toList();
+  }
+
+  /** A member's own log has the best times, because its peers notice both ends late. */
+  private Restart time(List<MemberPeriod> absence) {
+    List<MemberPeriod> clean = absence.stream().filter(each -> each.is(State.STOPPED)).toList();
+    List<MemberPeriod> own =
+        clean.stream().filter(each -> each.seenBy().equals(each.member())).toList();
+    List<MemberPeriod> best = !own.isEmpty() ? own : !clean.isEmpty() ? clean : absence;
+    Instant from = best.getFirst().from();
+    Instant to = last(best).to();
+    // A sidecar that stopped with its member has seen only the beginning.
+    boolean witnessed =
+        absence.stream()
+            .filter(each -> !each.seenBy().equals(each.member()) && !each.is(State.NOT_SERVING))
+            .anyMatch(each -> each.ended() && each.to().plus(Timeline.GAP).isAfter(to));
+    return new Restart(
+        best.getFirst().member(),
+        from,
+        to,
+        !clean.isEmpty(),
+        witnessed || sweep.majorityRan(from, to));
+  }
+
+  private static MemberPeriod last(List<MemberPeriod> absence) {
+    return Collections.max(absence, Comparator.comparing(MemberPeriod::to));
+  }
+
+  /** A log would show a clean shutdown, so an absence that it shows without one was a crash. */
+  private boolean cameBack(List<MemberPeriod> absence, Restart time) {
+    boolean back =
+        time.clean()
+            ? absence.stream().anyMatch(each -> each.is(State.STOPPED) && each.ended())
+            : last(absence).ended()
+                && absence.stream().allMatch(each -> each.seenBy().equals(MemberPeriod.POLLED));
+    return back
+        && !sweep.removed(time.member(), time.from(), time.to().plus(UNNOTICED))
+        && !time.from().plus(Restart.LONGEST).isBefore(time.to());
+  }
+
+  /** Returns the restarts in the series of one member that have short gaps and a least size. */
+  private static Stream<Restart> series(List<Restart> all, Duration gap, int least) {
+    List<List<Restart>> series = new ArrayList<>();
+    Map<String, List<Restart>> latest = new HashMap<>();
+    for (Restart next : all) {
+      List<Restart> open = latest.get(next.member());
+      if (open == null || open.getLast().to().plus(gap).isBefore(next.from())) {
+        open = new ArrayList<>();
+        series.add(open);
+        latest.put(next.member(), open);
+      }
+      open.add(next);
+    }
+    return series.stream().filter(each -> each.size() >= least).flatMap(List::stream);
+  }
+
+  private static boolean alone(Restart restart, List<Restart> all) {
+    return all.stream()
+        .filter(other -> !other.member().equals(restart.member()))
+        .noneMatch(
+            other -> other.from().isBefore(restart.to()) && restart.from().isBefore(other.to()));
+  }
+
+  /** Returns whether the member had trouble just before, which may be why it was stopped. */
+  private boolean ailing(Restart restart) {
+    return periods.stream()
+        .filter(each -> each.member().equals(restart.member()))
+        .filter(
+            each -> each.overlaps(restart.from().minus(LIVENESS), restart.from().minus(UNNOTICED)))
+        .anyMatch(each ->
+            each.is(State.FAILING, State.HUNG) || (each.is(State.SLOW) && each.lasts(NOTICEABLE)));
+  }
+
+  private boolean hurtOthers(Restart restart) {
+    Instant from = restart.from().minus(UNNOTICED);
+    List<MemberPeriod> during =
+        periods.stream().filter(each -> each.overlaps(from, restart.to())).toList();
+    return overlapsAny(
+            restart, leaderGaps.stream().filter(each -> !each.members().contains(restart.member())))
+        || during.stream()
+            .filter(each -> !each.member().equals(restart.member()))
+            .anyMatch(each ->
+                (each.is(State.STALLED) && each.lasts(NOTICEABLE))
+                    || (each.is(State.FAILING) && !lostInHandover(each, during)));
+  }
+
+  /** A leader that hands over drops the writes that are under way, and they time out. */
+  private static boolean lostInHandover(MemberPeriod failing, List<MemberPeriod> during) {
+    return !failing.lasts(Timeline.GAP)
+        && during.stream()
+            .anyMatch(each ->
+                each.is(State.ELECTED)
+                    && each.overlaps(failing.from(), failing.from().plus(UNNOTICED)));
+  }
+
+  private static boolean overlapsAny(Restart restart, Stream<Harm> harms) {
+    return harms.anyMatch(each -> each.overlaps(restart.from().minus(UNNOTICED), restart.to()));
+  }
+}

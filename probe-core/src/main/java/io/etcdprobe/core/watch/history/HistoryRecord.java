@@ -1,0 +1,102 @@
+package io.etcdprobe.core.watch.history;
+
+import io.etcdprobe.core.common.json.MaybeUnknown;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.timeline.MemberPeriod;
+import io.etcdprobe.core.timeline.MemberPeriod.State;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BinaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * What a sidecar saw in a time in which something was wrong. It is not an incident, because long
+ * trouble fills several records, and one record can hold unrelated trouble.
+ *
+ * @param id the time at which it was begun, such as 20261229T031502Z. It is part of the names of
+ *     its files
+ * @param clusterId the cluster ID in lowercase hexadecimal
+ * @param to when it was last updated, in UTC
+ * @param ended whether it is complete. If not, it goes on, or the sidecar stopped first
+ * @param names the names of the members, by ID
+ * @param periods the states of the members, oldest first
+ * @param findings the findings
+ * @param leaderChanges the leader changes, oldest first
+ */
+public record HistoryRecord(
+    String id,
+    @MaybeUnknown String clusterId,
+    Instant to,
+    boolean ended,
+    Map<String, String> names,
+    List<MemberPeriod> periods,
+    List<RecordedFinding> findings,
+    List<LeaderChange> leaderChanges) {
+
+  private static final Pattern ID = Pattern.compile("[0-9]{8}T[0-9]{6}Z");
+
+  /** Times up to the year 2200 fit into a long as nanoseconds. */
+  private static final long MAX_SECONDS = 7_258_118_400L;
+
+  /** A finding stays open for up to this long after its stall. */
+  private static final Duration AFTER_STALL = Duration.ofSeconds(30);
+
+  /**
+   * Copies the collections.
+   *
+   * @throws IllegalArgumentException if the ID or a time is invalid
+   */
+  public HistoryRecord {
+    names = Map.copyOf(names);
+    periods = List.copyOf(periods);
+    findings = List.copyOf(findings);
+    leaderChanges = List.copyOf(leaderChanges);
+    if (!ID.matcher(id).matches()) {
+      throw new IllegalArgumentException("a record needs an ID");
+    }
+    if (Stream.of(
+            Stream.of(to),
+            periods.stream().flatMap(each -> Stream.of(each.from(), each.to())),
+            findings.stream().flatMap(each -> Stream.of(each.from(), each.to())),
+            leaderChanges.stream().map(LeaderChange::time))
+        .flatMap(each -> each)
+        .anyMatch(time -> Math.abs(time.getEpochSecond()) > MAX_SECONDS)) {
+      throw new IllegalArgumentException("a record has an impossible time");
+    }
+    if (findings.stream().anyMatch(each -> each.to().isBefore(each.from()))) {
+      throw new IllegalArgumentException("a finding ends before it begins");
+    }
+  }
+
+  /** Returns the earliest time in it. */
+  public Instant from() {
+    return Stream.of(
+            periods.stream().map(MemberPeriod::from),
+            findings.stream().map(RecordedFinding::from),
+            leaderChanges.stream().map(LeaderChange::time))
+        .flatMap(each -> each)
+        .reduce(to, BinaryOperator.minBy(Instant::compareTo));
+  }
+
+  /** Returns how much it is worth keeping. An election or a stall counts even without a finding. */
+  public Severity severity() {
+    boolean harm =
+        leaderChanges.stream().anyMatch(each -> !each.planned())
+            || periods.stream().anyMatch(each -> each.is(State.STALLED, State.DOWN));
+    return findings.stream()
+        .map(each -> each.finding().severity())
+        .reduce(harm ? Severity.WARNING : Severity.INFO, BinaryOperator.maxBy(Severity::compareTo));
+  }
+
+  /** Returns whether one of its findings was over when it was last updated. */
+  public boolean sawEndOf(RecordedFinding finding) {
+    return ended
+        || finding
+            .to()
+            .plus(finding.finding().latestStall() == null ? Duration.ZERO : AFTER_STALL)
+            .isBefore(to);
+  }
+}

@@ -1,0 +1,156 @@
+package io.etcdprobe.core.watch.history;
+
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.timeline.MemberPeriod;
+import io.etcdprobe.core.timeline.MemberPeriod.State;
+import io.etcdprobe.core.timeline.Timeline;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Collects the readings of a {@link HistoryRecord}. Not thread-safe. */
+final class RecordBuffer {
+
+  /** With these limits, a record fits into its file. */
+  private static final int MAX_FINDINGS = 8;
+
+  private static final int MAX_PERIODS = 80;
+  private static final int MAX_LEADER_CHANGES = 20;
+
+  /** A warning that begins later than this after the last one gets its own record and trace. */
+  private static final Duration TRACED = Duration.ofMinutes(1);
+
+  /** How often a changing record is saved. A long one is saved less often. */
+  private static final Duration SAVE = Duration.ofSeconds(5);
+
+  private static final DateTimeFormatter ID =
+      DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+  private record Key(String member, Cause cause) {
+    Key(Finding finding) {
+      this(finding.member(), finding.cause());
+    }
+  }
+
+  private final Instant begun;
+  private final Map<Key, RecordedFinding> findings = new LinkedHashMap<>();
+  private final Map<Instant, LeaderChange> leaderChanges = new TreeMap<>();
+  private final Map<String, String> names = new HashMap<>();
+  private Set<Key> open = Set.of();
+  private List<MemberPeriod> periods = List.of();
+  private String clusterId = "";
+  private Instant now;
+  private Instant grown;
+  private Instant savedAt = Instant.MIN;
+  private List<?> saved = List.of();
+
+  RecordBuffer(Instant now) {
+    begun = now;
+    grown = now;
+    this.now = now;
+  }
+
+  /** Returns whether the next report belongs into a new record. IDs have whole seconds. */
+  boolean isFull(List<Finding> present, Instant time) {
+    List<Finding> fresh = present.stream().filter(each -> !open.contains(new Key(each))).toList();
+    return time.getEpochSecond() > begun.getEpochSecond()
+        && (periods.size() >= MAX_PERIODS
+            || leaderChanges.size() >= MAX_LEADER_CHANGES
+            || (!fresh.isEmpty() && findings.size() >= MAX_FINDINGS)
+            || fresh.stream()
+                .anyMatch(each ->
+                    findings.containsKey(new Key(each))
+                        || (each.severity() != Severity.INFO && time.isAfter(grown.plus(TRACED)))));
+  }
+
+  /** Adds a report's findings, and the periods and leader changes that are not saved yet. */
+  void add(
+      WatchReport report,
+      List<Finding> present,
+      List<MemberPeriod> seen,
+      List<LeaderChange> changes) {
+    now = report.time();
+    clusterId = clusterId.isEmpty() ? report.cluster().id() : clusterId;
+    report.members().stream()
+        .filter(each -> !each.id().isEmpty())
+        .forEach(each -> names.put(each.id(), each.name()));
+    for (Finding finding : present) {
+      grown = findings.containsKey(new Key(finding)) ? grown : now;
+      findings.merge(new Key(finding), RecordedFinding.of(finding, now), RecordedFinding::and);
+    }
+    open = present.stream().map(Key::new).collect(Collectors.toSet());
+    periods =
+        MemberPeriod.joined(Stream.concat(periods.stream(), seen.stream()).toList(), Timeline.GAP);
+    // Days of slow requests must not push the rest of the week out of the history.
+    for (Duration gap = Timeline.GAP;
+        requests().count() > MAX_PERIODS / 2 && gap.compareTo(History.WEEK) < 0;
+        gap = gap.multipliedBy(2)) {
+      List<MemberPeriod> fewer = new ArrayList<>(MemberPeriod.joined(requests().toList(), gap));
+      periods.stream().filter(each -> !each.is(State.SLOW, State.FAILING)).forEach(fewer::add);
+      periods = MemberPeriod.joined(fewer, Timeline.GAP);
+    }
+    changes.forEach(change -> leaderChanges.put(change.time(), change));
+  }
+
+  private Stream<MemberPeriod> requests() {
+    return periods.stream().filter(each -> each.is(State.SLOW, State.FAILING));
+  }
+
+  /**
+   * Adds a member's fdatasync. A finding of a slow disk replaces the finding of its stalls, so only
+   * the calls show that the stalls go on.
+   */
+  void addFsync(String member, double seconds, Instant end) {
+    if (open.contains(new Key(member, Cause.DISK_SLOW))) {
+      findings.computeIfPresent(
+          new Key(member, Cause.DISK_STALL), (_, stalls) -> stalls.andFsync(seconds, end));
+    }
+  }
+
+  /** Returns whether the record should be saved now. If so, it counts as saved. */
+  boolean due() {
+    List<?> state =
+        List.of(
+            findings.values().stream().map(RecordedFinding::finding).toList(),
+            open,
+            List.copyOf(leaderChanges.values()));
+    boolean changing = now.isBefore(grown.plus(HistoryInterval.LENGTH)) || !state.equals(saved);
+    boolean due = !now.minus(changing ? SAVE : HistoryInterval.LENGTH).isBefore(savedAt);
+    if (due) {
+      saved = state;
+      savedAt = now;
+    }
+    return due;
+  }
+
+  HistoryRecord record(boolean ended) {
+    return new HistoryRecord(
+        ID.format(begun),
+        clusterId,
+        now,
+        ended,
+        names,
+        periods.stream()
+            .map(each -> each.until(each.to(), ended || each.to().plus(Timeline.GAP).isBefore(now)))
+            .toList(),
+        findings.values().stream()
+            .sorted(RecordedFinding.BY_IMPORTANCE.reversed())
+            .limit(2 * MAX_FINDINGS)
+            .toList(),
+        List.copyOf(leaderChanges.values()));
+  }
+}

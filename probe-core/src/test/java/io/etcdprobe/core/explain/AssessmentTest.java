@@ -1,0 +1,298 @@
+package io.etcdprobe.core.explain;
+
+import static io.etcdprobe.core.timeline.MemberPeriod.State.DOWN;
+import static io.etcdprobe.core.timeline.MemberPeriod.State.FAILING;
+import static io.etcdprobe.core.timeline.MemberPeriod.State.LEADERLESS;
+import static io.etcdprobe.core.timeline.MemberPeriod.State.NOT_SERVING;
+import static io.etcdprobe.core.timeline.MemberPeriod.State.SLOW;
+import static io.etcdprobe.core.timeline.MemberPeriod.State.STALLED;
+import static io.etcdprobe.core.timeline.MemberPeriod.State.STOPPED;
+import static io.etcdprobe.core.timeline.MemberPeriod.State.VOTER;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.explain.event.Event;
+import io.etcdprobe.core.explain.event.EventType;
+import io.etcdprobe.core.explain.event.TimeRange;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.timeline.Harm;
+import io.etcdprobe.core.timeline.MemberPeriod;
+import io.etcdprobe.core.timeline.Restart;
+import io.etcdprobe.core.watch.history.History;
+import io.etcdprobe.core.watch.history.HistoryRecord;
+import io.etcdprobe.core.watch.history.LeaderChange;
+import io.etcdprobe.core.watch.history.RecordedFinding;
+import io.etcdprobe.core.watch.history.WeekBuilder;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Times are seconds. The sidecar has watched m1, m2 and m3 all the time. */
+class AssessmentTest {
+  private final List<MemberPeriod> periods = new ArrayList<>();
+  private final List<RecordedFinding> findings = new ArrayList<>();
+  private final List<LeaderChange> changes = new ArrayList<>();
+  private final List<Claim> logged = new ArrayList<>();
+
+  private static Instant at(long second) {
+    return WeekBuilder.START.plusSeconds(second);
+  }
+
+  private void polled(String member, MemberPeriod.State state, int from, int to) {
+    periods.add(new MemberPeriod(member, state, at(from), at(to), MemberPeriod.POLLED));
+  }
+
+  private void found(String member, Cause cause, int from, int to) {
+    Finding finding =
+        new Finding(member, cause, Severity.CRITICAL, at(from), "it is bad", List.of(), List.of());
+    findings.add(new RecordedFinding(finding, at(from), at(to)));
+  }
+
+  private static Event line(EventType type, String member, int second) {
+    long nanos = TimeRange.of(at(second), at(second)).fromNanos();
+    return Event.of(type, member, "", nanos, nanos, 1, 2, 2, Event.Origin.line("etcd.log", second));
+  }
+
+  private void logged(int elections, List<Suspect> suspects, Event... course) {
+    logged.add(
+        new Claim(
+            course[0].time().and(course[course.length - 1].time()),
+            elections > 0 ? Incident.Kind.LEADERSHIP : Incident.Kind.SLOW,
+            elections,
+            suspects,
+            List.of(),
+            null,
+            List.of(course),
+            0));
+  }
+
+  private Assessment assess(int now) {
+    List<MemberPeriod> all = new ArrayList<>(periods);
+    WeekBuilder.MEMBERS.forEach(
+        name -> all.add(new MemberPeriod(name, VOTER, at(0), at(now), MemberPeriod.POLLED)));
+    HistoryRecord record =
+        new HistoryRecord("20261201T000000Z", "", at(now), false, Map.of(), all, findings, changes);
+    return Assessment.of(
+        Observations.of(new History(at(now), List.of(), List.of(record)))
+            .and(new Observations(List.of(), logged, 3)),
+        at(now));
+  }
+
+  private Incident only(int now) {
+    List<Incident> incidents = assess(now).incidents();
+    assertThat(incidents).hasSize(1);
+    return incidents.getFirst();
+  }
+
+  private String leadingMember(int now) {
+    return Collections.min(assess(now).incidents(), Incident.WORST_FIRST)
+        .culprit()
+        .orElseThrow()
+        .member();
+  }
+
+  @Test
+  void makesOneOutageOfTwoStoppedMembers() {
+    polled("m2", DOWN, 100, 165);
+    polled("m3", DOWN, 105, 160);
+    polled("m1", LEADERLESS, 107, 162);
+    found("m2", Cause.MEMBER_DOWN, 100, 170);
+    found("m3", Cause.MEMBER_DOWN, 105, 165);
+    found(Finding.CLUSTER, Cause.NO_LEADER, 107, 167);
+
+    Incident incident = only(300);
+
+    assertThat(incident.harm())
+        .isEqualTo(new Harm(Harm.Kind.NO_QUORUM, List.of("m2", "m3"), at(105), at(162)));
+    assertThat(incident.suspects())
+        .extracting(Suspect::member)
+        .containsExactlyInAnyOrder("m2", "m3");
+    assertThat(incident.status()).isEqualTo(Status.CRITICAL);
+  }
+
+  @Test
+  void reportsAnOutageThatNoRuleFound() {
+    polled("m1", STALLED, 100, 108);
+
+    assertThat(only(300))
+        .returns(Status.CRITICAL, Incident::status)
+        .returns(Optional.empty(), Incident::culprit);
+  }
+
+  @Test
+  void leadsWithWritesThatFailNowAndLaterWithThoseThatFailedLongest() {
+    found("m1", Cause.DISK_STALL, 100, 104);
+    polled("m1", STALLED, 100, 104);
+    changes.add(new LeaderChange(at(102), "m1", "m3", false));
+    found("m2", Cause.DISK_SLOW, 600, 700);
+    polled("m2", FAILING, 640, 700);
+
+    assertThat(leadingMember(700)).isEqualTo("m2");
+    assertThat(leadingMember(3000)).isEqualTo("m2");
+  }
+
+  @Test
+  void leadsWithSlowRequestsThatGoOnAndLaterWithTheOutage() {
+    found("m1", Cause.DISK_STALL, 100, 130);
+    polled("m1", STALLED, 100, 130);
+    found("m2", Cause.DISK_SLOW, 600, 700);
+    polled("m2", SLOW, 640, 700);
+
+    assertThat(leadingMember(700)).isEqualTo("m2");
+    assertThat(leadingMember(3000)).isEqualTo("m1");
+  }
+
+  @Test
+  void tellsTheLengthOfRecurringStallsFromTheTimeWithoutWrites() {
+    for (int from : List.of(100, 133, 166)) {
+      found("m1", Cause.DISK_STALL, from, from + 4);
+      polled("m1", STALLED, from, from + 4);
+    }
+    found(Finding.CLUSTER, Cause.WRITES_STALLED, 101, 175);
+
+    Incident incident = only(300);
+
+    assertThat(incident.time()).isEqualTo(TimeRange.of(at(100), at(170)));
+    assertThat(incident.harms())
+        .filteredOn(each -> each.kind().outage())
+        .extracting(each -> each.length().toSeconds())
+        .containsExactly(4L, 4L, 4L);
+    assertThat(assess(300).availability().unavailable()).hasSeconds(12);
+  }
+
+  @Test
+  void makesOneIncidentOfADiskThatWorsens() {
+    found("m2", Cause.DISK_SLOW, 100, 300);
+    found("m2", Cause.DISK_SLOW, 330, 500);
+    found("m2", Cause.DISK_STALL, 480, 560);
+    found("m2", Cause.UNRESPONSIVE, 550, 565);
+
+    assertThat(only(900).time()).isEqualTo(TimeRange.of(at(100), at(565)));
+  }
+
+  @Test
+  void keepsAnotherMembersStallApartFromALongSlowDisk() {
+    found("m2", Cause.DISK_SLOW, 100, 500);
+    found("m1", Cause.DISK_STALL, 300, 305);
+    polled("m1", STALLED, 300, 305);
+
+    assertThat(assess(900).incidents())
+        .extracting(each -> each.culprit().orElseThrow().member(), each -> each.harm() != null)
+        .containsExactly(tuple("m2", false), tuple("m1", true));
+  }
+
+  private void rebootM3() {
+    polled("m3", DOWN, 100, 102);
+    polled("m3", NOT_SERVING, 103, 143);
+    polled("m3", DOWN, 144, 148);
+    found("m3", Cause.MEMBER_DOWN, 100, 153);
+    found("m3", Cause.NETWORK_PARTITION, 148, 155);
+    changes.add(new LeaderChange(at(101), "m3", "m1", false));
+  }
+
+  @Test
+  void callsARebootPlannedOnlyIfALogShowsACleanShutdown() {
+    rebootM3();
+    assertThat(only(300))
+        .returns(true, Incident::onlyRestart)
+        .returns(Status.UNKNOWN, Incident::status);
+
+    periods.add(new MemberPeriod("m3", STOPPED, at(100), at(148), "m1"));
+
+    assertThat(assess(300).incidents()).isEmpty();
+    assertThat(assess(300).planned())
+        .containsExactly(new Restart("m3", at(100), at(148), true, true));
+    assertThat(assess(300).availability().unavailable()).isZero();
+  }
+
+  @Test
+  void reportsARestartIfALogStatesAnError() {
+    rebootM3();
+    Event died = line(EventType.DIED, "m3", 100);
+    logged(
+        0, List.of(new Suspect("m3", Cause.OUT_OF_MEMORY, Confidence.HIGH, List.of(died))), died);
+
+    assertThat(assess(300).incidents())
+        .noneMatch(Incident::onlyRestart)
+        .anyMatch(each -> each.culprit().orElseThrow().cause() == Cause.OUT_OF_MEMORY);
+  }
+
+  @Test
+  void reportsARestartDuringWhichWritesStopped() {
+    rebootM3();
+    periods.add(new MemberPeriod("m3", STOPPED, at(100), at(148), "m1"));
+    polled("m1", STALLED, 100, 106);
+
+    assertThat(assess(300).planned()).isEmpty();
+    assertThat(assess(300).incidents()).anyMatch(each -> each.status() == Status.CRITICAL);
+  }
+
+  @Test
+  void reportsAStallThatFollowsARestart() {
+    rebootM3();
+    periods.add(new MemberPeriod("m3", STOPPED, at(100), at(148), "m1"));
+    found("m3", Cause.DISK_STALL, 152, 172);
+
+    assertThat(only(300).culprit().orElseThrow().cause()).isEqualTo(Cause.DISK_STALL);
+  }
+
+  @Test
+  void reportsALoopOfRestartsThatAreTooShortForAFinding() {
+    List.of(100, 200, 300).forEach(from -> polled("m3", DOWN, from, from + 1));
+
+    assertThat(assess(400).incidents())
+        .isNotEmpty()
+        .allMatch(each -> each.status() == Status.WARNING);
+  }
+
+  @Test
+  void doesNotSayThatTheQuorumWasKeptWhileTheSidecarWasDownToo() {
+    periods.add(new MemberPeriod("m1", DOWN, at(100), at(101), MemberPeriod.POLLED, false));
+    periods.add(new MemberPeriod("m1", STOPPED, at(100), at(280), "m1"));
+
+    assertThat(assess(300).planned()).singleElement().returns(false, Restart::witnessed);
+  }
+
+  @Test
+  void doesNotBackdateAnOutageToWhenOneMemberWasCutOff() {
+    polled("m3", LEADERLESS, 100, 2010);
+    polled("m1", DOWN, 2000, 2010);
+    polled("m2", DOWN, 2000, 2010);
+
+    assertThat(assess(3000).availability().unavailable()).hasSeconds(10);
+  }
+
+  @Test
+  void doesNotCallATransferALostLeaderBecauseRequestsWereSlowAfterIt() {
+    changes.add(new LeaderChange(at(101), "m1", "m2", true));
+    logged(
+        1,
+        List.of(),
+        line(EventType.LEADER_LOST, "m3", 100),
+        line(EventType.SLOW_REQUEST, "m3", 110));
+
+    assertThat(only(140))
+        .returns(0, Incident::elections)
+        .returns(Harm.Kind.SLOW_REQUESTS, each -> each.harm().kind());
+  }
+
+  @Test
+  void doesNotLetASidecarThatIsCutOffSayThatThereWasNoQuorum() {
+    polled("m1", LEADERLESS, 100, 160);
+    polled("m2", NOT_SERVING, 99, 160);
+    polled("m3", NOT_SERVING, 99, 160);
+
+    assertThat(assess(300).incidents())
+        .singleElement()
+        .returns(true, Incident::quorumInDoubt)
+        .returns(Optional.empty(), Incident::noQuorum)
+        .returns(List.of("m2", "m3"), each -> each.missing().getFirst().members());
+  }
+}
