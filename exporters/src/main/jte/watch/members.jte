@@ -30,7 +30,7 @@
           </th>
           <td><span class="badge ${row.look().style()}">${row.look().word()}</span></td>
           <td class="number@if(row.failed(request)) stale@endif">${row.latency(request)}</td>
-          <td class="number">${row.latency("fsync-p99")}</td>
+          <td class="number">${row.fsync()}</td>
           <td class="number wide">
             ${row.databaseSize()}
             @if(row.quotaKnown())

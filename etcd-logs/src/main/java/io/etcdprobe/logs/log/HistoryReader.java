@@ -50,6 +50,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
@@ -302,6 +303,11 @@ public final class HistoryReader {
     }
     if (facts.useful()) {
       sources.add(facts);
+    } else if (facts.kind() == Kind.HISTORY) {
+      // One note is enough for all files of an older version.
+      if (sources.stream().noneMatch(each -> Objects.equals(each.problem(), facts.problem()))) {
+        sources.add(facts);
+      }
     } else {
       skipped++;
       String problem = facts.problem();

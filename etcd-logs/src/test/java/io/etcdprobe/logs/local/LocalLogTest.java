@@ -15,6 +15,7 @@ import io.etcdprobe.core.explain.evidence.ProcessTotals;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.MetricsReading;
+import io.etcdprobe.core.timeline.Restart;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.watch.discovery.LogSource;
 import io.etcdprobe.watch.trace.Inputs;
@@ -161,20 +162,57 @@ class LocalLogTest {
                 Duration.ofSeconds(50),
                 "info",
                 "\"msg\":\"received signal; shutting down\",\"signal\":\"terminated\"");
-    MetricsReading restarted =
-        new MetricsReading(
-            Map.of(EtcdMetric.PROCESS_START, NOW.getEpochSecond() - 20.0),
-            Map.of(EtcdMetric.SERVER_ID, Map.of(ID, 1.0)),
-            Map.of(),
-            Map.of(),
-            null);
-    List<ProcessTotals> totals =
-        List.of(ProcessTotals.of("m1", restarted, ElectionTiming.DEFAULT, NOW));
+    List<ProcessTotals> totals = List.of(started("m1", ID, 20));
 
     Retrospect judge =
         new Retrospect(History.empty(NOW), read(file(log)), List.of(), LookbackPeriod.DEFAULT);
 
     assertThat(judge.report(totals, members, List.of(), _ -> true).status()).isEqualTo(expected);
+  }
+
+  @Test
+  void doesNotSuspectACrashOfAPeerThatRestartedAsPlanned() throws Exception {
+    String peer = "\"msg\":\"peer became %s\",\"peer-id\":\"b2b2b2b2b2b2b2b2\"";
+    String log =
+        line(Duration.ofMinutes(50), "info", peer.formatted("active"))
+            + line(
+                Duration.ofSeconds(60),
+                "warn",
+                "\"msg\":\"lost TCP streaming connection with remote peer\","
+                    + "\"remote-peer-id\":\"b2b2b2b2b2b2b2b2\",\"error\":\"EOF\"")
+            + line(
+                Duration.ofSeconds(60),
+                "warn",
+                peer.formatted("inactive (message send to peer failed)")
+                    + ",\"error\":\"failed to read b2b2b2b2b2b2b2b2 on stream Message (EOF)\"")
+            + line(Duration.ofSeconds(55), "info", peer.formatted("active"))
+            + line(Duration.ofSeconds(5), "info", "\"msg\":\"finished scheduled compaction\"");
+    MemberLog read =
+        new LocalLog(
+                Inputs.LIVE, file(log), ID, Map.of(ID, "m1", "b2b2b2b2b2b2b2b2", "m2"), null, false)
+            .read(NOW.minus(Duration.ofDays(1)), ZoneOffset.UTC, Duration.ofMinutes(1));
+
+    PastReport past =
+        new Retrospect(History.empty(NOW), read, List.of(), LookbackPeriod.DEFAULT)
+            .report(
+                List.of(started("m1", ID, 3600), started("m2", "b2b2b2b2b2b2b2b2", 56)),
+                3,
+                List.of(),
+                _ -> true);
+
+    assertThat(past.planned()).extracting(Restart::member).containsExactly("m2");
+    assertThat(past.episodes()).isEmpty();
+  }
+
+  private static ProcessTotals started(String name, String id, int secondsAgo) {
+    MetricsReading page =
+        new MetricsReading(
+            Map.of(EtcdMetric.PROCESS_START, (double) NOW.getEpochSecond() - secondsAgo),
+            Map.of(EtcdMetric.SERVER_ID, Map.of(id, 1.0)),
+            Map.of(),
+            Map.of(),
+            null);
+    return ProcessTotals.of(name, page, ElectionTiming.DEFAULT, NOW);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.etcdprobe.export.html;
 
+import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.export.text.Quantity;
@@ -47,6 +48,17 @@ public record MemberRow(MemberReport member, WatchReport report) {
         && !member.role().equals("learner")
         && !source.equals(MemberReport.DISK)
         && member.errors().containsKey(source);
+  }
+
+  /** Formats the fsync p99. During a stall, the member's report has the stall's length instead. */
+  public String fsync() {
+    boolean stalls =
+        member.reachable()
+            && member.latency().containsKey(MemberReport.DISK)
+            && report.findings().stream()
+                .anyMatch(each ->
+                    each.member().equals(member.name()) && each.cause() == Cause.DISK_STALL);
+    return (stalls ? "stall of " : "") + latency(MemberReport.DISK);
   }
 
   /** Formats the size of the database. */

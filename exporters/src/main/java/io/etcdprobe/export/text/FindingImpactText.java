@@ -42,7 +42,10 @@ public final class FindingImpactText {
       case IMPLIED -> implied();
       case NO_COMMITS -> "No write has committed for %s. %s".formatted(delay, deadline());
       case REQUESTS_WAIT ->
-          "Requests through %s have waited for %s. %s".formatted(via(), delay, deadline());
+          (impact.delayNanos() > impact.requestTimeoutNanos()
+                  ? "Requests through %s have been waiting or failing for %s. %s"
+                  : "Requests through %s have waited for %s. %s")
+              .formatted(via(), delay, deadline());
       case LEADERSHIP_LOST -> name + " lost the leadership. " + election();
       case NO_RESPONSE -> "Requests through %s get no response. %s".formatted(via(), deadline());
       case STALLS -> "Requests through %s wait during each stall. %s".formatted(via(), deadline());

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.WaitReason;
+import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Contributor;
 import io.etcdprobe.core.finding.Culprit;
@@ -19,6 +21,8 @@ import io.etcdprobe.core.watch.history.WeekBuilder;
 import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.text.Style;
 import io.etcdprobe.export.text.explain.ExplainText;
+import io.etcdprobe.export.text.explain.IncidentSummary;
+import io.etcdprobe.export.text.watch.HistoryText;
 import io.etcdprobe.logs.log.HistoryReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -98,7 +102,7 @@ class ExplainHistoryTest {
         lasting("m3", Cause.MEMBER_DOWN, Severity.CRITICAL));
 
     assertThat(explain())
-        .startsWith("CRITICAL No quorum for 1m (m2 and m3 missing); m2: member down")
+        .startsWith("CRITICAL No quorum for 1m (m2 and m3 missing); m2, m3: member down")
         .contains("culprit m2 and m3");
   }
 
@@ -203,6 +207,36 @@ class ExplainHistoryTest {
     watched("03:00:00");
 
     assertThat(explain()).contains("5m of history", "has 1 damaged record");
+  }
+
+  @Test
+  void doesNotSendTheUserToCheckForAStallThatIsOver() throws IOException {
+    Files.writeString(directory.resolve("m1.log"), SLOW_FDATASYNC);
+    assertThat(explain()).contains("etcd-probe check");
+
+    HistoryReader reader =
+        new HistoryReader(
+            new HistoryReader.Given(ZoneOffset.UTC, Long.MIN_VALUE, Long.MAX_VALUE, null));
+    reader.read(directory);
+    reader.endsAt(at("03:30:00"));
+    Incident incident = reader.explain("test").incidents().getFirst();
+
+    assertThat(IncidentSummary.advice(incident, incident.culprit().orElseThrow()))
+        .contains(HistoryText.WATCH.on("m1"))
+        .noneMatch(step -> step.action() == Step.Action.CHECK);
+  }
+
+  @Test
+  void ignoresTheRecordsOfAnOlderVersionWithANote() throws IOException {
+    Files.writeString(
+        directory.resolve("incident-" + ID + ".json"),
+        """
+        {"schema":"etcd-probe/history/v1","time":"2026-12-01T03:16:00Z","intervals":[],"incidents":[{"id":"%s"}]}
+        """
+            .formatted(ID));
+    watched("03:00:00");
+
+    assertThat(explain()).startsWith("OK").contains("older version").doesNotContain("damaged");
   }
 
   @Test

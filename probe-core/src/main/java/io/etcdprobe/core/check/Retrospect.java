@@ -19,6 +19,8 @@ import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.MetricsReading;
+import io.etcdprobe.core.timeline.Restart;
+import io.etcdprobe.core.timeline.Timeline;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.Risk;
 import io.etcdprobe.core.watch.history.RiskJudge;
@@ -98,7 +100,9 @@ public record Retrospect(
     recorded.forEach(
         each -> all.add(recentOrRecurring(each, recorded) ? each : each.with(Status.OK)));
     List<Episode> dated = all.stream().filter(each -> !each.isPresent(present)).toList();
-    counted.forEach(each -> undated(each, counted, all).ifPresent(all::add));
+    counted.stream()
+        .filter(each -> !isPlannedStart(each, assessment.planned()))
+        .forEach(each -> undated(each, counted, all).ifPresent(all::add));
     List<Coverage> coverage = coverage(totals);
     boolean blind =
         coverage.isEmpty()
@@ -149,6 +153,16 @@ public record Retrospect(
                 .distinct()
                 .count()
             >= LookbackPeriod.RECURRING;
+  }
+
+  private boolean isPlannedStart(CountedProblem problem, List<Restart> planned) {
+    Instant started = Episode.of(problem, now()).to();
+    return problem.kind() == CountedProblem.Kind.LATE_START
+        && started != null
+        && planned.stream()
+            .filter(each -> each.member().equals(problem.totals().member()))
+            .anyMatch(
+                each -> Duration.between(each.to(), started).abs().compareTo(Timeline.GAP) <= 0);
   }
 
   /** Drops a count that a known episode accounts for, and demotes one that must be old. */

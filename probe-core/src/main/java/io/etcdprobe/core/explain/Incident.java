@@ -78,7 +78,10 @@ public record Incident(
   public static final Comparator<Incident> WORST_FIRST =
       Comparator.comparing((Incident each) ->
               each.statusAfterward() == Status.WARNING || each.phase == Phase.ONGOING)
-          .thenComparing(each -> each.harms.isEmpty() || !each.decided() ? Phase.OVER : each.phase)
+          .thenComparing(each ->
+              each.harms.isEmpty() || !each.decided() || each.phase == Phase.UNKNOWN
+                  ? Phase.OVER
+                  : each.phase)
           .thenComparing(Incident::critical)
           .thenComparing(Incident::dataLost)
           .thenComparing(
@@ -106,7 +109,9 @@ public record Incident(
 
   /** How recent an incident is, from the oldest to the present. */
   public enum Phase implements Keyed {
-    /** It ended some time ago, or the sources were saved at an unknown time. */
+    /** The sources were saved at an unknown time. */
+    UNKNOWN,
+    /** It ended some time ago. */
     OVER,
     /** It ended in the last minutes. */
     JUST_ENDED,

@@ -39,6 +39,9 @@ record MergedClaims(List<Claim> claims, List<Harm> harms, TimeRange extent) {
   /** The most episodes of harm that an incident lists. */
   private static final int MAX_HARMS = 50;
 
+  /** The most stalls that a suspect's evidence cites. */
+  private static final int MAX_EVIDENCE = 10;
+
   /** The longest time for which a finding stays open after its last sign. */
   private static final Duration LINGER = Duration.ofSeconds(30);
 
@@ -226,7 +229,7 @@ record MergedClaims(List<Claim> claims, List<Harm> harms, TimeRange extent) {
       return Incident.Phase.ONGOING;
     }
     if (now == null) {
-      return Incident.Phase.OVER;
+      return Incident.Phase.UNKNOWN;
     }
     Instant end = polled().findAny().isEmpty() ? time.and(extent).to() : time.to();
     if (polled().findAny().isEmpty() && end.plus(STILL).isAfter(now)) {
@@ -255,6 +258,8 @@ record MergedClaims(List<Claim> claims, List<Harm> harms, TimeRange extent) {
           all.put(key, withAllExits(suspect, course));
         } else if (known != null && claim.polled() == null && claims.getFirst().polled() != null) {
           all.put(key, confirmed(known, suspect));
+        } else if (known != null && suspect.cause().stalls()) {
+          all.put(key, recurred(known, suspect));
         }
       }
     }
@@ -276,6 +281,21 @@ record MergedClaims(List<Claim> claims, List<Harm> harms, TimeRange extent) {
         known.cause(),
         logged.confidence() == Confidence.HIGH ? Confidence.HIGH : known.confidence(),
         Stream.concat(known.evidence().stream(), logged.evidence().stream()).distinct().toList());
+  }
+
+  /** Adds the first evidence of another stall. Two sources of the same stall are cited once. */
+  private static Suspect recurred(Suspect known, Suspect again) {
+    Stream<Event> more =
+        again.evidence().stream()
+            .limit(known.evidence().size() < MAX_EVIDENCE ? 1 : 0)
+            .filter(event ->
+                known.evidence().stream()
+                    .noneMatch(each -> each.time().overlaps(event.fromNanos(), event.toNanos())));
+    return new Suspect(
+        known.member(),
+        known.cause(),
+        known.confidence(),
+        Stream.concat(known.evidence().stream(), more).toList());
   }
 
   /** Returns a copy whose evidence counts all exits and starts in the incident. */

@@ -168,6 +168,17 @@ class AssessmentTest {
   }
 
   @Test
+  void citesEveryStallOfTroubleThatRecurs() {
+    found("m2", Cause.DISK_STALL, 100, 104);
+    found("m2", Cause.DISK_STALL, 130, 134);
+    found("m2", Cause.DISK_STALL, 160, 164);
+
+    assertThat(only(300).culprit().orElseThrow().evidence())
+        .extracting(each -> each.time().from())
+        .containsExactlyInAnyOrder(at(100), at(130), at(160));
+  }
+
+  @Test
   void makesOneIncidentOfADiskThatWorsens() {
     found("m2", Cause.DISK_SLOW, 100, 300);
     found("m2", Cause.DISK_SLOW, 330, 500);

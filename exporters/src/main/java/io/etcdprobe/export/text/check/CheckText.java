@@ -4,10 +4,13 @@ import static java.util.Objects.requireNonNull;
 
 import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.check.CheckReport.Item;
+import io.etcdprobe.core.check.PastReport;
 import io.etcdprobe.core.check.Topic;
+import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.disk.DiskReport;
+import io.etcdprobe.core.explain.LookbackPeriod;
 import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
@@ -35,11 +38,12 @@ public final class CheckText {
   /**
    * The level of detail of the checklist.
    *
+   * @param linesOfWorst the maximum number of lines of the first item that is as bad as the verdict
    * @param linesPerItem the maximum number of lines per item; longer texts are shortened
    * @param listsOk true if each OK item has its own line, false if all OK items share one line
    * @param subject whether to print the line that says which cluster or machine was checked
    */
-  private record Layout(int linesPerItem, boolean listsOk, boolean subject) {}
+  private record Layout(int linesOfWorst, int linesPerItem, boolean listsOk, boolean subject) {}
 
   /**
    * The layouts to try, from the most detailed to the shortest. Problems and commands are the last
@@ -47,11 +51,14 @@ public final class CheckText {
    */
   private static final List<Layout> LAYOUTS =
       List.of(
-          new Layout(4, true, true),
-          new Layout(4, false, true),
-          new Layout(3, false, false),
-          new Layout(2, false, false),
-          new Layout(1, false, false));
+          new Layout(4, 4, true, true),
+          new Layout(4, 4, false, true),
+          new Layout(4, 3, false, false),
+          new Layout(4, 2, false, false),
+          new Layout(4, 1, false, false),
+          new Layout(3, 1, false, false),
+          new Layout(2, 1, false, false),
+          new Layout(1, 1, false, false));
 
   private CheckText() {}
 
@@ -64,7 +71,7 @@ public final class CheckText {
   public static void render(CheckReport report, Style style, ZoneId zone, Appendable out) {
     Page page = new Page(out, style);
     if (style.verbose()) {
-      summary(report, page, new Layout(Integer.MAX_VALUE, true, true));
+      summary(report, page, new Layout(Integer.MAX_VALUE, Integer.MAX_VALUE, true, true));
       details(report, page, zone);
       return;
     }
@@ -96,15 +103,17 @@ public final class CheckText {
         report.items().stream().mapToInt(item -> item.topic().title().length()).max().orElse(0);
     List<String> merged = new ArrayList<>();
     String space = "";
+    Optional<Item> worst =
+        report.items().stream().filter(item -> item.status() == report.status()).findFirst();
     for (Item item : report.items()) {
       if (item.status() == Status.OK && !layout.listsOk()) {
-        merged.add(item.topic().title());
+        merged.add(item.topic().title() + (item.topic() == Topic.EARLIER ? young(report) : ""));
         continue;
       }
       String topic = "  " + TextWidth.padded(item.topic().title(), topicColumns);
       int columns = 2 + statusColumns + topic.length();
-      String text =
-          shortened(item.text(), page.style().width() - columns - 2, layout.linesPerItem());
+      int lines = worst.equals(Optional.of(item)) ? layout.linesOfWorst() : layout.linesPerItem();
+      String text = shortened(item.text(), page.style().width() - columns - 2, lines);
       page.beside(status(item.status(), statusColumns, page) + topic, columns, 2, text);
       if (item.topic() == Topic.DATABASE && !text.equals(item.text())) {
         space = space(report);
@@ -128,6 +137,17 @@ public final class CheckText {
     page.footer("Suspect", suspect(report));
     page.footer("Impact", report.impact());
     page.footer("Next", report.next());
+  }
+
+  /** Says how short a sidecar's history is, if it is shorter than the time that counts most. */
+  private static String young(CheckReport report) {
+    return Optional.ofNullable(report.earlier()).stream()
+        .flatMap(past -> past.coverage().stream())
+        .filter(each -> each.source() == PastReport.Source.HISTORY)
+        .filter(each -> each.length().compareTo(LookbackPeriod.DEFAULT.recent()) < 0)
+        .map(each -> " (" + LatencyText.span(each.length()) + " of history)")
+        .findFirst()
+        .orElse("");
   }
 
   private static String status(@Nullable Status status, int columns, Page page) {

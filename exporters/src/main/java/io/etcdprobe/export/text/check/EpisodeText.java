@@ -190,10 +190,7 @@ record EpisodeText(Episode episode, Instant now) {
           episode.member().equals(Finding.CLUSTER) ? "the other members" : episode.member();
       steps.add(Step.check("This node's log does not show the reason. Look for it", where));
     } else if (culprit().filter(each -> each.cause().affectsAllMembers()).isPresent()) {
-      steps.add(
-          Step.run(
-              "To name the process behind it next time, leave this running",
-              "sudo etcd-probe watch"));
+      steps.add(HistoryText.WATCH);
     }
     // Selects the time, because explain would otherwise show the worst incident of the week.
     steps.add(

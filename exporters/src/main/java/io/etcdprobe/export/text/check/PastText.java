@@ -94,8 +94,7 @@ public record PastText(CheckReport present) {
     if (report.lead() == Lead.PRESENT) {
       return report;
     }
-    String unknown =
-        past.present() == Status.OK ? "" : ". It may not be over. " + present.headline();
+    String unknown = past.present() == Status.OK ? "" : ". " + present.headline();
     if (report.lead() == Lead.RISK) {
       Risk risk = past.risks().getFirst();
       List<Step> next = HistoryText.next(risk, risk.member().equals(local));
@@ -105,11 +104,12 @@ public record PastText(CheckReport present) {
           Step.concat(next, List.of(EpisodeText.CONFIRM)));
     }
     EpisodeText main = text(past.episodes().getFirst());
-    String now = past.over() ? ". It is fine now" : ". It may not be over";
+    String now = past.over() && unknown.isEmpty() ? ". It is fine now" : ". It may not be over";
     return report.withLead(
         main.title()
             + (past.times() > 1 ? ". It happened " + past.times() + " times" : "")
-            + (unknown.isEmpty() ? now : unknown),
+            + now
+            + unknown,
         main.impact(),
         main.next(local, member -> wasRead(member, log)));
   }

@@ -8,9 +8,11 @@ import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Explanation.Blame;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.Incident.Culprit;
+import io.etcdprobe.core.explain.Incident.Phase;
 import io.etcdprobe.core.explain.Suspect;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
+import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.timeline.Harm;
@@ -158,12 +160,28 @@ public final class IncidentSummary {
   public static List<Step> advice(Incident incident, Culprit culprit) {
     RecordedFinding main = incident.main().orElse(null);
     if (main == null || !main.disrupted()) {
-      return culprit.advice();
+      return general(incident, culprit);
     }
     Finding finding = main.finding();
     List<Step> next =
         HistoryText.next(finding, finding.reason() != null || finding.culprit() != null);
-    return next.isEmpty() ? culprit.advice() : next;
+    return next.isEmpty() ? general(incident, culprit) : next;
+  }
+
+  /** Returns the advice for the cause, without the steps that only help while it lasts. */
+  private static List<Step> general(Incident incident, Culprit culprit) {
+    String member = culprit.member();
+    boolean over = incident.phase() == Phase.OVER || incident.phase() == Phase.JUST_ENDED;
+    if (culprit.cause() == Cause.MEMBER_DOWN
+        && (over || incident.noQuorum().filter(Harm::ended).isPresent())) {
+      return List.of(Step.readLog("See why it was down", WordList.of(culprits(incident, culprit))));
+    }
+    return over && culprit.cause().stalls()
+        ? culprit.advice().stream()
+            .map(step -> step.action() == Step.Action.CHECK ? HistoryText.WATCH.on(member) : step)
+            .distinct()
+            .toList()
+        : culprit.advice();
   }
 
   /** Describes an event that stands for a recorded finding, with the process behind it. */
@@ -172,6 +190,7 @@ public final class IncidentSummary {
       return Optional.empty();
     }
     return incident.findings().stream()
+        .filter(each -> event.time().equals(TimeRange.of(each.from(), each.to())))
         .map(RecordedFinding::finding)
         .filter(each -> each.member().equals(event.member()))
         .filter(each -> each.cause().key().equals(event.peer()))

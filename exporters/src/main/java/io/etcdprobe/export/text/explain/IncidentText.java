@@ -57,8 +57,7 @@ record IncidentText(
    * first.
    */
   String verdict() {
-    Optional<String> culprit =
-        incident.culprit().map(each -> IncidentSummary.culprit(renamed(each)));
+    Optional<String> culprit = incident.culprit().map(this::blamed);
     Harm harm = incident.harm();
     if (harm != null && harm.kind().outage()) {
       List<String> names = harm.members().stream().map(layout::name).toList();
@@ -72,6 +71,19 @@ record IncidentText(
             harm == null
                 ? "Found an incident, but not its cause"
                 : harm.text() + ", cause unknown");
+  }
+
+  /** Names all members that were down in an outage, so that each node names the same. */
+  private String blamed(Culprit culprit) {
+    List<String> members =
+        culprit.cause() == Cause.MEMBER_DOWN
+            ? IncidentSummary.culprits(incident, culprit)
+            : List.of(culprit.member());
+    return members.stream().map(layout::name).collect(Collectors.joining(", "))
+        + ": "
+        + culprit.why()
+        + " "
+        + IncidentSummary.confidence(culprit.confidence());
   }
 
   private Culprit renamed(Culprit culprit) {

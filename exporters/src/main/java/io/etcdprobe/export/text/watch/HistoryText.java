@@ -35,6 +35,11 @@ public final class HistoryText {
   public static final String CRASH_OR_RESTART =
       "the history cannot tell a crash from a planned restart";
 
+  /** The step for a stall that is over and whose reason nobody measured. */
+  public static final Step WATCH =
+      Step.run(
+          "To name the process behind it next time, leave this running", "sudo etcd-probe watch");
+
   private static final DateTimeFormatter DATE =
       DateTimeFormatter.ofPattern("MMM d", Locale.US).withZone(ZoneOffset.UTC);
   private static final DateTimeFormatter MINUTE =

@@ -101,7 +101,7 @@ class ExplainTextTest {
   @Test
   void namesAllDownMembersInTheFirstLineAfterAQuorumLoss() {
     assertThat(text(Explanations.withoutQuorum("m2", "m3"), PLAIN))
-        .startsWith("CRITICAL  No quorum for 20s (m2 and m3 missing); m2: member down");
+        .startsWith("CRITICAL  No quorum for 20s (m2 and m3 missing); m2, m3: member down");
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.json.Tool;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.explain.Confidence;
 import io.etcdprobe.core.explain.Explanation;
@@ -85,10 +86,7 @@ class OneScreenTest {
     if (incidents > 0 && confidence != null) {
       assertThat(joined(text)).contains(cause.text(), "(" + confidence.key() + " confidence)");
       // Check that no command is truncated.
-      String advice =
-          StepText.line(
-              Installation.UNKNOWN.fit(
-                  explanation.incidents().getFirst().culprit().orElseThrow().advice()));
+      String advice = StepText.line(Installation.UNKNOWN.fit(advice(explanation)));
       assertThat(text.substring(text.indexOf("\nNext ")).lines())
           .filteredOn(line -> line.matches(" {10}\\S.*[^\\\\]"))
           .allSatisfy(command -> assertThat(advice).contains("`" + command.strip() + "`"));
@@ -105,13 +103,15 @@ class OneScreenTest {
     String text = text(explanation, true);
 
     assertFits(text);
-    String advice =
-        StepText.line(
-            Installation.UNKNOWN.fit(
-                explanation.incidents().getFirst().culprit().orElseThrow().advice()));
+    String advice = StepText.line(Installation.UNKNOWN.fit(advice(explanation)));
     assertThat(joined(text))
         .contains(ERROR, "previous.log:4711)")
         .contains(joined(advice.replaceAll("`[.,;]?", " ")).strip());
+  }
+
+  private static List<Step> advice(Explanation explanation) {
+    Incident incident = explanation.incidents().getFirst();
+    return IncidentSummary.advice(incident, incident.culprit().orElseThrow());
   }
 
   @Test

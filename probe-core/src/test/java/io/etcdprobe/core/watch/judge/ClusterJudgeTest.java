@@ -754,6 +754,14 @@ class ClusterJudgeTest {
             org.assertj.core.groups.Tuple.tuple("m3", Cause.NETWORK_SLOW));
   }
 
+  @Test
+  void ignoresRoundTripsThatAPauseOfOneEndHasRaised() {
+    Samples[] members = slowTwice(30);
+    members[2] = follower("m3").healthy(20).lateRaft(1_000_000_000L).healthy(35);
+
+    assertThat(judge(members)).extracting(Suspicion::cause).doesNotContain(Cause.NETWORK_SLOW);
+  }
+
   /** etcd keeps recording the last round-trip time to a peer that is down. */
   @ParameterizedTest
   @ValueSource(booleans = {true, false})

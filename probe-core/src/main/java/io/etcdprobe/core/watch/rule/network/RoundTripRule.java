@@ -8,6 +8,7 @@ import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.member.Buckets;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.MetricsReading;
+import io.etcdprobe.core.member.RaftReading;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.Facts;
@@ -95,7 +96,9 @@ public final class RoundTripRule implements Rule {
             || facts.pathsBetween(member, other).stream()
                 .anyMatch(state -> state.path().roundTripNanos() > 0)
             || !staySlow(member, other.id(), limit, cluster)
-            || recovered(member, other, cluster)) {
+            || recovered(member, other, cluster)
+            || paused(member, cluster)
+            || paused(other, cluster)) {
           continue;
         }
         for (String end : List.of(member.name(), other.name())) {
@@ -183,6 +186,16 @@ public final class RoundTripRule implements Rule {
     return (recentlySlow(one, cluster) || recentlySlow(other, cluster))
         && fastNow(one, leader, cluster)
         && fastNow(other, leader, cluster);
+  }
+
+  /**
+   * Returns whether a member that is usually fast has just paused, which raises the average too.
+   */
+  private static boolean paused(MemberWindow member, ClusterWindow cluster) {
+    List<ReadResult<RaftReading>> polls =
+        Lookback.within(member.raft(), cluster.nowNanos(), FALLEN_NANOS);
+    return Lookback.median(polls) < cluster.timing(member).heartbeatNanos() / 2
+        && polls.stream().anyMatch(each -> each.nanos() >= Lookback.SECOND);
   }
 
   private static boolean recentlySlow(MemberWindow follower, ClusterWindow cluster) {
