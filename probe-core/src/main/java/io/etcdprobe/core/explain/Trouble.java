@@ -212,6 +212,10 @@ final class Trouble {
     if (!disrupts(other.time) || support().compareTo(other.support()) < 0) {
       return false;
     }
+    if (other.polled() && other.cause() == Cause.OVERLOAD && family() != Family.UNKNOWN) {
+      // Its rule sees only requests that wait or fail, which another member can cause too.
+      return time.fromNanos() <= other.time.fromNanos();
+    }
     return switch (other.family()) {
       case UNKNOWN -> true;
       case NOTE -> sameMember;

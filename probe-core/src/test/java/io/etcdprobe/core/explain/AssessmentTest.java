@@ -179,6 +179,14 @@ class AssessmentTest {
   }
 
   @Test
+  void doesNotCallAMemberOverloadedWhoseRequestsFailBecauseOfAnother() {
+    found("m3", Cause.DISK_SLOW, 100, 170);
+    found("m1", Cause.OVERLOAD, 155, 182);
+
+    assertThat(only(300).culprit().orElseThrow().member()).isEqualTo("m3");
+  }
+
+  @Test
   void makesOneIncidentOfADiskThatWorsens() {
     found("m2", Cause.DISK_SLOW, 100, 300);
     found("m2", Cause.DISK_SLOW, 330, 500);
