@@ -204,6 +204,29 @@ class LocalLogTest {
     assertThat(past.episodes()).isEmpty();
   }
 
+  @Test
+  void warnsAboutAPeerThatCrashedAndThenRefusedAConnectionWhileStarting() throws Exception {
+    String peer = "\"msg\":\"peer became %s\",\"peer-id\":\"b2b2b2b2b2b2b2b2\"";
+    String inactive = peer.formatted("inactive (message send to peer failed)") + ",\"error\":";
+    String log =
+        line(Duration.ofMinutes(50), "info", peer.formatted("active"))
+            + line(
+                Duration.ofSeconds(60),
+                "warn",
+                "\"msg\":\"lost TCP streaming connection with remote peer\","
+                    + "\"remote-peer-id\":\"b2b2b2b2b2b2b2b2\",\"error\":\"unexpected EOF\"")
+            + line(Duration.ofSeconds(60), "warn", inactive + "\"unexpected EOF\"")
+            + line(Duration.ofSeconds(55), "info", peer.formatted("active"))
+            + line(
+                Duration.ofSeconds(55),
+                "warn",
+                inactive + "\"peer b2b2b2b2b2b2b2b2 failed to find local node " + ID + "\"")
+            + line(Duration.ofSeconds(55), "info", peer.formatted("active"))
+            + compaction(Duration.ZERO);
+
+    assertThat(past(read(file(log)), LookbackPeriod.DEFAULT).status()).isEqualTo(Status.WARNING);
+  }
+
   private static ProcessTotals started(String name, String id, int secondsAgo) {
     MetricsReading page =
         new MetricsReading(

@@ -30,7 +30,7 @@ public record CountedProblem(
     ELECTIONS,
     /** Losses of the leader that only this member counted, while a quorum kept it. */
     LOST_LEADER,
-    /** Lost connections to a peer that was running all the time. */
+    /** Lost connections to a peer that was running all the time, or that keeps restarting. */
     DISCONNECTS,
     /** Client requests that failed at this member. */
     FAILED_REQUESTS,

@@ -3,6 +3,7 @@ package io.etcdprobe.core.explain;
 import io.etcdprobe.core.common.quorum.Majority;
 import io.etcdprobe.core.explain.CountedProblem.Kind;
 import io.etcdprobe.core.explain.evidence.ProcessTotals;
+import io.etcdprobe.core.timeline.Restart;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -58,7 +59,7 @@ public final class CounterJudge {
       }
       for (ProcessTotals peer : totals) {
         long lost = peer.id() == null ? 0 : member.disconnects().getOrDefault(peer.id(), 0L);
-        if (lost > 0 && !startedAfter(peer, member)) {
+        if (lost > 0 && (!startedAfter(peer, member) || keepsRestarting(peer, totals, period))) {
           problems.add(
               new CountedProblem(
                   Kind.DISCONNECTS, peer.member(), lost, recent(lost, member, period), member));
@@ -170,6 +171,19 @@ public final class CounterJudge {
         && peers.size() >= Math.max(2, members - 1)
         && peers.stream()
             .anyMatch(peer -> startedAfter(peer, member) || startedWithin(TOGETHER, peer, member));
+  }
+
+  /**
+   * Returns whether all older members lost a member more often than a restart or two account for.
+   * One of them alone often counts a restart twice.
+   */
+  private static boolean keepsRestarting(
+      ProcessTotals member, List<ProcessTotals> all, LookbackPeriod period) {
+    return all.stream()
+        .filter(peer -> startedAfter(member, peer))
+        .allMatch(peer ->
+            expected(count(peer.disconnects().get(member.id())), peer, period.recent())
+                > Restart.LOOP);
   }
 
   private static boolean startedWithin(Duration time, ProcessTotals one, ProcessTotals other) {

@@ -197,14 +197,19 @@ public record Incident(
 
   /** A member that is stopped closes its connections in an orderly way, and logs the signal. */
   private boolean mayBePlanned(Culprit culprit) {
+    List<Event> closed =
+        course.stream()
+            .filter(event ->
+                event.is(EventType.CONNECTION_CLOSED) && event.peer().equals(culprit.member()))
+            .toList();
     return culprit.cause() == Cause.MEMBER_DOWN
         ? course.stream()
                 .noneMatch(event ->
                     event.is(EventType.STARTED)
                         && event.member().equals(culprit.member())
                         && event.time().nanos() > 0)
-            && course.stream()
-                .anyMatch(event -> event.closedCleanly() && event.peer().equals(culprit.member()))
+            && !closed.isEmpty()
+            && closed.stream().allMatch(Event::closedCleanly)
         : MAY_BE_PLANNED.contains(culprit.cause());
   }
 

@@ -187,7 +187,10 @@ final class Trouble {
     if (family() == Family.UNKNOWN) {
       return !logged && gap <= Grouping.NEAR_NANOS;
     }
-    boolean same = claims.stream().map(Trouble::cause).anyMatch(each -> alike(each, cause));
+    boolean same =
+        claims.stream()
+            .anyMatch(
+                each -> alike(cause(each), cause) || measures(each, next) || measures(next, each));
     if (family() == Family.EXIT) {
       // One round of a crash loop may show only the restart, and not why the process exited.
       return (alike(cause(), cause)
@@ -198,6 +201,13 @@ final class Trouble {
     }
     boolean loops = same && next.course().stream().anyMatch(each -> each.is(EventType.DIED));
     return gap <= (loops ? Restart.BACKOFF.toNanos() : same ? RECURS_NANOS : Grouping.NEAR_NANOS);
+  }
+
+  /** A log shows any stall as a slow fsync, so a measured reason may be the same trouble. */
+  private static boolean measures(Claim measured, Claim logged) {
+    return support(measured) == Support.MEASURED
+        && logged.polled() == null
+        && alike(cause(logged), Cause.DISK_STALL);
   }
 
   private static boolean alike(@Nullable Cause one, @Nullable Cause other) {

@@ -12,6 +12,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.stall.StallReason;
+import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.TimeRange;
@@ -184,6 +186,21 @@ class AssessmentTest {
     found("m1", Cause.OVERLOAD, 155, 182);
 
     assertThat(only(300).culprit().orElseThrow().member()).isEqualTo("m3");
+  }
+
+  @Test
+  void takesTheMeasuredReasonForAnEarlierSlowFsyncInALog() {
+    Event fsync = line(EventType.SLOW_FDATASYNC, "m2", 100);
+    logged(
+        0, List.of(new Suspect("m2", Cause.DISK_STALL, Confidence.MEDIUM, List.of(fsync))), fsync);
+    found("m2", Cause.CPU_STARVED, 140, 142);
+    StallReason stopped =
+        new StallReason(WaitReason.STOPPED, null, 1, Map.of(WaitReason.STOPPED, 1L));
+    findings.replaceAll(each ->
+        new RecordedFinding(
+            each.finding().withReason(Cause.CPU_STARVED, stopped), each.from(), each.to()));
+
+    assertThat(only(300).culprit().orElseThrow().cause()).isEqualTo(Cause.CPU_STARVED);
   }
 
   @Test

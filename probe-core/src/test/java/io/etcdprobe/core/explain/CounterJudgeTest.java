@@ -184,6 +184,16 @@ class CounterJudgeTest {
   }
 
   @Test
+  void warnsAboutAPeerThatKeepsRestarting() {
+    Member restarted = new Member("m2", Duration.ofSeconds(2));
+    m1.disconnects = Map.of("id-m2", 3L);
+    assertThat(warnings(m1, restarted)).isEmpty();
+
+    m1.disconnects = Map.of("id-m2", 4L);
+    assertThat(warnings(m1, restarted)).containsExactly(Kind.DISCONNECTS);
+  }
+
+  @Test
   void warnsAboutALostConnectionToAPeerThatKeptRunning() {
     m1.disconnects = Map.of("id-m2", 1L, "id-removed", 1L);
 

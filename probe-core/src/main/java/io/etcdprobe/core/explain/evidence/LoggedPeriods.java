@@ -60,6 +60,9 @@ public final class LoggedPeriods {
   /** Whether the last process ended after a signal, and without an error. */
   private boolean signaled;
 
+  /** Whether the writer has left the cluster, so that the next start is another member's. */
+  private boolean removed;
+
   /** Since when the writer has a leader, or null if it has none or that is unknown. */
   private @Nullable Long ledSince;
 
@@ -153,6 +156,7 @@ public final class LoggedPeriods {
         stoppedAt = at;
         signaled = event.is(EventType.STOPPED);
       }
+      case REMOVED -> removed |= event.peer().isEmpty();
       case LEADER_FOUND, BECAME_LEADER -> {
         ledSince = ledSince == null || leaderAssumed ? at : ledSince;
         leaderAssumed = false;
@@ -170,7 +174,7 @@ public final class LoggedPeriods {
   private void start(long lastLine, long at) {
     if (stoppedAt != null) {
       add(writer, State.DOWN, stoppedAt, at);
-      if (signaled) {
+      if (signaled && !removed) {
         add(writer, State.STOPPED, stoppedAt, at);
       }
     } else if (!links.isEmpty() || lastLine - runningSince > NOTICE_NANOS) {

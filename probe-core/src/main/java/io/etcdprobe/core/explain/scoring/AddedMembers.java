@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Analyzes the members that were added to the cluster during the period that the logs and metrics
@@ -23,10 +24,17 @@ final class AddedMembers {
    * @param members the members whose logs or metrics were read
    */
   static Set<String> neverStarted(List<Event> events, List<MemberCoverage> members) {
+    Set<String> removed =
+        events.stream()
+            .filter(event -> event.is(EventType.MEMBER_REMOVED))
+            .map(Event::peer)
+            .collect(Collectors.toSet());
     Map<String, Long> added = new HashMap<>();
     for (Event event : events) {
       if (event.type() == EventType.MEMBER_ADDED) {
-        added.merge(event.peer(), event.fromNanos(), Math::max);
+        // A new member logs all earlier additions again, so only a removal voids a sign of life.
+        long since = removed.contains(event.peer()) ? event.fromNanos() : Long.MIN_VALUE;
+        added.merge(event.peer(), since, Math::max);
       }
     }
     Set<String> silent = new HashSet<>(added.keySet());
