@@ -614,8 +614,8 @@ public final class HistoryReader {
                     "two logs",
                     "show one vote "
                         + apart
-                        + " apart. Unless a member hung, their clocks differ, and the causes are in"
-                        + " doubt")));
+                        + " apart. Unless a member hung, their clocks differ, and the harm and its"
+                        + " causes are in doubt")));
     List<SourceSummary> summaries = new ArrayList<>(assigned.summaries());
     summaries.replaceAll(
         each -> each.id().isEmpty() ? each.withMember(writer, each.name(), each.label()) : each);
@@ -681,7 +681,7 @@ public final class HistoryReader {
     }
     Observations logged =
         new Observations(
-            judged.periods(),
+            logs.clockDifference().isPresent() ? judged.worstView() : judged.periods(),
             ControlPlaneImpact.add(claims, controlPlane, members),
             judged.voters());
     Assessment assessment =
@@ -753,12 +753,11 @@ public final class HistoryReader {
     return onlyStartup ? Working.ONLY_STARTUP : Working.SHOWN;
   }
 
-  /** A user who asks on a node just after a long stop would take OK to be about that time. */
+  /** A user would take OK to be about a long stop too, unless that is known to be old. */
   private boolean mayHideAnOutage(Restart restart) {
-    return now != null
-        && !restart.witnessed()
+    return !restart.witnessed()
         && restart.to().isAfter(restart.from().plusSeconds(10))
-        && restart.to().isAfter(now.minus(LookbackPeriod.DEFAULT.recent()));
+        && (now == null || restart.to().isAfter(now.minus(LookbackPeriod.DEFAULT.recent())));
   }
 
   /**

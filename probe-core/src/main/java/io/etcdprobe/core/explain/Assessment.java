@@ -7,6 +7,7 @@ import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.timeline.Availability;
 import io.etcdprobe.core.timeline.Harm;
+import io.etcdprobe.core.timeline.MemberPeriod;
 import io.etcdprobe.core.timeline.Restart;
 import io.etcdprobe.core.timeline.Timeline;
 import io.etcdprobe.core.watch.history.History;
@@ -71,13 +72,19 @@ public record Assessment(
       }
     }
 
-    Grouping grouping = new Grouping(claims);
+    timeline.loops().stream()
+        .filter(round -> !round.clean() && claims.stream().noneMatch(each -> shows(each, round)))
+        .map(Observations::claim)
+        .toList()
+        .forEach(claims::add);
+    Grouping grouping = new Grouping(claims, harms);
     grouping.add(harms);
-    timeline.loops().forEach(grouping::add);
     timeline.doubts().forEach(grouping::add);
+    Instant last =
+        seen.periods().stream().map(MemberPeriod::to).max(Instant::compareTo).orElse(Instant.MIN);
     Map<Boolean, List<Incident>> all =
         Stream.concat(grouping.troubles().stream(), restarts.stream())
-            .map(trouble -> trouble.incident(now))
+            .map(trouble -> trouble.incident(now, last))
             .sorted(Comparator.comparingLong(each -> each.time().fromNanos()))
             .collect(Collectors.groupingBy(each -> each.status() == Status.OK));
     return new Assessment(
@@ -130,6 +137,11 @@ public record Assessment(
         && found.to().isBefore(found.from().plus(SETTLING))
         && near.stream().anyMatch(each -> each.length().compareTo(Timeline.GAP) > 0)
         && near.stream().noneMatch(each -> each.to().isAfter(soon));
+  }
+
+  private static boolean shows(Claim claim, Restart restart) {
+    return claim.time().gapNanos(TimeRange.of(restart.from(), restart.to())) == 0
+        && claim.culprit().filter(each -> each.member().equals(restart.member())).isPresent();
   }
 
   /** Returns whether a log shows that something was wrong with a member when it restarted. */

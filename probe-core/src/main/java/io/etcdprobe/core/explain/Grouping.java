@@ -4,7 +4,6 @@ import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.core.timeline.Outage;
-import io.etcdprobe.core.timeline.Restart;
 import io.etcdprobe.core.timeline.Timeline;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,7 +25,12 @@ final class Grouping {
 
   private final List<Trouble> troubles = new ArrayList<>();
 
-  Grouping(List<Claim> claims) {
+  Grouping(List<Claim> claims, List<Harm> harms) {
+    List<TimeRange> outages =
+        harms.stream()
+            .filter(each -> each.is(Harm.Kind.NO_QUORUM) && each.members().size() > 1)
+            .map(each -> TimeRange.of(each.from(), each.to()))
+            .toList();
     Map<List<Object>, Trouble> latest = new HashMap<>();
     for (Claim claim :
         claims.stream()
@@ -34,7 +38,7 @@ final class Grouping {
             .toList()) {
       Trouble next = new Trouble(claim);
       Trouble earlier = latest.get(next.key());
-      if (earlier != null && earlier.continuesWith(claim)) {
+      if (earlier != null && earlier.continuesWith(claim) && !apart(earlier, next, outages)) {
         earlier.add(next);
       } else {
         troubles.add(next);
@@ -54,6 +58,16 @@ final class Grouping {
           .ifPresent(better -> merge(better, weak));
     }
     troubles.removeIf(Trouble::onlyTransfers);
+  }
+
+  /** One member's trouble before or after an outage of several is not a part of that outage. */
+  private static boolean apart(Trouble earlier, Trouble next, List<TimeRange> outages) {
+    return earlier.time().gapNanos(next.time()) > NEAR_NANOS
+        && during(outages, earlier) != during(outages, next);
+  }
+
+  private static boolean during(List<TimeRange> outages, Trouble trouble) {
+    return outages.stream().anyMatch(each -> each.gapNanos(trouble.time()) <= NEAR_NANOS);
   }
 
   List<Trouble> troubles() {
@@ -111,20 +125,6 @@ final class Grouping {
   private static boolean standsAlone(Harm harm) {
     return harm.kind().outage()
         || (harm.is(Harm.Kind.FAILED_REQUESTS) && harm.length().compareTo(Timeline.GAP) >= 0);
-  }
-
-  /** Adds a round of a restart loop, which may be too short for any finding. */
-  void add(Restart round) {
-    TimeRange time = TimeRange.of(round.from(), round.to());
-    if (!round.clean()
-        && troubles.stream()
-            .noneMatch(each ->
-                each.member().equals(round.member()) && each.time().gapNanos(time) <= NEAR_NANOS)) {
-      troubles.add(new Trouble(time));
-      troubles
-          .getLast()
-          .add(new Harm(Harm.Kind.MEMBER_OUT, List.of(round.member()), round.from(), round.to()));
-    }
   }
 
   /** Adds a possible outage, which is an incident unless a worse one has that time. */

@@ -33,8 +33,9 @@ import org.jspecify.annotations.Nullable;
  * @param claims the claims, the best-founded first
  * @param harms the episodes of the timeline
  * @param extent the time of all claims, or that of the harm if there is none
+ * @param last the end of all sources
  */
-record MergedClaims(List<Claim> claims, List<Harm> harms, TimeRange extent) {
+record MergedClaims(List<Claim> claims, List<Harm> harms, TimeRange extent, Instant last) {
 
   /** The most episodes of harm that an incident lists. */
   private static final int MAX_HARMS = 50;
@@ -66,7 +67,7 @@ record MergedClaims(List<Claim> claims, List<Harm> harms, TimeRange extent) {
             || claims.stream().anyMatch(each -> each.kind() == Incident.Kind.LEADERSHIP);
     return new Incident(
         time,
-        phase(time, all, now),
+        phase(time, all, restart == null, now),
         leadership && !absent ? Incident.Kind.LEADERSHIP : Incident.Kind.SLOW,
         absent ? 0 : Math.max(elections(true), elections(false)),
         // Only a log tells a crash from a planned restart.
@@ -105,6 +106,7 @@ record MergedClaims(List<Claim> claims, List<Harm> harms, TimeRange extent) {
     return main != null
         && main.absent()
         && claims.stream().allMatch(each -> each.polled() != null && !each.polled().lasts())
+        && claims.stream().noneMatch(each -> each.course().getFirst().is(EventType.STARTED))
         && harms.stream().noneMatch(each -> each.kind().outage() || each.is(Harm.Kind.LEADER_LOST))
         && claims.stream().noneMatch(each -> each.finding() != null && each.finding().disrupted())
         && claims.stream()
@@ -175,7 +177,7 @@ record MergedClaims(List<Claim> claims, List<Harm> harms, TimeRange extent) {
   private TimeRange time() {
     Stream<TimeRange> outages =
         harms.stream()
-            .filter(each -> each.kind().outage())
+            .filter(each -> each.kind().outage() || each.is(Harm.Kind.MEMBER_OUT))
             .map(each -> TimeRange.of(each.from(), each.to()));
     if (polled().allMatch(each -> each.finding() == null)) {
       return Stream.concat(claims.stream().map(Claim::time), outages)
@@ -221,11 +223,16 @@ record MergedClaims(List<Claim> claims, List<Harm> harms, TimeRange extent) {
         : claim.time();
   }
 
-  private Incident.Phase phase(TimeRange time, List<Harm> all, @Nullable Instant now) {
-    boolean withoutQuorum =
-        harms.stream().anyMatch(each -> each.is(Harm.Kind.NO_QUORUM) && !each.ended());
-    if (polled().anyMatch(Claim.Polled::lasts)
-        || (withoutQuorum && now == null && polled().findAny().isEmpty())) {
+  private Incident.Phase phase(
+      TimeRange time, List<Harm> all, boolean mayLast, @Nullable Instant now) {
+    boolean unfinished =
+        harms.stream()
+            .filter(each -> !each.ended())
+            .anyMatch(each ->
+                each.is(Harm.Kind.NO_QUORUM)
+                    || (each.is(Harm.Kind.MEMBER_OUT) && each.to().plus(STILL).isAfter(last)));
+    if ((mayLast && polled().anyMatch(Claim.Polled::lasts))
+        || (unfinished && now == null && polled().findAny().isEmpty())) {
       return Incident.Phase.ONGOING;
     }
     if (now == null) {

@@ -7,9 +7,12 @@ import io.etcdprobe.core.explain.evidence.CountedPeriods;
 import io.etcdprobe.core.explain.evidence.ProcessTotals;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.timeline.Availability;
 import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.core.timeline.MemberPeriod;
 import io.etcdprobe.core.timeline.MemberPeriod.State;
+import io.etcdprobe.core.timeline.Restart;
+import io.etcdprobe.core.timeline.Timeline;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.HistoryRecord;
 import io.etcdprobe.core.watch.history.LeaderChange;
@@ -23,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -70,6 +74,21 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
         !ran.contains(each.member())
             && leaderless.stream().noneMatch(other -> other.overlaps(each.from(), each.to())));
     return new Observations(all, claims, voters);
+  }
+
+  /**
+   * Returns the periods of all sources, or those of one if it alone shows more time without writes.
+   * That happens if their clocks differ.
+   */
+  public List<MemberPeriod> worstView() {
+    Stream<List<MemberPeriod>> single =
+        periods.stream()
+            .collect(Collectors.groupingBy(MemberPeriod::seenBy, TreeMap::new, Collectors.toList()))
+            .values()
+            .stream();
+    return Stream.concat(Stream.of(periods), single)
+        .max(Comparator.comparing(each -> Availability.of(Timeline.of(each, voters)).unavailable()))
+        .orElseThrow();
   }
 
   /** Returns a copy whose logs have no election without a cause, because all were transfers. */
@@ -178,6 +197,24 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
                     kind == Harm.Kind.LEADER_LOST ? recorded.from() : recorded.to()))
             .toList(),
         polled);
+  }
+
+  /** Returns a claim for one round of a restart loop, which can be too short for a finding. */
+  static Claim claim(Restart round) {
+    TimeRange time = TimeRange.of(round.from(), round.to());
+    Event start = event(EventType.STARTED, round.member(), "", time, "", null);
+    return new Claim(
+        time,
+        Incident.Kind.SLOW,
+        0,
+        List.of(new Suspect(round.member(), Cause.MEMBER_DOWN, Confidence.MEDIUM, List.of(start))),
+        List.of(MissingInput.of(MissingInput.Kind.LOG, round.member())),
+        null,
+        List.of(start),
+        0,
+        List.of(),
+        List.of(new Harm(Harm.Kind.MEMBER_OUT, List.of(round.member()), round.from(), round.to())),
+        new Claim.Polled("", null, true, false));
   }
 
   private static Claim claim(LeaderChange change, String record) {

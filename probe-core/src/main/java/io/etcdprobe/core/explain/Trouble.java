@@ -282,7 +282,8 @@ final class Trouble {
     return disrupts(during)
         && (outage.members().contains(member())
             || family() == Family.UNKNOWN
-            || (support() == Support.SYMPTOM
+            // In its own log, a survivor looks cut off.
+            || ((support() == Support.SYMPTOM || cause() == Cause.NETWORK_PARTITION)
                 && during.overlaps(time.fromNanos(), time.fromNanos())));
   }
 
@@ -314,7 +315,7 @@ final class Trouble {
   }
 
   /** Returns the incident, with the best-founded cause first. */
-  Incident incident(@Nullable Instant now) {
+  Incident incident(@Nullable Instant now, Instant last) {
     List<String> missing =
         harms.stream()
             .filter(each -> each.is(Harm.Kind.NO_QUORUM))
@@ -330,6 +331,6 @@ final class Trouble {
                     .thenComparing(BEST_FOUNDED)
                     .reversed())
             .toList();
-    return new MergedClaims(ranked, harms, time).incident(restart, doubt, now);
+    return new MergedClaims(ranked, harms, time, last).incident(restart, doubt, now);
   }
 }

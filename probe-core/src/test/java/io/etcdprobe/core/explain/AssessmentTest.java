@@ -204,6 +204,43 @@ class AssessmentTest {
   }
 
   @Test
+  void keepsALaterCrashLoopApartFromAnOutage() {
+    for (String member : List.of("m2", "m3")) {
+      polled(member, DOWN, 100, 117);
+      found(member, Cause.MEMBER_DOWN, 100, 120);
+    }
+    polled("m1", MemberPeriod.State.LEADERLESS, 101, 117);
+    for (int at = 170; at < 210; at += 8) {
+      polled("m3", DOWN, at, at + 1);
+    }
+    found("m3", Cause.MEMBER_DOWN, 178, 183);
+
+    assertThat(assess(300).incidents())
+        .extracting(each -> each.harm().kind(), each -> each.time().from())
+        .containsExactly(tuple(Harm.Kind.NO_QUORUM, at(100)), tuple(Harm.Kind.MEMBER_OUT, at(170)));
+    assertThat(assess(300).incidents().getLast().culprit().orElseThrow().member()).isEqualTo("m3");
+  }
+
+  @Test
+  void keepsTheOutageThatOneLogShowsIfAnotherLogsClockDiffers() {
+    List<MemberPeriod> own =
+        List.of(
+            new MemberPeriod("m1", MemberPeriod.State.RUNNING, at(0), at(200), "m1"),
+            new MemberPeriod("m1", MemberPeriod.State.LEADERLESS, at(100), at(117), "m1"),
+            new MemberPeriod("m2", DOWN, at(100), at(117), "m1"),
+            new MemberPeriod("m3", DOWN, at(100), at(117), "m1"));
+    Observations ahead =
+        new Observations(
+            List.of(
+                new MemberPeriod("m3", MemberPeriod.State.RUNNING, at(30), at(130), "m3"),
+                new MemberPeriod("m3", MemberPeriod.State.LED, at(30), at(130), "m3")),
+            List.of(),
+            3);
+
+    assertThat(new Observations(own, List.of(), 3).and(ahead).worstView()).isEqualTo(own);
+  }
+
+  @Test
   void makesOneIncidentOfADiskThatWorsens() {
     found("m2", Cause.DISK_SLOW, 100, 300);
     found("m2", Cause.DISK_SLOW, 330, 500);

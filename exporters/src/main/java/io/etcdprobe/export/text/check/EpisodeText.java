@@ -40,6 +40,8 @@ record EpisodeText(Episode episode, Instant now) {
 
   static final Step CONFIRM = Step.of("A minute after a fix, confirm it with --since 1m.");
 
+  private static final Duration SIMILAR = Duration.ofSeconds(10);
+
   private static final DateTimeFormatter MINUTE =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -81,8 +83,17 @@ record EpisodeText(Episode episode, Instant now) {
     Duration length = Duration.between(from, episode.to());
     return HistoryText.time(from, now)
         + (length.toSeconds() == 0 ? "" : " for " + LatencyText.span(length))
-        + (harm == null ? ": " : ": " + harm.kind().title().toLowerCase(Locale.ROOT) + ". ")
+        + (harm == null ? ": " : ": " + harm(harm, length) + ". ")
         + cause().filter(_ -> !leads).orElseGet(this::evidence);
+  }
+
+  /** Names the harm, with the length of an outage if its incident took much longer. */
+  private static String harm(Harm harm, Duration incident) {
+    boolean shorter = harm.kind().outage() && incident.minus(harm.length()).compareTo(SIMILAR) > 0;
+    return harm.kind().title().toLowerCase(Locale.ROOT)
+        + (shorter && harm.length().toSeconds() > 0
+            ? " during " + LatencyText.span(harm.length()) + " of it"
+            : "");
   }
 
   private Optional<String> cause() {
@@ -128,7 +139,9 @@ record EpisodeText(Episode episode, Instant now) {
     if (event.is(EventType.STARTED)) {
       return "restarted "
           + CounterText.times(event.count())
-          + " without logging a stop or an error";
+          + (event.origin().source().equals("history")
+              ? ""
+              : " without logging a stop or an error");
     }
     if (event.is(EventType.SLOW_FDATASYNC)) {
       return event.text() + ", including any wait for a CPU";

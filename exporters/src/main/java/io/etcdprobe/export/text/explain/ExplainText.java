@@ -190,7 +190,12 @@ public final class ExplainText {
     }
     Map<String, Integer> counts = new TreeMap<>();
     others.forEach(each ->
-        counts.merge(each.culprit().map(Culprit::why).orElse("cause unknown"), 1, Integer::sum));
+        counts.merge(
+            each.culprit()
+                .map(Culprit::why)
+                .orElse(each.crashOrRestart() ? "crash or restart" : "cause unknown"),
+            1,
+            Integer::sum));
     List<Map.Entry<String, Integer>> frequent =
         counts.entrySet().stream()
             .sorted(Map.Entry.<String, Integer>comparingByValue().reversed())

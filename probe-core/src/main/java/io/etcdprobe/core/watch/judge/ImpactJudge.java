@@ -239,7 +239,12 @@ final class ImpactJudge {
   }
 
   private Effect redundancy() {
-    int margin = facts.quorum().margin();
+    // A finding stays open for some seconds after its member is back.
+    int absent = member == null || member.learner() ? 0 : 1;
+    int margin =
+        Math.min(
+            facts.quorum().margin(),
+            Math.max(0, facts.quorum().voters() - absent - facts.quorum().needed()));
     if (facts.quorum().serving() == 0 && !facts.quorum().known() && cluster.members().size() == 1) {
       return Effect.CLUSTER_UNKNOWN;
     }

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Impact;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.member.Alarm;
 import io.etcdprobe.core.member.Buckets;
@@ -752,6 +753,22 @@ class ClusterJudgeTest {
         .containsExactlyInAnyOrder(
             org.assertj.core.groups.Tuple.tuple("m2", Cause.NETWORK_SLOW),
             org.assertj.core.groups.Tuple.tuple("m3", Cause.NETWORK_SLOW));
+  }
+
+  @Test
+  void doesNotPromiseASpareMemberWhileTheFindingOfOneThatIsBackLingers() {
+    ClusterJudge judge = new ClusterJudge(() -> {});
+    Samples m1 = leader().healthy(10);
+    Samples m2 = follower("m2").healthy(10);
+    Samples m3 = follower("m3").healthy(10);
+    for (int second = 0; second < 8; second++) {
+      judge.evaluate(cluster(m1.healthy(1), m2.healthy(1), m3.silent(ReadError.Kind.REFUSED, 1)));
+    }
+
+    assertThat(judge.evaluate(cluster(m1.healthy(1), m2.healthy(1), m3.healthy(1))).findings())
+        .extracting(each -> each.cause(), each -> each.impact().effect())
+        .containsExactly(
+            org.assertj.core.groups.Tuple.tuple(Cause.MEMBER_DOWN, Impact.Effect.NO_SPARE_MEMBER));
   }
 
   @Test
