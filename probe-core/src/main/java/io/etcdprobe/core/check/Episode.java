@@ -188,11 +188,18 @@ public record Episode(
     return harm == null || (other != null && harm.compareTo(other) <= 0);
   }
 
-  /** Returns whether both have a time, and the same member and cause. */
+  /**
+   * Returns whether both have a time, the same member and cause, and both or none was an outage.
+   */
   boolean repeats(Episode other) {
     return from != null
         && other.from != null
         && member.equals(other.member)
-        && cause == other.cause;
+        && cause == other.cause
+        && outage() == other.outage();
+  }
+
+  private boolean outage() {
+    return harm != null && harm.outage();
   }
 }

@@ -11,6 +11,9 @@ import static io.etcdprobe.core.timeline.MemberPeriod.State.VOTER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.etcdprobe.core.check.Episode;
+import io.etcdprobe.core.check.PastReport;
+import io.etcdprobe.core.check.Retrospect;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.WaitReason;
@@ -75,16 +78,18 @@ class AssessmentTest {
             0));
   }
 
-  private Assessment assess(int now) {
+  private History history(int now) {
     List<MemberPeriod> all = new ArrayList<>(periods);
     WeekBuilder.MEMBERS.forEach(
         name -> all.add(new MemberPeriod(name, VOTER, at(0), at(now), MemberPeriod.POLLED)));
     HistoryRecord record =
         new HistoryRecord("20261201T000000Z", "", at(now), false, Map.of(), all, findings, changes);
+    return new History(at(now), List.of(), List.of(record));
+  }
+
+  private Assessment assess(int now) {
     return Assessment.of(
-        Observations.of(new History(at(now), List.of(), List.of(record)))
-            .and(new Observations(List.of(), logged, 3)),
-        at(now));
+        Observations.of(history(now)).and(new Observations(List.of(), logged, 3)), at(now));
   }
 
   private Incident only(int now) {
@@ -203,8 +208,7 @@ class AssessmentTest {
     assertThat(only(300).culprit().orElseThrow().cause()).isEqualTo(Cause.CPU_STARVED);
   }
 
-  @Test
-  void keepsALaterCrashLoopApartFromAnOutage() {
+  private void outageAndThenCrashLoop() {
     for (String member : List.of("m2", "m3")) {
       polled(member, DOWN, 100, 117);
       found(member, Cause.MEMBER_DOWN, 100, 120);
@@ -214,11 +218,29 @@ class AssessmentTest {
       polled("m3", DOWN, at, at + 1);
     }
     found("m3", Cause.MEMBER_DOWN, 178, 183);
+  }
+
+  @Test
+  void keepsALaterCrashLoopApartFromAnOutage() {
+    outageAndThenCrashLoop();
 
     assertThat(assess(300).incidents())
         .extracting(each -> each.harm().kind(), each -> each.time().from())
         .containsExactly(tuple(Harm.Kind.NO_QUORUM, at(100)), tuple(Harm.Kind.MEMBER_OUT, at(170)));
     assertThat(assess(300).incidents().getLast().culprit().orElseThrow().member()).isEqualTo("m3");
+  }
+
+  @Test
+  void doesNotCountALaterCrashAsASecondOutage() {
+    outageAndThenCrashLoop();
+    findings.removeIf(each -> each.finding().member().equals("m2"));
+
+    PastReport past =
+        new Retrospect(history(300), null, List.of(), LookbackPeriod.DEFAULT)
+            .report(List.of(), 3, List.of(), _ -> true);
+
+    assertThat(past.episodes()).extracting(Episode::member).containsExactly("m3", "m3");
+    assertThat(past.times()).isOne();
   }
 
   @Test
