@@ -109,7 +109,7 @@ public final class HistoryRecorder {
         listener.clockJumped(step);
       } else if (elapsed.compareTo(GAP) > 0) {
         endInterval(before.time());
-      } else if (PolledPeriods.testsWrites(window)) {
+      } else if (from != null && PolledPeriods.testsWrites(window)) {
         tested = tested.plus(elapsed);
         writes.tested(elapsed);
       }

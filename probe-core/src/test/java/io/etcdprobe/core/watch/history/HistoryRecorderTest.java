@@ -95,6 +95,18 @@ class HistoryRecorderTest implements HistoryRecorder.Listener {
   }
 
   @Test
+  void doesNotCountTestWritesForLongerThanItHasWatched() {
+    edit = report -> RecordBuilder.from(report).with("members", List.of()).build();
+    cluster.healthy(4);
+    edit = UnaryOperator.identity();
+    cluster.healthy(20);
+
+    assertThat(history().intervals().getFirst().tested())
+        .isPositive()
+        .isEqualTo(history().watched(History.WEEK));
+  }
+
+  @Test
   void savesAStallAtOnceAndKeepsItsLengthAfterTheFindingHasEnded() {
     cluster.healthy(20);
     Instant stalled = cluster.now();
