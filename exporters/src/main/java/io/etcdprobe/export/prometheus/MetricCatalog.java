@@ -1,7 +1,5 @@
 package io.etcdprobe.export.prometheus;
 
-import static com.fasterxml.jackson.annotation.JsonProperty.Access.READ_ONLY;
-
 import static io.prometheus.client.Collector.Type.COUNTER;
 import static io.prometheus.client.Collector.Type.GAUGE;
 import static io.prometheus.client.Collector.Type.HISTOGRAM;

@@ -5,6 +5,7 @@ import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.timeline.Availability;
 import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.core.timeline.MemberPeriod;
@@ -40,6 +41,9 @@ public record Assessment(
 
   /** A member that has started can be slow, and findings about it can last, for this long. */
   private static final Duration SETTLING = Duration.ofSeconds(30);
+
+  /** etcd's average round trip stays high for this long after a fault. */
+  private static final Duration AVERAGED = Duration.ofSeconds(60);
 
   /** Concludes from a history alone. */
   public static Assessment of(History history) {
@@ -113,8 +117,8 @@ public record Assessment(
   }
 
   /**
-   * Returns whether a finding is a short delay that harmed nobody, and began just when other harm
-   * ended. An average such as etcd's round trip time shows a fault only then.
+   * Returns whether a finding is a short delay that harmed nobody, and began just after other harm.
+   * An average such as etcd's round trip time shows a fault only then.
    */
   private static boolean isAftermath(Claim claim, List<Claim> claims, Timeline timeline) {
     RecordedFinding found = claim.finding();
@@ -123,15 +127,19 @@ public record Assessment(
     }
     Instant soon = found.from().plusSeconds(2);
     Instant earlier = found.from().minus(Timeline.GAP);
+    boolean averaged =
+        found.finding().evidence().stream()
+            .anyMatch(each -> each.source().equals(EtcdMetric.PEER_RTT));
+    Instant since = averaged ? found.from().minus(AVERAGED) : earlier;
     boolean follows =
         timeline.restarts().stream()
-                .anyMatch(each -> each.from().isBefore(earlier) && each.to().isAfter(earlier))
+                .anyMatch(each -> each.from().isBefore(earlier) && each.to().isAfter(since))
             || claims.stream()
                 .flatMap(each -> Stream.ofNullable(each.finding()))
                 .filter(each -> each.finding().severity() != Severity.INFO)
-                .anyMatch(each -> each.from().isBefore(earlier) && each.to().isAfter(earlier));
+                .anyMatch(each -> each.from().isBefore(earlier) && each.to().isAfter(since));
     List<Harm> near =
-        timeline.harms().stream().filter(each -> each.overlaps(earlier, found.to())).toList();
+        timeline.harms().stream().filter(each -> each.overlaps(since, found.to())).toList();
     return follows
         && found.finding().severity() != Severity.CRITICAL
         && found.to().isBefore(found.from().plus(SETTLING))

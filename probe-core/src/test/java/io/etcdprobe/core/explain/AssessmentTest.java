@@ -21,8 +21,10 @@ import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.core.timeline.MemberPeriod;
 import io.etcdprobe.core.timeline.Restart;
@@ -260,6 +262,19 @@ class AssessmentTest {
             3);
 
     assertThat(new Observations(own, List.of(), 3).and(ahead).worstView()).isEqualTo(own);
+  }
+
+  @Test
+  void ignoresAnAverageRoundTripThatIsStillHighAfterAFault() {
+    polled("m2", MemberPeriod.State.FAILING, 100, 150);
+    found("m2", Cause.NETWORK_SLOW, 100, 155);
+    Evidence average = new Evidence("peer_round_trip_seconds", 0.4, EtcdMetric.PEER_RTT);
+    Finding late =
+        new Finding(
+            "m3", Cause.NETWORK_SLOW, Severity.WARNING, at(180), "", List.of(average), List.of());
+    findings.add(new RecordedFinding(late, at(180), at(188)));
+
+    assertThat(only(300).culprit().orElseThrow().member()).isEqualTo("m2");
   }
 
   @Test
