@@ -150,11 +150,7 @@ final class MessageEvents {
       case DATABASE_LOCKED -> addIf(line, EventType.DATABASE_LOCKED, "flocked", ">10 seconds");
       case CHANGE_REFUSED -> line.quoted(EventType.CHANGE_REFUSED, "", record.quote());
       case REQUEST_STATS -> requestStats(line);
-      case CLOCK ->
-          line.took(
-              EventType.CLOCK_DIFFERENCE,
-              record.word("remote-peer-id", "against peer "),
-              record.seconds("clock-drift", "too high ["));
+      case CLOCK -> clock(line);
       case QUEUE_FULL -> about(line, dropped(), "remote-peer-id", "message to ");
       case SNAPSHOT_SENT -> about(line, EventType.SNAPSHOT_SENT, "remote-peer-id", null);
       case SNAPSHOT_FAILED -> about(line, EventType.SNAPSHOT_FAILED, "remote-peer-id", null);
@@ -359,6 +355,18 @@ final class MessageEvents {
       case OTHER_CLUSTER -> "cluster ID mismatch";
       default -> "";
     };
+  }
+
+  /**
+   * Records a clock difference, unless one late response accounts for it. The logged round trip is
+   * an average, in which that response has a weight of 1/8 (xiang90/probing, status.go).
+   */
+  private void clock(LogLine line) {
+    double drift = record.seconds("clock-drift", "too high [");
+    boolean late = 8 * record.seconds("rtt", null) >= drift;
+    if (!late) {
+      line.took(EventType.CLOCK_DIFFERENCE, record.word("remote-peer-id", "against peer "), drift);
+    }
   }
 
   /**

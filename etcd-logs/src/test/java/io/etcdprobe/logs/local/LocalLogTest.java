@@ -227,6 +227,20 @@ class LocalLogTest {
     assertThat(past(read(file(log)), LookbackPeriod.DEFAULT).status()).isEqualTo(Status.WARNING);
   }
 
+  @ParameterizedTest
+  @CsvSource({"429ms, false", "2ms, true"})
+  void blamesTheClocksOnlyIfTheRoundTripIsShort(String roundTrip, boolean blamed) throws Exception {
+    String drift =
+        "\"msg\":\"prober found high clock drift\",\"remote-peer-id\":\"b2b2b2b2b2b2b2b2\","
+            + "\"clock-drift\":\"2.58s\",\"rtt\":\"%s\"".formatted(roundTrip);
+    String log = line(Duration.ofSeconds(40), "warn", drift) + compaction(Duration.ZERO);
+
+    assertThat(
+            problems(read(file(log)), LookbackPeriod.DEFAULT).stream()
+                .anyMatch(each -> each.cause() == Cause.CLOCK))
+        .isEqualTo(blamed);
+  }
+
   private static ProcessTotals started(String name, String id, int secondsAgo) {
     MetricsReading page =
         new MetricsReading(

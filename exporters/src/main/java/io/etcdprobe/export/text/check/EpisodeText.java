@@ -64,7 +64,7 @@ record EpisodeText(Episode episode, Instant now) {
     }
     // An incident can go on long after its election.
     String ago = harm.kind() == Harm.Kind.LEADER_LOST ? ago(harm.to()) : ago();
-    return harm.text()
+    return lostContact(harm).orElseGet(harm::text)
         + (harm.kind().outage() ? ", until " + HistoryText.time(harm.to(), now) : " " + ago)
         + cause().map(cause -> ". " + cause).orElse(", cause unknown");
   }
@@ -85,6 +85,15 @@ record EpisodeText(Episode episode, Instant now) {
         + (length.toSeconds() == 0 ? "" : " for " + LatencyText.span(length))
         + (harm == null ? ": " : ": " + harm(harm, length) + ". ")
         + cause().filter(_ -> !leads).orElseGet(this::evidence);
+  }
+
+  /** Without an election, only the member that logged it is known to have lost the leader. */
+  private Optional<String> lostContact(Harm harm) {
+    return incident().course().stream()
+        .filter(_ -> harm.kind() == Harm.Kind.LEADER_LOST && incident().elections() == 0)
+        .filter(event -> event.is(EventType.LEADER_LOST))
+        .map(event -> event.member() + " lost contact with the leader")
+        .findFirst();
   }
 
   /** Names the harm, with the length of an outage if its incident took much longer. */
