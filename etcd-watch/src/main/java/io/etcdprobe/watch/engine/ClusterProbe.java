@@ -229,6 +229,7 @@ public final class ClusterProbe implements AutoCloseable {
   private WatchReport judged;
 
   private boolean portTaken;
+  private boolean hadStatus;
   private long due;
 
   private ClusterProbe(Builder setup) {
@@ -457,6 +458,7 @@ public final class ClusterProbe implements AutoCloseable {
     LOG.debug(
         "{}, with findings {} and doubts {}", report.status(), report.findings(), report.doubts());
     latest = report;
+    hadStatus |= report.status() != Status.UNKNOWN;
     return report;
   }
 
@@ -568,10 +570,10 @@ public final class ClusterProbe implements AutoCloseable {
         || (cause == Cause.DISK_STALL && latest.cluster().size() == 0);
   }
 
-  /** Returns whether the latest report is unknown because polling has only just started. */
+  /** Returns whether all reports so far are unknown because polling has only just started. */
   public boolean starting() {
     Duration timeout = setup.sources == null ? TIMEOUT : setup.sources.timeout();
-    return latest.status() == Status.UNKNOWN
+    return !hadStatus
         && latest.doubts().stream().anyMatch(doubt -> doubt.kind().temporary())
         && watch.age().compareTo(timeout.multipliedBy(2).plus(INTERVAL)) < 0;
   }

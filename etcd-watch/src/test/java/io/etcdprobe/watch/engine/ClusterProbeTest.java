@@ -164,6 +164,20 @@ class ClusterProbeTest {
   }
 
   @Test
+  void doesNotTakeAnEarlyFaultForItsOwnStart() throws Exception {
+    try (ClusterProbe probe = probe()) {
+      clock.runUntil("it is OK", 4 * SECOND, () -> probe.evaluate().status() == Status.OK);
+      member("3").down = true;
+      clock.runUntil(
+          "it has a doubt", 2 * SECOND, () -> probe.evaluate().status() == Status.UNKNOWN);
+
+      assertThat(probe.starting()).isFalse();
+    } finally {
+      clock.run(0);
+    }
+  }
+
+  @Test
   void givesNoOkBeforeAnythingWasMeasured() throws Exception {
     assertThat(verdict(Duration.ofMillis(500)).status()).isEqualTo(Status.UNKNOWN);
   }
