@@ -3,6 +3,7 @@ package io.etcdprobe.core.watch.fact;
 import io.etcdprobe.core.member.RaftReading;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.ReadResult;
+import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
@@ -100,8 +101,13 @@ final class CommitStall {
     return cluster.voters() == 1 ? raft.applied() : raft.commit();
   }
 
+  /**
+   * Counts up to the present only while readings arrive, because the probe may be the one that
+   * hangs.
+   */
   private static long unchangedFor(MemberWindow member, long index, ClusterWindow cluster) {
-    long now = cluster.nowNanos();
+    long read = member.raft().getLast().endNanos();
+    long now = cluster.nowNanos() - read > Thresholds.LASTING_NANOS ? read : cluster.nowNanos();
     long age = 0;
     for (ReadResult<RaftReading> result : member.raft().reversed()) {
       RaftReading reading = result.answer();
