@@ -196,11 +196,20 @@ record MergedClaims(List<Claim> claims, List<Harm> harms, TimeRange extent, Inst
     long slack = 2 * LINGER.toNanos();
     return claims.stream()
         .filter(each -> each.polled() == null)
-        .map(Claim::time)
+        .map(MergedClaims::evidenced)
         .filter(each ->
             each.fromNanos() < measured.fromNanos() - slack
                 || each.toNanos() > measured.toNanos() + slack)
         .reduce(measured, TimeRange::and);
+  }
+
+  /** Returns the time of a log's stalls. On a busy cluster, its other lines never pause. */
+  private static TimeRange evidenced(Claim claim) {
+    return claim.culprit().filter(each -> each.cause().stalls()).stream()
+        .flatMap(each -> each.evidence().stream())
+        .map(Event::time)
+        .reduce(TimeRange::and)
+        .orElse(claim.time());
   }
 
   private static boolean warns(Claim claim) {

@@ -314,6 +314,19 @@ final class Trouble {
         || harms.stream().anyMatch(each -> each.kind().outage());
   }
 
+  /** A member that was a little slow and then exited was missing because it exited. */
+  private boolean isSymptomBesideExit(Claim claim) {
+    RecordedFinding found = claim.finding();
+    return found != null
+        && found.finding().severity() != Severity.CRITICAL
+        && family(claim) == Family.DELAY
+        && support(claim) == Support.SYMPTOM
+        && claims.stream()
+            .filter(each -> family(each) == Family.EXIT)
+            .flatMap(each -> each.culprit().stream())
+            .anyMatch(each -> each.member().equals(found.finding().member()));
+  }
+
   /** Returns the incident, with the best-founded cause first. */
   Incident incident(@Nullable Instant now, Instant last) {
     List<String> missing =
@@ -323,6 +336,7 @@ final class Trouble {
             .toList();
     List<Claim> ranked =
         claims.stream()
+            .filter(each -> missing.isEmpty() || !isSymptomBesideExit(each))
             .sorted(
                 Comparator.comparing((Claim each) ->
                         each.culprit()

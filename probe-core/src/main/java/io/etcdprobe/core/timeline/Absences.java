@@ -159,8 +159,14 @@ final class Absences {
         .filter(each -> each.member().equals(restart.member()))
         .filter(
             each -> each.overlaps(restart.from().minus(LIVENESS), restart.from().minus(UNNOTICED)))
-        .anyMatch(each ->
-            each.is(State.FAILING, State.HUNG) || (each.is(State.SLOW) && each.lasts(NOTICEABLE)));
+        .anyMatch(each -> each.is(State.FAILING, State.HUNG) || isLongWait(each));
+  }
+
+  /** A sidecar joins many slightly slow requests into one period, so only a log's length counts. */
+  private static boolean isLongWait(MemberPeriod period) {
+    return period.is(State.SLOW)
+        && period.lasts(NOTICEABLE)
+        && !period.seenBy().equals(MemberPeriod.POLLED);
   }
 
   private boolean hurtOthers(Restart restart) {

@@ -127,6 +127,44 @@ class AssessmentTest {
   }
 
   @Test
+  void doesNotBlameAnOutageOnTheSlownessOfAMemberThatThenExited() {
+    found("m3", Cause.UNRESPONSIVE, 80, 104);
+    findings.replaceAll(each ->
+        new RecordedFinding(each.finding().withSeverity(Severity.WARNING), each.from(), each.to()));
+    for (String member : List.of("m2", "m3")) {
+      polled(member, DOWN, 100, 160);
+      found(member, Cause.MEMBER_DOWN, 100, 165);
+    }
+
+    assertThat(only(300).suspects()).extracting(Suspect::cause).containsOnly(Cause.MEMBER_DOWN);
+    assertThat(only(300).time().from()).isEqualTo(at(100));
+  }
+
+  @Test
+  void keepsARestartPlannedOnABusyCluster() {
+    WeekBuilder.MEMBERS.forEach(member -> polled(member, SLOW, 70, 95));
+    polled("m2", DOWN, 100, 150);
+    found("m2", Cause.MEMBER_DOWN, 100, 155);
+    periods.add(new MemberPeriod("m2", MemberPeriod.State.STOPPED, at(100), at(150), "m2"));
+
+    assertThat(assess(300).planned()).hasSize(1);
+    assertThat(assess(300).incidents()).isEmpty();
+  }
+
+  @Test
+  void doesNotDateAStallByTheOtherLinesOfABusyLog() {
+    Event fsync = line(EventType.SLOW_FDATASYNC, "m1", 305);
+    logged(
+        0,
+        List.of(new Suspect("m1", Cause.DISK_STALL, Confidence.MEDIUM, List.of(fsync))),
+        line(EventType.SLOW_REQUEST, "m3", 100),
+        fsync);
+    found("m1", Cause.DISK_STALL, 300, 350);
+
+    assertThat(only(600).time()).isEqualTo(TimeRange.of(at(300), at(350)));
+  }
+
+  @Test
   void reportsAnOutageThatNoRuleFound() {
     polled("m1", STALLED, 100, 108);
 
