@@ -18,7 +18,7 @@ public record ReadError(Kind kind, String request, String reason) {
   public enum Kind {
     /** The host name does not resolve. */
     UNRESOLVABLE,
-    /** The connection was refused, or the host is unreachable. */
+    /** The host refused the connection, so it is up, and probably no process has the port. */
     REFUSED,
     /** The probe's machine has no route to the host, for example because its network is down. */
     NO_ROUTE,

@@ -143,7 +143,7 @@ final class GrpcFault {
           Kind.NO_ROUTE, "network is unreachable. Check this machine's network connection");
     }
     if (has(causes, ConnectTimeoutException.class)) {
-      return new ReadError(Kind.REFUSED, timeoutError(false).text());
+      return timeoutError(false);
     }
     if (has(causes, NotSslRecordException.class)) {
       return new ReadError(Kind.TLS, "this port does not use TLS. Use http:// instead of https://");
@@ -182,7 +182,8 @@ final class GrpcFault {
         ? new ReadError(
             Kind.REFUSED,
             "connection refused. Check the address and port, and that etcd is running")
-        : new ReadError(Kind.REFUSED, "cannot reach the host (" + reason(status, causes) + ")");
+        : new ReadError(
+            Kind.NO_CONNECTION, "cannot reach the host (" + reason(status, causes) + ")");
   }
 
   private ReadError byCode(Status status, List<Throwable> causes, KeptChannel.Line line) {

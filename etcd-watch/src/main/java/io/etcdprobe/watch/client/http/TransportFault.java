@@ -110,7 +110,7 @@ final class TransportFault {
    * host had enough time, so not even its kernel responded.
    */
   static SourceException unreachable(Duration timeout, Throwable failure) {
-    return unconnected(Kind.REFUSED, timeout, failure);
+    return unconnected(Kind.NO_CONNECTION, timeout, failure);
   }
 
   /**

@@ -270,7 +270,7 @@ class MemberHttpTest {
    * reported as down.
    */
   @ParameterizedTest
-  @CsvSource({"127.0.0.1,REFUSED", "slow.example,TIMEOUT"})
+  @CsvSource({"127.0.0.1,NO_CONNECTION", "slow.example,TIMEOUT"})
   void timesOutWhenConnectionAttemptsAreDropped(String host, Kind kind) throws Exception {
     NameService slow =
         name -> {
