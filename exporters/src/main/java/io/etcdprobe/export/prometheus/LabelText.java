@@ -1,5 +1,7 @@
 package io.etcdprobe.export.prometheus;
 
+import java.util.stream.Collectors;
+
 /**
  * Converts a name from outside etcd-probe, such as a member name, into a safe Prometheus label
  * value. Replaces characters that are unprintable or that Prometheus may reject. Truncates the name
@@ -9,6 +11,7 @@ package io.etcdprobe.export.prometheus;
 final class LabelText {
 
   private static final int MAX_CHARACTERS = 200;
+  private static final int MAX_LINE = 1000;
   private static final char REPLACEMENT = '\ufffd';
 
   private LabelText() {}
@@ -19,6 +22,21 @@ final class LabelText {
     }
     StringBuilder text = new StringBuilder();
     name.codePoints().limit(MAX_CHARACTERS).forEach(point -> append(text, point));
+    return text.toString();
+  }
+
+  /**
+   * Converts lines of our own text. A line that is too long is left out, because a part of a
+   * command may do something else.
+   */
+  static String lines(String lines) {
+    StringBuilder text = new StringBuilder();
+    lines
+        .lines()
+        .filter(line -> line.length() <= MAX_LINE)
+        .collect(Collectors.joining("\n"))
+        .codePoints()
+        .forEach(point -> append(text, point));
     return text.toString();
   }
 

@@ -168,6 +168,19 @@ public enum MetricCatalog {
       "cause",
       "process",
       "place"),
+  PROBLEM(
+      "etcd_probe_problem_duration_seconds",
+      GAUGE,
+      "How long each open problem has lasted. The kind selects the alert, and the last four labels"
+          + " are its text.",
+      "cluster_id",
+      "kind",
+      "member",
+      "cause",
+      "headline",
+      "impact",
+      "next",
+      "runbook"),
   STATUS(
       "etcd_probe_status",
       GAUGE,
@@ -199,6 +212,12 @@ public enum MetricCatalog {
           + " histogram.",
       "member",
       "operation"),
+  MEMBER_LONGEST_WAIT(
+      "etcd_probe_member_longest_wait_seconds",
+      GAUGE,
+      "Longest wait of a test write or linearizable read through the member in the last minute."
+          + " Timeouts in a row are one wait.",
+      "member"),
   MEMBER_HEADROOM(
       "etcd_probe_member_headroom_ratio",
       GAUGE,
@@ -263,6 +282,12 @@ public enum MetricCatalog {
       "Time in which writes were available, slow or failing through some member, or unavailable"
           + " through all. Time without a test write counts for none.",
       "state"),
+  CLUSTER_COMMIT_AGE(
+      "etcd_probe_cluster_last_commit_age_seconds",
+      GAUGE,
+      "Time since a test write last succeeded, or a linearizable read if writes are off or"
+          + " refused.",
+      "cluster_id"),
   CLUSTER_COMMIT_STALL(
       "etcd_probe_cluster_longest_commit_stall_seconds",
       GAUGE,

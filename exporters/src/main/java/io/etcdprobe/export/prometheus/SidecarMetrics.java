@@ -2,6 +2,7 @@ package io.etcdprobe.export.prometheus;
 
 import io.etcdprobe.core.common.stall.StallOrigin;
 import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.watch.alert.Problems;
 import io.etcdprobe.core.watch.history.WriteTimes;
 import io.etcdprobe.core.watch.sidecar.DiskSample;
 import io.etcdprobe.core.watch.sidecar.ProbeState;
@@ -13,6 +14,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -35,10 +37,12 @@ public final class SidecarMetrics {
   private final LongSupplier clockNanos;
   private final CollectorRegistry registry = new CollectorRegistry();
   private final StallCounts stalls = new StallCounts();
+  private final ProblemSeries problems = new ProblemSeries();
   private final Map<String, WindowMaximum> maxima = new LinkedHashMap<>();
   private volatile ProbeHistograms series;
   private volatile @Nullable SidecarReport latest;
   private volatile WriteTimes writes = WriteTimes.NONE;
+  private volatile Map<String, Long> waits = Map.of();
 
   /**
    * Creates the metrics and registers them in a new registry.
@@ -84,6 +88,18 @@ public final class SidecarMetrics {
     writes = times;
   }
 
+  /** Sets the longest recent wait through each member, in nanoseconds by name. */
+  public void updateWaits(Map<String, Long> nanos) {
+    Map<String, Long> labeled = new TreeMap<>();
+    nanos.forEach((member, wait) -> labeled.merge(LabelText.of(member), wait, Math::max));
+    waits = labeled;
+  }
+
+  /** Replaces the problems that the alert rules read. */
+  public void updateProblems(Problems open) {
+    problems.update(open, clockNanos.getAsLong());
+  }
+
   /** Returns the registry that the metrics endpoint serves. */
   public CollectorRegistry registry() {
     return registry;
@@ -99,6 +115,9 @@ public final class SidecarMetrics {
       disk(families, report);
       if (report != null) {
         new ReportSeries(families, report).put();
+        problems.put(families, report.member(), clockNanos.getAsLong());
+        waits.forEach((member, nanos) ->
+            families.putSeconds(MetricCatalog.MEMBER_LONGEST_WAIT, nanos, member));
         WriteTimes times = writes;
         families.putSeconds(MetricCatalog.CLUSTER_WRITES, times.available().toNanos(), "available");
         families.putSeconds(MetricCatalog.CLUSTER_WRITES, times.degraded().toNanos(), "slow");

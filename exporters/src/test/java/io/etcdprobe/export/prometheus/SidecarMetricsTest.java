@@ -11,6 +11,8 @@ import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Protection;
 import io.etcdprobe.core.finding.ProtectionEvent;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.watch.alert.Problem;
+import io.etcdprobe.core.watch.alert.Problems;
 import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
 import io.etcdprobe.core.watch.sidecar.HostReading;
 import io.etcdprobe.core.watch.sidecar.MemberVolumes;
@@ -42,6 +44,43 @@ class SidecarMetricsTest {
 
   private static Stream<MetricCatalog> allMetrics() {
     return Arrays.stream(MetricCatalog.values());
+  }
+
+  private static Problems outage(long seconds) {
+    Duration length = Duration.ofSeconds(seconds);
+    Problem.Id id = new Problem.Id(Problem.Kind.UNAVAILABLE, Finding.CLUSTER, null);
+    WatchReport report = WatchReport.unknown(Instant.ofEpochSecond(seconds));
+    return new Problems(
+        "ab",
+        length,
+        List.of(new Problem(id, length, 1, report, new Problem.Loss(List.of(), length))));
+  }
+
+  @Test
+  void makesFewSeriesOfAProblemWhoseTextKeepsChanging() throws IOException {
+    metrics.update(SidecarReports.healthy());
+    Set<String> series = new HashSet<>();
+    for (int second = 15; second <= 3600; second += 15) {
+      metrics.updateProblems(outage(second));
+      String line =
+          Scrape.of(metrics).series().stream()
+              .filter(each -> each.startsWith("etcd_probe_problem"))
+              .findFirst()
+              .orElseThrow();
+      assertThat(line).endsWith(" " + second + ".0");
+      series.add(line.substring(0, line.lastIndexOf(' ')));
+    }
+
+    assertThat(series).hasSizeBetween(30, 40);
+  }
+
+  @Test
+  void agesTheLastCommitEvenIfTheReportsStop() throws IOException {
+    metrics.update(SidecarReports.healthy());
+    metrics.updateProblems(new Problems("ab", Duration.ofSeconds(1), List.of()));
+    now.addAndGet(60_000 * MILLI);
+
+    assertThat(Scrape.of(metrics).text()).containsPattern("last_commit_age_seconds\\{.*} 61.0");
   }
 
   @Test
@@ -83,6 +122,8 @@ class SidecarMetricsTest {
                     .build())
             .build();
     metrics.update(withDataVolume(SidecarReports.with(partly, watch)));
+    metrics.updateWaits(Map.of("m1", MILLI));
+    metrics.updateProblems(outage(10));
 
     Scrape scrape = Scrape.of(metrics);
 

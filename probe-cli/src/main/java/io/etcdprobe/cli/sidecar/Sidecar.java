@@ -15,6 +15,9 @@ import io.etcdprobe.cli.settings.Target;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.ReadResult;
+import io.etcdprobe.core.watch.alert.ProblemTracker;
+import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.fact.RequestWait;
 import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
 import io.etcdprobe.core.watch.sidecar.HostReading;
 import io.etcdprobe.core.watch.sidecar.SidecarReport;
@@ -54,6 +57,7 @@ public final class Sidecar implements AutoCloseable {
   private final NoticeLog log = new NoticeLog(stderr::offer, Instant::now, System::nanoTime);
   private final ProbeLog probeLog = new ProbeLog(log);
   private final ReachabilityLog reachability = new ReachabilityLog();
+  private final ProblemTracker problems = new ProblemTracker();
   private final SelfReader self;
   private final SidecarMetrics metrics;
   private final String version = Version.number();
@@ -258,6 +262,9 @@ public final class Sidecar implements AutoCloseable {
             cluster.watch().quiet());
     metrics.update(report);
     metrics.updateWrites(components.history().writeTimes());
+    Facts facts = Objects.requireNonNull(cluster.watch().evaluation()).facts();
+    metrics.updateWaits(RequestWait.longest(facts));
+    metrics.updateProblems(problems.update(facts, watched, report.member()));
     SidecarReport before = latest;
     latest = report;
     OutputTargets.lines(

@@ -8,7 +8,9 @@ import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -87,6 +89,33 @@ public final class RequestWait {
       }
     }
     return failing + inProgressNanos;
+  }
+
+  /**
+   * Returns the longest wait through each member in the last minute, in nanoseconds by name. A wait
+   * goes on across timeouts until a request succeeds. Members without a measured wait are left out.
+   */
+  public static Map<String, Long> longest(Facts facts) {
+    Map<String, Long> all = new HashMap<>();
+    long now = facts.window().nowNanos();
+    for (MemberWindow member : facts.window().members()) {
+      long ended =
+          Math.max(
+              longest(member.canary().puts(), now), longest(member.canary().linearizable(), now));
+      all.put(member.name(), Math.max(ended, facts.of(member).waitNanos()));
+    }
+    all.values().removeIf(nanos -> nanos == 0);
+    return all;
+  }
+
+  private static long longest(List<ReadResult<Long>> results, long now) {
+    long longest = 0;
+    long waited = 0;
+    for (ReadResult<Long> each : Lookback.within(results, now, Thresholds.LONG_WINDOW_NANOS)) {
+      longest = each.ok() || waited(each) ? Math.max(longest, waited + each.nanos()) : longest;
+      waited = waited(each) ? waited + each.nanos() : 0;
+    }
+    return longest;
   }
 
   /** Returns whether the request timed out, or the member could not get it committed. */

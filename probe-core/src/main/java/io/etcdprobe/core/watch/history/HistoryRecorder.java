@@ -26,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -243,7 +242,7 @@ public final class HistoryRecorder {
     if (open == null && !wrong && !PolledPeriods.unusual(window)) {
       return;
     }
-    List<MemberPeriod> periods = new ArrayList<>(PolledPeriods.of(Facts.of(window)));
+    List<MemberPeriod> periods = PolledPeriods.of(Facts.of(window));
     if (wrong || periods.stream().anyMatch(each -> !each.is(State.SLOW, State.LED))) {
       wrongAt = now;
     }
@@ -256,12 +255,8 @@ public final class HistoryRecorder {
     }
     RecordBuffer buffer = open == null ? new RecordBuffer(now) : open;
     open = buffer;
-    Instant since =
-        periods.stream()
-            .map(MemberPeriod::from)
-            .reduce(latest == null ? now : latest.time(), BinaryOperator.minBy(Instant::compareTo));
-    periods.addAll(PolledPeriods.voters(window, Collections.min(List.of(since, now))));
-    buffer.add(report, findings, periods, changes);
+    Instant since = latest == null ? now : latest.time();
+    buffer.add(report, findings, PolledPeriods.withVoters(periods, window, since), changes);
     if (buffer.due()) {
       save(buffer.record(false));
     }

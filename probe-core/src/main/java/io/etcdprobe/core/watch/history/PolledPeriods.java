@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * Says what the latest responses show of each member. A period that goes on is returned again by
  * each call, with a later end.
  */
-final class PolledPeriods {
+public final class PolledPeriods {
 
   private final Facts facts;
   private final ClusterWindow window;
@@ -40,7 +41,7 @@ final class PolledPeriods {
   }
 
   /** Returns the periods in which a member was not serving its clients well. */
-  static List<MemberPeriod> of(Facts facts) {
+  public static List<MemberPeriod> of(Facts facts) {
     PolledPeriods all = new PolledPeriods(facts);
     for (MemberWindow member : all.window.members()) {
       all.process(member);
@@ -75,8 +76,17 @@ final class PolledPeriods {
         .anyMatch(put -> put.error() == null || put.error().ofMember());
   }
 
+  /** Adds who votes, from the first period or an earlier time until now. */
+  public static List<MemberPeriod> withVoters(
+      List<MemberPeriod> periods, ClusterWindow window, Instant earlier) {
+    Instant from =
+        Stream.concat(Stream.of(earlier), periods.stream().map(MemberPeriod::from))
+            .reduce(window.now(), BinaryOperator.minBy(Instant::compareTo));
+    return Stream.concat(periods.stream(), voters(window, from).stream()).toList();
+  }
+
   /** Returns who votes from a time until now, or nothing if the member list is unknown. */
-  static List<MemberPeriod> voters(ClusterWindow window, Instant from) {
+  private static List<MemberPeriod> voters(ClusterWindow window, Instant from) {
     return window.membership().listed().stream()
         .filter(each -> !each.learner())
         .map(each -> each.neverStarted() ? each.displayName() : window.displayName(each.id()))

@@ -267,7 +267,7 @@ public final class QuotaRule implements Rule {
                 + "/s, and "
                 + forecast(growth))
         .evidence(space.evidence(growth))
-        .evidence("seconds_until_quota", growth.secondsLeft(), space.inUseSource())
+        .evidence(Measure.SECONDS_UNTIL_QUOTA, growth.secondsLeft(), space.inUseSource())
         .advice(SpaceAdvice.of(space.evidence(growth)).steps())
         .after(GROWS_AFTER_NANOS);
   }

@@ -4,6 +4,7 @@ import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.Thresholds;
@@ -132,6 +133,7 @@ public final class VolumeRule implements MemberRule {
                   + " will be full in "
                   + ValueText.seconds(seconds)
                   + " at the rate of the last 3m")
+          .evidence(Measure.SECONDS_UNTIL_FULL, seconds, "statvfs")
           .advice(
               Step.run(
                       "Find what else grows on that volume, such as logs, images or backups. To see"

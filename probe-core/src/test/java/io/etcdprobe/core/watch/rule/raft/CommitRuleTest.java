@@ -9,10 +9,12 @@ import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.fact.RequestWait;
 import io.etcdprobe.core.watch.judge.Samples;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Membership;
+import io.etcdprobe.testing.RecordBuilder;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -87,6 +89,26 @@ class CommitRuleTest {
     }
 
     assertThat(severities(Samples.cluster(m1))).containsExactly(Severity.CRITICAL);
+  }
+
+  @Test
+  void doesNotCountTheTimeInWhichNoCommitIndexArrived() {
+    List.of(m1, m2, m3)
+        .forEach(member -> member.committed(10_001).healthy(1).writeWaiting(5 * SECOND));
+    ClusterWindow read = Samples.cluster(m1, m2, m3);
+
+    assertThat(
+            severities(
+                RecordBuilder.from(read).with("nowNanos", read.nowNanos() + 3 * SECOND).build()))
+        .isEmpty();
+  }
+
+  @Test
+  void keepsTheLongestWaitAcrossTimeoutsForAMinute() {
+    assertThat(RequestWait.longest(Facts.of(Samples.cluster(m1.hanging(3).healthy(30)))).get("m1"))
+        .isGreaterThan(2500 * MS);
+    assertThat(RequestWait.longest(Facts.of(Samples.cluster(m1.healthy(35)))).get("m1"))
+        .isLessThan(100 * MS);
   }
 
   @Test

@@ -1,0 +1,65 @@
+package io.etcdprobe.export.prometheus;
+
+import io.etcdprobe.core.common.text.OneLine;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.watch.alert.Problem;
+import io.etcdprobe.core.watch.alert.Problems;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Exports the open problems with their texts as labels. Each new text is a new series in
+ * Prometheus, so a text is kept until its problem is a tenth older, or for an hour. Thread-safe.
+ */
+final class ProblemSeries {
+
+  private static final Duration OLDEST_TEXT = Duration.ofHours(1);
+
+  /** Each open problem as it was when its text was last renewed. */
+  private Map<Problem.Id, Problem> described = Map.of();
+
+  private Problems latest = Problems.NONE;
+  private long updatedNanos;
+
+  synchronized void update(Problems problems, long nowNanos) {
+    Map<Problem.Id, Problem> next = new HashMap<>();
+    for (Problem problem : problems.open()) {
+      Problem before = described.getOrDefault(problem.id(), problem);
+      Duration age = problem.length().minus(before.length()).abs();
+      boolean fresh =
+          age.compareTo(before.length().dividedBy(10)) < 0 && age.compareTo(OLDEST_TEXT) < 0;
+      next.put(problem.id(), fresh ? before : problem);
+    }
+    described = next;
+    latest = problems;
+    updatedNanos = nowNanos;
+  }
+
+  synchronized void put(MetricFamilies families, String local, long nowNanos) {
+    Duration sinceCommit = latest.sinceCommit();
+    if (sinceCommit != null) {
+      // It grows even if the evaluations have stopped, because it can hold back a page.
+      families.putSeconds(
+          MetricCatalog.CLUSTER_COMMIT_AGE,
+          sinceCommit.toNanos() + nowNanos - updatedNanos,
+          latest.clusterId());
+    }
+    for (Problem problem : latest.open()) {
+      Problem.Id id = problem.id();
+      ProblemText text = new ProblemText(described.getOrDefault(id, problem));
+      families.put(
+          MetricCatalog.PROBLEM,
+          problem.length().toSeconds(),
+          latest.clusterId(),
+          id.kind().key(),
+          LabelText.of(id.member()),
+          Optional.ofNullable(id.cause()).map(Cause::key).orElse(""),
+          OneLine.brief(text.headline()),
+          LabelText.lines(text.impact()),
+          LabelText.lines(text.next(local)),
+          text.runbook());
+    }
+  }
+}

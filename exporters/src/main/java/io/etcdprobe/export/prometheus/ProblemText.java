@@ -1,0 +1,128 @@
+package io.etcdprobe.export.prometheus;
+
+import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.common.latency.ValueText;
+import io.etcdprobe.core.common.text.OneLine;
+import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.common.text.WordList;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Headline;
+import io.etcdprobe.core.timeline.Harm;
+import io.etcdprobe.core.watch.alert.Problem;
+import io.etcdprobe.export.text.CulpritText;
+import io.etcdprobe.export.text.FindingImpactText;
+import io.etcdprobe.export.text.StepText;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** The words of a notification. It is read without any other context, and away from the node. */
+record ProblemText(Problem problem) {
+
+  /** The most steps. The status page has all of them. */
+  private static final int STEPS = 3;
+
+  private static final int IMPACT_LENGTH = 700;
+
+  /** Without a time range, {@code explain} would lead with the worst incident of the week. */
+  private static final Duration AROUND = Duration.ofSeconds(30);
+
+  /** Returns the headline of {@code check}, for this problem's findings. It has no final period. */
+  String headline() {
+    Problem.Loss loss = problem.loss();
+    List<Finding> findings = problem.report().findings();
+    Headline found = Headline.of(problem.report(), 2, CulpritText::title);
+    if (loss == null) {
+      return (found.finding().isPresent() ? found.title() : Headline.title(findings.getFirst()))
+          + (problem.episodes() > 1 ? ", " + problem.episodes() + " times" : "");
+    }
+    if (findings.stream().anyMatch(each -> each.harm().filter(Harm.Kind::outage).isPresent())) {
+      return found.title();
+    }
+    String lost =
+        loss.members().isEmpty()
+            ? "No write succeeds"
+            : "Requests through " + WordList.of(loss.members()) + " time out";
+    return findings.isEmpty() ? lost : lost + ". " + found.title();
+  }
+
+  /** Returns what clients lose and what was measured, in full sentences. */
+  String impact() {
+    Problem.Loss loss = problem.loss();
+    String effect;
+    if (problem.id().kind() == Problem.Kind.AT_RISK) {
+      effect = "";
+    } else if (loss == null) {
+      effect = lead().map(FindingImpactText::of).orElse("");
+    } else if (loss.members().isEmpty()) {
+      effect = "No write has succeeded for " + LatencyText.span(loss.time()) + ".";
+    } else {
+      effect =
+          "Test requests through %s timed out for %ds of the last minute."
+              .formatted(WordList.of(loss.members()), loss.time().toSeconds());
+    }
+    String measured =
+        lead()
+            .map(each ->
+                (each.member().equals(Finding.CLUSTER)
+                        ? "Finding"
+                        : "Finding about " + each.member())
+                    + ": "
+                    + CulpritText.detail(each)
+                    + ".")
+            .orElse("The cause is not known yet.");
+    return "As of %s: %s"
+        .formatted(
+            ValueText.time(problem.report().time()),
+            OneLine.cut(effect + " " + measured, IMPACT_LENGTH));
+  }
+
+  /**
+   * Returns the steps, one on each line. At least one has a command, and each command has a node.
+   *
+   * @param local the name of the sidecar's member; empty if it has none
+   */
+  String next(String local) {
+    String here = local.isEmpty() ? "the member's node" : local;
+    String member = lead().map(Finding::member).orElse(problem.id().member());
+    String there = member.equals(Finding.CLUSTER) ? here : member;
+    List<Step> steps = new ArrayList<>();
+    if (problem.id().kind() == Problem.Kind.AT_RISK) {
+      // The finding's steps are for a stall that goes on.
+      Instant worst = problem.report().time().truncatedTo(ChronoUnit.SECONDS);
+      steps.add(
+          Step.run("See what happened", "sudo etcd-probe explain --from")
+              .reported(worst.minus(AROUND).toString())
+              .words("--to")
+              .reported(worst.plus(AROUND).toString())
+              .on(there));
+    } else {
+      lead().stream()
+          .flatMap(each -> each.advice().stream())
+          .limit(STEPS)
+          .forEach(
+              step -> steps.add(step.node() == null && !local.isEmpty() ? step.on(here) : step));
+    }
+    if (steps.stream().allMatch(step -> step.command().isEmpty())) {
+      steps.add(Step.check("See the details", there));
+    }
+    return steps.stream()
+        .map(step -> OneLine.of(StepText.line(List.of(step))))
+        .collect(Collectors.joining("\n"));
+  }
+
+  /** Returns the runbook's entry for the main cause, or for the alerts if none is known. */
+  String runbook() {
+    return lead().map(each -> each.cause().key()).orElse("alerts");
+  }
+
+  private Optional<Finding> lead() {
+    return Headline.of(problem.report())
+        .finding()
+        .or(() -> problem.report().findings().stream().findFirst());
+  }
+}

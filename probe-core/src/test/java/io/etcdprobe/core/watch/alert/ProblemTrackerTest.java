@@ -1,0 +1,287 @@
+package io.etcdprobe.core.watch.alert;
+
+import static io.etcdprobe.core.finding.Severity.CRITICAL;
+import static io.etcdprobe.core.finding.Severity.INFO;
+import static io.etcdprobe.core.finding.Severity.WARNING;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.common.timing.MemberTiming;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Evidence;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Measure;
+import io.etcdprobe.core.finding.MemberReport;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.timeline.MemberPeriod;
+import io.etcdprobe.core.timeline.MemberPeriod.State;
+import io.etcdprobe.core.timeline.Timeline;
+import io.etcdprobe.testing.RecordBuilder;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Scripts what m1's sidecar sees, one report each second. Times are seconds. */
+class ProblemTrackerTest {
+
+  private static final List<String> MEMBERS = List.of("m1", "m2", "m3");
+
+  private record Open(Finding finding, int from, int to) {}
+
+  private final List<Open> findings = new ArrayList<>();
+  private final List<MemberPeriod> periods = new ArrayList<>();
+  private final BitSet withoutCommit = new BitSet();
+
+  private static Instant at(int second) {
+    return Instant.ofEpochSecond(second);
+  }
+
+  private void found(
+      String member, Cause cause, Severity severity, int from, int to, Evidence... evidence) {
+    findings.add(
+        new Open(
+            new Finding(
+                member, cause, severity, at(from), "it is bad", List.of(evidence), List.of()),
+            from,
+            to));
+  }
+
+  private void polled(String member, State state, int from, int to) {
+    periods.add(new MemberPeriod(member, state, at(from), at(to), MemberPeriod.POLLED));
+  }
+
+  private void down(String member, int from, int to) {
+    polled(member, State.DOWN, from, to);
+    found(member, Cause.MEMBER_DOWN, CRITICAL, from, to);
+  }
+
+  private Moment moment(int second) {
+    Instant now = at(second);
+    List<MemberPeriod> seen =
+        periods.stream()
+            .filter(each -> each.overlaps(now.minusSeconds(20), now))
+            .map(each -> each.until(Collections.min(List.of(each.to(), now)), true))
+            .toList();
+    WatchReport report =
+        WatchReport.unknown(now)
+            .withMembers(MEMBERS.stream().map(name -> member(name, now)).toList())
+            .withFindings(
+                findings.stream()
+                    .filter(each -> each.from <= second && second <= each.to)
+                    .map(Open::finding)
+                    .toList());
+    return new Moment(now, report, "m1", Timeline.of(seen, MEMBERS.size()));
+  }
+
+  private MemberReport member(String name, Instant now) {
+    boolean silent =
+        periods.stream()
+            .filter(each -> each.member().equals(name) && each.overlaps(now, now))
+            .anyMatch(each -> each.is(State.DOWN, State.HUNG, State.NOT_SERVING));
+    return RecordBuilder.of(MemberReport.class)
+        .with("name", name)
+        .with("reachable", !silent)
+        .with("timing", MemberTiming.ASSUMED)
+        .build();
+  }
+
+  /** Returns each time in which a problem was open, such as "degraded m2 140-200". */
+  private List<String> problems() {
+    ProblemTracker tracker = new ProblemTracker();
+    Map<Problem.Id, BitSet> open = new LinkedHashMap<>();
+    for (int second = 0; second < 2000; second++) {
+      for (Problem each :
+          tracker.update(moment(second), at(withoutCommit.previousClearBit(second)))) {
+        open.computeIfAbsent(each.id(), _ -> new BitSet()).set(second);
+      }
+    }
+    List<String> all = new ArrayList<>();
+    open.forEach((id, times) -> {
+      String name =
+          id.kind().key()
+              + " "
+              + id.member()
+              + Optional.ofNullable(id.cause()).map(each -> " " + each.key()).orElse("");
+      times.stream()
+          .filter(from -> !times.get(from - 1))
+          .forEach(from -> all.add(name + " " + from + "-" + (times.nextClearBit(from) - 1)));
+    });
+    return all;
+  }
+
+  private List<String> problems(Problem.Kind kind) {
+    return problems().stream().filter(each -> each.startsWith(kind.key())).toList();
+  }
+
+  @Test
+  void reportsAnOutageFromItsTenthSecondUntilTheNextCommit() {
+    down("m2", 90, 160);
+    down("m3", 100, 160);
+    found(Finding.CLUSTER, Cause.NO_LEADER, CRITICAL, 102, 170);
+    withoutCommit.set(101, 170);
+
+    assertThat(problems(Problem.Kind.UNAVAILABLE)).containsExactly("unavailable cluster 110-169");
+    assertThat(problems(Problem.Kind.DEGRADED)).isEmpty();
+  }
+
+  @Test
+  void reportsAnOutageWithoutAnyFinding() {
+    polled("m1", State.STALLED, 100, 120);
+    withoutCommit.set(101, 120);
+
+    assertThat(problems()).containsExactly("unavailable cluster 110-119");
+  }
+
+  @Test
+  void reportsBothReadingsOfSilentPeers() {
+    polled("m2", State.NOT_SERVING, 100, 160);
+    polled("m3", State.NOT_SERVING, 100, 160);
+    polled("m1", State.LEADERLESS, 100, 160);
+    withoutCommit.set(101, 160);
+
+    assertThat(problems())
+        .containsExactly("unavailable cluster 110-159", "requests-failing m1 130-159");
+  }
+
+  @Test
+  void reportsABlipOnlyWhenItIsOver() {
+    polled("m2", State.FAILING, 100, 104);
+    polled("m2", State.STALLED, 100, 104);
+    withoutCommit.set(101, 104);
+    found("m2", Cause.DISK_STALL, CRITICAL, 100, 128);
+    found(Finding.CLUSTER, Cause.WRITES_STALLED, CRITICAL, 101, 109);
+
+    assertThat(problems()).containsExactly("at-risk m2 188-247");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0.49, 0", "0.5, 1"})
+  void needsHalfTheElectionTimeoutForARisk(double seconds, int expected) {
+    found(
+        "m2",
+        Cause.DISK_STALL,
+        WARNING,
+        100,
+        125,
+        new Evidence(Measure.LONGEST_FSYNC_SECONDS, seconds, ""));
+
+    assertThat(problems()).hasSize(expected);
+  }
+
+  @Test
+  void takesASilentPeerForARebootButNotItsOwnMember() {
+    for (String member : List.of("m1", "m2")) {
+      int from = member.equals("m1") ? 100 : 500;
+      polled(member, State.HUNG, from, from + 50);
+      found(member, Cause.UNRESPONSIVE, CRITICAL, from, from + 70);
+    }
+
+    assertThat(problems()).contains("requests-failing m1 115-154");
+    assertThat(problems())
+        .filteredOn(each -> each.contains("m2"))
+        .containsExactly("member-down m2 510-550");
+  }
+
+  @Test
+  void givesADefragmentationAsMuchTimeAsARestart() {
+    polled("m1", State.FAILING, 100, 140);
+    found("m1", Cause.DEFRAGMENTATION, CRITICAL, 101, 145);
+
+    assertThat(problems()).containsExactly("member-down m1 101-145");
+  }
+
+  @Test
+  void keepsOneNameForFailuresThroughAllMembers() {
+    MEMBERS.forEach(member -> polled(member, State.FAILING, 100, 160));
+    found("m2", Cause.DISK_SLOW, CRITICAL, 100, 130);
+    found("m3", Cause.NETWORK_SLOW, WARNING, 100, 160);
+
+    assertThat(problems(Problem.Kind.REQUESTS_FAILING))
+        .containsExactly("requests-failing m2 115-164");
+  }
+
+  @Test
+  void reportsASecondFailingMemberSeparately() {
+    polled("m2", State.FAILING, 100, 300);
+    polled("m3", State.FAILING, 200, 300);
+
+    assertThat(problems())
+        .containsExactly("requests-failing m2 115-304", "requests-failing m3 215-304");
+  }
+
+  @Test
+  void makesOneProblemOfAFaultAndItsEffects() {
+    found("m2", Cause.DISK_SLOW, WARNING, 100, 400);
+    found("m2", Cause.DISK_STALL, CRITICAL, 300, 400);
+    found("m3", Cause.NETWORK_SLOW, WARNING, 200, 420);
+    found(Finding.CLUSTER, Cause.LEADER_FLAPPING, WARNING, 350, 1200);
+
+    assertThat(problems()).containsExactly("degraded m2 140-400", "at-risk m2 460-519");
+  }
+
+  @Test
+  void letsNoChronicProblemHideANewOne() {
+    found("m2", Cause.DISK_SLOW, WARNING, 100, 1999);
+    found("m2", Cause.CPU_STARVED, WARNING, 1000, 1100);
+    found("m3", Cause.NETWORK_LOSS, WARNING, 1500, 1600);
+
+    assertThat(problems(Problem.Kind.DEGRADED))
+        .containsExactly(
+            "degraded m2 140-1999", "degraded m2 cpu-starved 1040-1100", "degraded m3 1540-1600");
+  }
+
+  @Test
+  void keepsAWarningOpenOnceItHasRecurred() {
+    for (int from = 100; from <= 900; from += 200) {
+      found("m2", Cause.DISK_SLOW, WARNING, from, from + 20);
+    }
+
+    assertThat(problems()).containsExactly("degraded m2 500-1279");
+  }
+
+  @Test
+  void keepsACrashLoopOpenBetweenItsRounds() {
+    for (int from = 100; from <= 400; from += 60) {
+      down("m2", from, from + 10);
+    }
+
+    assertThat(problems()).hasSize(5).endsWith("member-down m2 340-769");
+  }
+
+  @Test
+  void raisesWhatRunsOutFromMaintenanceToDanger() {
+    found(
+        "m1",
+        Cause.DISK_FULL,
+        WARNING,
+        100,
+        199,
+        new Evidence(Measure.SECONDS_UNTIL_FULL, 901, ""));
+    found(
+        "m1",
+        Cause.DISK_FULL,
+        WARNING,
+        200,
+        300,
+        new Evidence(Measure.SECONDS_UNTIL_FULL, 899, ""));
+
+    assertThat(problems())
+        .containsExactly("maintenance m1 disk-full 100-199", "in-danger m1 disk-full 200-300");
+  }
+
+  @Test
+  void reportsASlightlySlowDiskAfterFifteenMinutes() {
+    found("m1", Cause.DISK_SLOW, INFO, 100, 1100);
+    found("m1", Cause.VERSION_DEFECT, INFO, 100, 1100);
+
+    assertThat(problems()).containsExactly("maintenance m1 disk-slow 1000-1100");
+  }
+}
