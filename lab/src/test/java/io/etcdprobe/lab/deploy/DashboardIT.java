@@ -115,6 +115,8 @@ class DashboardIT {
     assertThat(unused)
         .isSubsetOf(
             "etcd_probe_certificate_overdue_timestamp_seconds",
+            "etcd_probe_cluster_last_commit_age_seconds",
+            "etcd_probe_problem_duration_seconds",
             "etcd_probe_disk_last_sample_timestamp_seconds",
             "etcd_probe_last_report_timestamp_seconds",
             "etcd_probe_self_gc_collections_total",

@@ -76,6 +76,7 @@ final class SidecarPage implements AutoCloseable {
           new DiskSample(Instant.now(), 0, MILLI, 2 * MILLI, 2 * MILLI + fsync, StallOrigin.DISK));
     }
     metrics.update(report(scrape));
+    metrics.updateWaits(Map.of("m1", 1_200 * MILLI));
     metrics.updateWrites(
         new WriteTimes(
             Duration.ofMillis(900L * scrape), Duration.ZERO, Duration.ofMillis(100L * scrape)));
