@@ -8,5 +8,6 @@ metadata:
     {{- merge (include "etcd-probe.labels" . | fromYaml) .Values.prometheusRule.labels | toYaml | nindent 4 }}
 spec:
   groups:
-    {{- (.Files.Get "files/alerts.rules.yml" | fromYaml).groups | toYaml | nindent 4 }}
+    {{- $scheme := empty .Values.listener.secretName | ternary "http://" "https://" }}
+    {{- (.Files.Get "files/alerts.rules.yml" | replace "http://" $scheme | fromYaml).groups | toYaml | nindent 4 }}
 {{- end }}

@@ -1,93 +1,151 @@
-# etcd-probe's alerts. One problem fires one alert, however many sidecars report it. README.md explains the design.
+# etcd-probe's alerts, for Prometheus 2.42 or later. Severity "critical" is a page, and "warning" is a ticket.
 #
-# Targets with the same job, namespace and cluster labels are one etcd cluster. Each recording rule uses those above it,
-# so keep all rules in one group and in this order.
+# Each sidecar exports its open problems with their texts. These rules only make one alert of what several sidecars say.
+# Sidecars with the same job, namespace, cluster and cluster_id labels watch the same etcd cluster.
+#
+# last_over_time(...[1s]) reads what a rule above has just recorded. A plain selector would also return the series from
+# before a restart of Prometheus, for five minutes.
 groups:
+  - name: etcd
+    interval: 5s
+    rules:
+      # The problems in each sidecar's latest scrape.
+      - record: instance:etcd_probe_problem:seconds
+        expr: |-
+          max by (job, namespace, cluster, cluster_id, kind, member, cause, instance, headline, impact, next, runbook) (
+            etcd_probe_problem_duration_seconds{cluster_id!=""}
+            unless timestamp(etcd_probe_problem_duration_seconds) < on (job, namespace, cluster, instance) group_left ()
+              max by (job, namespace, cluster, instance) (timestamp(etcd_probe_build_info))
+          )
+
+      # One series for each problem. The member's own sidecar is enough, and knows most. The others need a majority for
+      # what a bad link of their own can look like.
+      - record: member:etcd_probe_problem:seconds
+        expr: |-
+          topk by (job, namespace, cluster, cluster_id, kind, member, cause) (1,
+            (
+              last_over_time(instance:etcd_probe_problem:seconds[1s])
+              and on (job, namespace, cluster, instance, member) etcd_probe_local_member_info
+            ) or on (job, namespace, cluster, cluster_id, kind, member) (
+              last_over_time(instance:etcd_probe_problem:seconds[1s])
+              unless on (job, namespace, cluster, cluster_id, kind, member)
+                count by (job, namespace, cluster, cluster_id, kind, member) (
+                  last_over_time(instance:etcd_probe_problem:seconds{kind=~"requests-failing|member-down|degraded|at-risk"}[1s])
+                ) <= on (job, namespace, cluster, cluster_id) group_left ()
+                count by (job, namespace, cluster, cluster_id) (etcd_probe_cluster_last_commit_age_seconds < 10) / 2
+            )
+          )
+
+      # One sidecar is enough, because the others may have died with their nodes. But it is only cut off if another one
+      # sees writes succeed, in a sample from the last 30s or from during the outage.
+      - record: cluster:etcd_probe_outage:seconds
+        expr: |-
+          last_over_time(member:etcd_probe_problem:seconds{kind="unavailable"}[1s])
+          unless clamp_min(member:etcd_probe_problem:seconds{kind="unavailable"}, 30)
+            > on (job, namespace, cluster, cluster_id) group_left () min by (job, namespace, cluster, cluster_id) (
+              (etcd_probe_cluster_last_commit_age_seconds < 10) + time() - timestamp(etcd_probe_cluster_last_commit_age_seconds)
+            )
+
+      - alert: EtcdUnavailable
+        expr: last_over_time(cluster:etcd_probe_outage:seconds[1s])
+        keep_firing_for: 1m
+        # An empty value removes a label, so that a new text is not a new alert. Annotations can still read it.
+        labels: &page {severity: critical, kind: "", instance: "", headline: "", impact: "", next: "", runbook: ""}
+        annotations: &text
+          summary: >-
+            {{ or $labels.cluster $externalLabels.cluster "etcd" }}: {{ $labels.headline }}
+            ({{ if eq $labels.kind "at-risk" }}it is over{{ else }}for {{ humanizeDuration $value }}{{ end }})
+          description: "{{ $labels.impact }}\n{{ $labels.next }}"
+          status_url: http://{{ $labels.instance }}/
+          runbook_url: http://{{ $labels.instance }}/runbook#{{ $labels.runbook }}
+
+      - alert: EtcdWritesRefused
+        expr: last_over_time(member:etcd_probe_problem:seconds{kind="writes-refused"}[1s])
+        keep_firing_for: 1m
+        labels: *page
+        annotations: *text
+
+      # ALERTS would not do here, because a restarted Prometheus leaves it out of its first evaluations.
+      - alert: EtcdRequestsFailing
+        expr: |-
+          last_over_time(member:etcd_probe_problem:seconds{kind="requests-failing"}[1s])
+          unless on (job, namespace, cluster, cluster_id) last_over_time(cluster:etcd_probe_outage:seconds[30s])
+        keep_firing_for: 1m
+        labels: *page
+        annotations: *text
+
+      - alert: EtcdInDanger
+        expr: last_over_time(member:etcd_probe_problem:seconds{kind="in-danger"}[1s])
+        for: 30s
+        keep_firing_for: 2m
+        labels: *page
+        annotations: *text
+
+      - alert: EtcdMemberDown
+        expr: |-
+          last_over_time(member:etcd_probe_problem:seconds{kind="member-down"}[1s])
+          unless on (job, namespace, cluster, cluster_id) ALERTS{alertname="EtcdUnavailable"}
+          unless on (job, namespace, cluster, cluster_id, member) ALERTS{alertname="EtcdRequestsFailing"}
+          # A page keeps a ticket from beginning, but does not end it.
+          or last_over_time(member:etcd_probe_problem:seconds{kind="member-down"}[1s])
+            and on (job, namespace, cluster, cluster_id, member) ALERTS{alertname="EtcdMemberDown", alertstate="firing"}
+        # Raise this if your nodes take longer to reboot.
+        for: 5m
+        keep_firing_for: 1m
+        labels: &ticket {severity: warning, kind: "", instance: "", headline: "", impact: "", next: "", runbook: ""}
+        annotations: *text
+
+      - alert: EtcdDegraded
+        expr: |-
+          last_over_time(member:etcd_probe_problem:seconds{kind="degraded"}[1s])
+          unless on (job, namespace, cluster, cluster_id, member) ALERTS{alertname="EtcdRequestsFailing"}
+          or last_over_time(member:etcd_probe_problem:seconds{kind="degraded"}[1s])
+            and on (job, namespace, cluster, cluster_id, member) ALERTS{alertname="EtcdDegraded"}
+        keep_firing_for: 1m
+        labels: *ticket
+        annotations: *text
+
+      # Trouble that is over, and had no other alert. More of it on the same day is the same ticket.
+      - alert: EtcdAtRisk
+        expr: |-
+          last_over_time(member:etcd_probe_problem:seconds{kind="at-risk"}[1s])
+          unless on (job, namespace, cluster, cluster_id, member) last_over_time(ALERTS{alertname=~"EtcdDegraded|EtcdRequestsFailing"}[2m])
+          unless on (job, namespace, cluster, cluster_id) last_over_time(ALERTS{alertname=~"EtcdUnavailable|EtcdRequestsFailing", member="cluster"}[2m])
+        keep_firing_for: 1d
+        labels: *ticket
+        annotations: *text
+
+      - alert: EtcdNeedsMaintenance
+        expr: last_over_time(member:etcd_probe_problem:seconds{kind="maintenance"}[1s])
+        for: 5m
+        keep_firing_for: 5m
+        labels: *ticket
+        annotations: *text
+
+  # Alerts about the sidecars themselves.
   - name: etcd-probe
     interval: 15s
     rules:
-      # Step 1: the findings that the sidecars agree on. Severity is 1 for info, 2 for warning and 3 for critical.
+      # If all nodes die, no sidecar is left to report the outage.
+      - alert: EtcdUnreachable
+        expr: |-
+          group by (job, namespace, cluster, cluster_id) (
+            last_over_time(etcd_probe_cluster_last_commit_age_seconds[1d])
+            and on (job, namespace, cluster, instance) up
+            unless on (job, namespace, cluster, instance) etcd_probe_cluster_last_commit_age_seconds < 60
+          )
+          unless on (job, namespace, cluster, cluster_id) etcd_probe_cluster_last_commit_age_seconds < 60
+          unless on (job, namespace, cluster) last_over_time(ALERTS{alertname=~"EtcdUnavailable|EtcdWritesRefused"}[30s])
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: '{{ or $labels.cluster $externalLabels.cluster "etcd" }}: etcd may be down. No sidecar has reported a write for over 1m'
+          description: |-
+            The nodes or all their sidecars are down, or the sidecars cannot use etcd.
+            See whether etcd works (on any member): `sudo etcd-probe check`
+          runbook_url: &runbook >-
+            {{ with query "topk(1, etcd_probe_build_info)" }}http://{{ . | first | label "instance" }}/runbook{{ else }}docs/runbook.md{{ end }}#alerts
 
-      # Warnings that can last for weeks have their own alert, so that they do not hide a new problem.
-      # A disk whose fsync p99 is over 10ms is only info, and counts as a warning after 15 minutes.
-      - record: instance:etcd_probe_finding_severity:acute
-        expr: |-
-          max by (job, namespace, cluster, instance, member, cause) (
-            etcd_probe_finding_severity{cause!~"certificate-expiry|clock|disk-full|file-system|not-compacted|not-durable|quota|settings-differ"} == 2
-            or etcd_probe_finding_severity == 3
-            or 1 + (
-              etcd_probe_finding_severity{cause="disk-slow"} == 1
-              and min_over_time(etcd_probe_finding_severity{cause="disk-slow"}[15m]) > 0
-              and etcd_probe_finding_severity{cause="disk-slow"} offset 15m > 0
-            )
-          )
-      # A sidecar still counts while it takes a few seconds to confirm a problem.
-      - record: cluster:etcd_probe_sidecars:count
-        expr: count by (job, namespace, cluster) (min_over_time(etcd_probe_status{status="unknown"}[1m]) == 0 and etcd_probe_status)
-      # A finding counts if it comes from the member's own sidecar, or if most sidecars rate the member as badly, for
-      # any cause. So a sidecar that is cut off cannot report the other members as down.
-      - record: member_cause:etcd_probe_finding_severity:agreed
-        expr: |-
-          max by (job, namespace, cluster, member, cause) (
-            instance:etcd_probe_finding_severity:acute
-              and on (job, namespace, cluster, instance, member) etcd_probe_local_member_info
-            or instance:etcd_probe_finding_severity:acute == 3
-              unless on (job, namespace, cluster, member)
-              count by (job, namespace, cluster, member) (group without (cause) (instance:etcd_probe_finding_severity:acute == 3))
-              <= on (job, namespace, cluster) group_left () cluster:etcd_probe_sidecars:count / 2
-            or instance:etcd_probe_finding_severity:acute == 2
-              unless on (job, namespace, cluster, member)
-              count by (job, namespace, cluster, member) (group without (cause) (instance:etcd_probe_finding_severity:acute))
-              <= on (job, namespace, cluster) group_left () cluster:etcd_probe_sidecars:count / 2
-          )
-      # While the cluster has a leader, a member has five minutes to restart or reboot. The time runs from its first
-      # absence, so a crash loop or a flapping link is reported too.
-      - record: member_cause:etcd_probe_finding_severity:due
-        expr: |-
-          member_cause:etcd_probe_finding_severity:agreed unless (
-            member_cause:etcd_probe_finding_severity:agreed{cause=~"member-down|network-partition|not-serving"}
-            and on (job, namespace, cluster) (etcd_probe_member_is_leader == 1 unless etcd_probe_member_reachable == 0)
-            unless on (job, namespace, cluster, member) last_over_time(
-              member_cause:etcd_probe_finding_severity:agreed{cause=~"member-down|network-partition|not-serving"}[5m] offset 5m
-            )
-          )
-
-      # Step 2: the active problems. The label "kind" selects the alert. A problem outlasts its finding, so a finding
-      # that comes and goes is one problem.
-
-      - record: member_cause:etcd_probe_problem:active
-        labels: {kind: critical}
-        expr: max_over_time(member_cause:etcd_probe_finding_severity:due[15m]) == 3
-      # It starts when a member has had findings for 2 of the last 10 minutes, and ends after 10 minutes without any.
-      - record: member_cause:etcd_probe_problem:active
-        labels: {kind: warning}
-        expr: |-
-          max_over_time(member_cause:etcd_probe_finding_severity:due[10m])
-          and on (job, namespace, cluster, member) (
-            count_over_time((group without (cause) (member_cause:etcd_probe_finding_severity:due))[10m:15s]) >= 8
-            and on (job, namespace, cluster, member) member_cause:etcd_probe_finding_severity:due
-            or member_cause:etcd_probe_problem:active{kind="warning"}
-          )
-          unless on (job, namespace, cluster, member) member_cause:etcd_probe_problem:active{kind="critical"}
-          unless on (job, namespace, cluster) member:etcd_probe_problem:named{kind="critical", member="cluster"}
-      # Each of these causes is its own kind. Missing compaction, the quota and the NOSPACE alarm are one problem, so
-      # only the latest stage counts.
-      - record: member_cause:etcd_probe_problem:active
-        expr: |-
-          label_replace(
-            max by (job, namespace, cluster, member, cause) (
-              max_over_time(etcd_probe_finding_severity{cause=~"certificate-expiry|clock|disk-full|file-system|not-compacted|not-durable|quota|settings-differ"}[2m]) >= 2
-            )
-            unless on (job, namespace, cluster, cause) (
-              member_cause:etcd_probe_problem:active{kind="critical"}
-              or label_replace(member_cause:etcd_probe_problem:active{cause="alarm"}, "cause", "quota", "", "")
-              or label_replace(
-                group by (job, namespace, cluster) (member_cause:etcd_probe_problem:active{cause=~"alarm|quota"}),
-                "cause", "not-compacted", "", ""
-              )
-            ),
-            "kind", "$1", "cause", "(.+)"
-          )
       # Under another job name, a sidecar is a target that had its metrics in the last day.
       - record: instance:etcd_probe_blind:info
         expr: |-
@@ -109,173 +167,51 @@ groups:
               "cause", "target-gone", "", ""
             )
             or label_replace(etcd_probe_status{status="unknown"} == 1, "cause", "status-unknown", "", "")
+            or label_replace(etcd_probe_problem_duration_seconds{kind="unavailable", cluster_id=""}, "cause", "no-cluster", "", "")
             or label_replace(time() - etcd_probe_last_report_timestamp_seconds > 60, "cause", "report-outdated", "", "")
             or label_replace(etcd_probe_disk_probe_state{state="failed"} == 1, "cause", "disk-probe-fails", "", "")
           )
-      # A sidecar has the name of its member, or its address if it never reported one. When a whole node is down, the
-      # finding about its member is the problem.
-      - record: member_cause:etcd_probe_problem:active
-        labels: {kind: blind}
-        expr: |-
-          (
-            instance:etcd_probe_blind:info * on (job, namespace, cluster, instance) group_left (member)
-            topk by (job, namespace, cluster, instance) (1, last_over_time(etcd_probe_local_member_info[1d]))
-            or on (job, namespace, cluster, instance)
-            label_replace(instance:etcd_probe_blind:info, "member", "$1", "instance", "(.*)")
-          )
-          unless on (job, namespace, cluster, member) member_cause:etcd_probe_finding_severity:agreed
 
-      # Step 3: whom each alert names.
-
-      # One member's disk, CPU or network can cause symptoms on the others, whose sidecars may not see the reason.
-      - record: member_cause:etcd_probe_problem:explains
-        expr: member_cause:etcd_probe_problem:active{cause=~"cpu-starved|defragmentation|disk-slow|disk-stall|maintenance|network-mtu|network-partition|raft-stuck|unresponsive"}
-      - record: member_cause:etcd_probe_problem:unexplained
-        expr: |-
-          member_cause:etcd_probe_problem:active{cause!~"follower-lagging|leader-flapping|network-loss|network-slow|no-leader|overload|slow-requests|writes-stalled"}
-          or member_cause:etcd_probe_problem:active
-            unless on (job, namespace, cluster, kind) member_cause:etcd_probe_problem:explains
-            unless on (job, namespace, cluster) member_cause:etcd_probe_problem:explains{kind="critical"}
-      # One series for each cluster and kind. It names the member if only one is affected, otherwise "cluster". Once it
-      # has named the cluster for 30s it keeps doing so, because members recover at different times.
-      - record: member:etcd_probe_problem:named
-        expr: |-
-          label_replace(
-            group by (job, namespace, cluster, kind) (
-              count without (member) (group without (cause, instance) (member_cause:etcd_probe_problem:unexplained)) > 1
-              or member_cause:etcd_probe_problem:unexplained{cause=~"alarm|quota"}
-              or member:etcd_probe_problem:named{member="cluster"} offset 30s
-                and member:etcd_probe_problem:named
-                and on (job, namespace, cluster, kind) member_cause:etcd_probe_problem:unexplained
-            ),
-            "member", "cluster", "", ""
-          )
-          or on (job, namespace, cluster, kind) group without (cause, instance) (member_cause:etcd_probe_problem:unexplained)
-
-      # One headroom for each member, for ranking. It is the lower of its own sidecar's value and the median of all
-      # sidecars, so one sidecar with a bad link cannot put the other members first.
-      - record: member:etcd_probe_member_headroom_ratio:agreed
-        expr: |-
-          min by (job, namespace, cluster, member) (
-            etcd_probe_member_headroom_ratio and on (job, namespace, cluster, instance, member) etcd_probe_local_member_info
-            or quantile by (job, namespace, cluster, member) (0.5, etcd_probe_member_headroom_ratio)
-          )
-
-      # Every sidecar serves the runbook. To link to another address, see README.md.
-      - record: etcd_probe:runbook:info
-        expr: |-
-          group by (url) (
-            etcd_runbook_info
-            or on () label_replace(topk(1, etcd_probe_build_info), "url", "http://$1/runbook", "instance", "(.*)")
-          )
-
-      - alert: EtcdCritical
-        expr: group without (kind) (member:etcd_probe_problem:named{kind="critical"})
-        for: 30s
-        labels: {severity: critical}
-        annotations:
-          summary: >-
-            etcd {{ if eq $labels.member "cluster" }}cluster{{ else }}member {{ $labels.member }}{{ end }}{{ with or $labels.cluster $externalLabels.cluster }} ({{ . }}){{ end }}
-            is in critical condition:
-            {{ range $i, $p := printf "group by (cause) (member_cause:etcd_probe_problem:active{job=%q,namespace=%q,cluster=%q,kind='critical'})" $labels.job $labels.namespace $labels.cluster | query | sortByLabel "cause" }}{{ if $i }}, {{ end }}{{ $p.Labels.cause }}{{ end }}.
-          description: >-
-            Requests fail, or the leadership or the quorum is at risk. Critical in the last 15 minutes:
-            {{ range printf "member_cause:etcd_probe_problem:active{job=%q,namespace=%q,cluster=%q,kind='critical'}" $labels.job $labels.namespace $labels.cluster | query | sortByLabel "cause" | sortByLabel "member" }}{{ .Labels.cause }} on {{ .Labels.member }}. {{ end -}}
-            {{ range printf "topk(1, sum_over_time(etcd_probe_finding_contributor_ratio{job=%q,namespace=%q,cluster=%q}[10m]))" $labels.job $labels.namespace $labels.cluster | query }}Likely source on {{ .Labels.member }}: {{ or .Labels.place .Labels.process }}. {{ end -}}
-            The status page of any sidecar has the numbers and the next step.
-          runbook_url: '{{ with query "etcd_probe:runbook:info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdcritical'
-      - alert: EtcdDegraded
-        expr: group without (kind) (member:etcd_probe_problem:named{kind="warning"})
-        for: 30s
-        labels: {severity: warning}
-        annotations:
-          summary: >-
-            etcd {{ if eq $labels.member "cluster" }}cluster{{ else }}member {{ $labels.member }}{{ end }}{{ with or $labels.cluster $externalLabels.cluster }} ({{ . }}){{ end }}
-            is degraded:
-            {{ range $i, $p := printf "group by (cause) (member_cause:etcd_probe_problem:active{job=%q,namespace=%q,cluster=%q,kind='warning'})" $labels.job $labels.namespace $labels.cluster | query | sortByLabel "cause" }}{{ if $i }}, {{ end }}{{ $p.Labels.cause }}{{ end }}.
-          description: >-
-            etcd works, but a warning lasts or keeps returning. In the last 10 minutes:
-            {{ range printf "member_cause:etcd_probe_problem:active{job=%q,namespace=%q,cluster=%q,kind='warning'}" $labels.job $labels.namespace $labels.cluster | query | sortByLabel "cause" | sortByLabel "member" }}{{ .Labels.cause }} on {{ .Labels.member }}. {{ end -}}
-            {{ range printf "topk(1, sum_over_time(etcd_probe_finding_contributor_ratio{job=%q,namespace=%q,cluster=%q}[10m]))" $labels.job $labels.namespace $labels.cluster | query }}Likely source on {{ .Labels.member }}: {{ or .Labels.place .Labels.process }}. {{ end -}}
-            The status page of any sidecar has the numbers and the next step.
-          runbook_url: '{{ with query "etcd_probe:runbook:info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcddegraded'
-      # The member's own sidecar is enough, and the others need a majority. EtcdCritical and EtcdDegraded replace this alert.
-      - alert: EtcdMemberAtRisk
-        expr: |-
-          member:etcd_probe_member_headroom_ratio:agreed
-          and on (job, namespace, cluster, member) (
-            etcd_probe_member_headroom_ratio <= 0.5
-              and on (job, namespace, cluster, instance, member) etcd_probe_local_member_info
-            or count by (job, namespace, cluster, member) (etcd_probe_member_headroom_ratio <= 0.5)
-              > count by (job, namespace, cluster, member) (etcd_probe_member_reachable) / 2
-          )
-          unless on (job, namespace, cluster, member) member_cause:etcd_probe_problem:active{kind=~"critical|warning"}
-          unless on (job, namespace, cluster) member:etcd_probe_problem:named{kind=~"critical|warning", member="cluster"}
-        for: 30s
-        labels: {severity: warning}
-        annotations:
-          summary: >-
-            etcd {{ if eq $labels.member "cluster" }}cluster{{ else }}member {{ $labels.member }}{{ end }}{{ with or $labels.cluster $externalLabels.cluster }} ({{ . }}){{ end }}
-            is at risk: it stalled for at least half the election timeout.
-          description: >-
-            Its longest stall of the last day left {{ if gt $value 0.0 }}{{ $value | humanizePercentage }}{{ else }}nothing{{ end }}
-            of the election timeout. A leader that uses it up can lose the leadership. Run etcd-probe check on its node
-            for the time and the reason.
-          runbook_url: '{{ with query "etcd_probe:runbook:info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdmemberatrisk'
-      - alert: EtcdNeedsMaintenance
-        expr: |-
-          group without (kind) (
-            label_replace(member:etcd_probe_problem:named{kind!~"critical|warning|blind"}, "cause", "$1", "kind", "(.*)")
-          )
-        for: 5m
-        labels: {severity: warning}
-        annotations:
-          summary: >-
-            etcd {{ if eq $labels.member "cluster" }}cluster{{ else }}member {{ $labels.member }}{{ end }}{{ with or $labels.cluster $externalLabels.cluster }} ({{ . }}){{ end }}
-            needs maintenance: {{ $labels.cause }}.
-          description: >-
-            This does not go away by itself, and can cause an outage later. The status page of any sidecar has the
-            numbers and the next step.
-          runbook_url: '{{ with query "etcd_probe:runbook:info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#{{ $labels.cause }}'
+      # A node that is down has its ticket already.
       - alert: EtcdProbeBlind
-        expr: group without (kind) (member:etcd_probe_problem:named{kind="blind"})
+        expr: |-
+          topk by (job, namespace, cluster, instance) (1, instance:etcd_probe_blind:info)
+          unless on (job, namespace, cluster, instance) (
+            last_over_time(etcd_probe_local_member_info[1d])
+            and on (job, namespace, cluster, member) ALERTS{alertname="EtcdMemberDown"}
+          )
         for: 10m
-        labels: {severity: warning}
+        labels: {severity: warning, cause: ""}
         annotations:
-          summary: >-
-            etcd {{ if eq $labels.member "cluster" }}cluster{{ else }}member {{ $labels.member }}{{ end }}{{ with or $labels.cluster $externalLabels.cluster }} ({{ . }}){{ end }}
-            is not fully monitored:
-            {{ range $i, $p := printf "group by (cause) (member_cause:etcd_probe_problem:active{job=%q,namespace=%q,cluster=%q,kind='blind'})" $labels.job $labels.namespace $labels.cluster | query | sortByLabel "cause" }}{{ if $i }}, {{ end }}{{ $p.Labels.cause }}{{ end }}.
-          description: >-
-            {{ range printf "topk(10, member_cause:etcd_probe_problem:active{job=%q,namespace=%q,cluster=%q,kind='blind'})" $labels.job $labels.namespace $labels.cluster | query | sortByLabel "instance" }}{{ .Labels.cause }} at {{ .Labels.instance }}. {{ end -}}
-            Problems of etcd can go unnoticed until this is fixed.
-          runbook_url: '{{ with query "etcd_probe:runbook:info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobeblind'
+          summary: '{{ or $labels.cluster $externalLabels.cluster "etcd" }}: The sidecar at {{ $labels.instance }} has not worked for 10m ({{ $labels.cause }})'
+          description: |-
+            Problems of its member can go unnoticed.
+            Read its pod's log, or the journal (on its node): `sudo journalctl -u etcd-probe -n 20`
+          runbook_url: *runbook
+
       # One sidecar is enough, because only the one that requested a move knows that it failed. A dry run never alerts.
       - alert: EtcdProbeProtectionSuspended
         expr: |-
-          label_replace(
-            group by (job, namespace, cluster) (
-              (etcd_probe_protection_suspended == 1 or etcd_probe_protection_budget_left == 0)
-              and on (job, namespace, cluster, instance) etcd_probe_protection_mode{mode="on"} == 1
-            ),
-            "member", "cluster", "", ""
-          )
-        labels: {severity: warning}
+          topk by (job, namespace, cluster) (1, group by (job, namespace, cluster, instance) (
+            (etcd_probe_protection_suspended == 1 or etcd_probe_protection_budget_left == 0)
+            and on (job, namespace, cluster, instance) etcd_probe_protection_mode{mode="on"} == 1
+          ))
+        labels: *ticket
         annotations:
-          summary: >-
-            etcd {{ if eq $labels.member "cluster" }}cluster{{ else }}member {{ $labels.member }}{{ end }}{{ with or $labels.cluster $externalLabels.cluster }} ({{ . }}){{ end }}
-            has no leader protection for now.
+          summary: '{{ or $labels.cluster $externalLabels.cluster "etcd" }}: No leader protection for now'
           description: >-
             A sidecar will not move the leadership, because a move failed or did not help, or because the hourly budget
             of leader changes is used up. Its status page has the reason.
-          runbook_url: '{{ with query "etcd_probe:runbook:info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobeprotectionsuspended'
+          status_url: http://{{ $labels.instance }}/
+          runbook_url: *runbook
+
       - alert: EtcdProbeAbsent
         expr: absent(etcd_probe_status) unless on () instance:etcd_probe_blind:info
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: Prometheus does not scrape any etcd-probe.
+          summary: Prometheus does not scrape any etcd-probe
           description: >-
             No other alert of etcd-probe can fire. Add the sidecars to the scrape configuration, or check that the
             PodMonitor has the labels that your Prometheus selects.
-          runbook_url: '{{ with query "etcd_probe:runbook:info" }}{{ . | first | label "url" }}{{ else }}docs/runbook.md{{ end }}#etcdprobeabsent'
+          runbook_url: *runbook

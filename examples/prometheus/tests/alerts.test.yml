@@ -6,294 +6,310 @@ rule_files:
   - ../alerts.rules.yml
 evaluation_interval: 15s
 tests:
-  - name: a slow disk that each sidecar sees differently is one alert
-    interval: 1m
+  - name: the only surviving sidecar pages once, and its new texts are the same alert
+    interval: 15s
+    external_labels: {cluster: prod}
     input_series:
-      - {series: 'etcd_probe_status{job="control-plane-probe", instance="n1:9579", status="unknown", namespace="kube-system"}', values: '0x40'}
-      - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n1:9579", member="m1", namespace="kube-system"}', values: '1x40'}
-      - {series: 'etcd_probe_status{job="control-plane-probe", instance="n2:9579", status="unknown", namespace="kube-system"}', values: '0x40'}
-      - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n2:9579", member="m2", namespace="kube-system"}', values: '1x40'}
-      - {series: 'etcd_probe_status{job="control-plane-probe", instance="n3:9579", status="unknown", namespace="kube-system"}', values: '0x40'}
-      - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n3:9579", member="m3", namespace="kube-system"}', values: '1x40'}
-      - {series: 'etcd_probe_finding_severity{job="control-plane-probe", instance="n1:9579", member="m1", cause="disk-slow", namespace="kube-system"}', values: '0 3x9 0x30'}
-      - {series: 'etcd_probe_finding_severity{job="control-plane-probe", instance="n2:9579", member="m1", cause="disk-stall", namespace="kube-system"}', values: '0 3x9 0x30'}
-      - {series: 'etcd_probe_finding_severity{job="control-plane-probe", instance="n3:9579", member="m1", cause="cpu-starved", namespace="kube-system"}', values: '0 2x9 0x30'}
-      - {series: 'etcd_probe_finding_severity{job="control-plane-probe", instance="n2:9579", member="m2", cause="slow-requests", namespace="kube-system"}', values: '0 3x9 0x30'}
-      - {series: 'etcd_probe_finding_severity{job="control-plane-probe", instance="n3:9579", member="m3", cause="network-slow", namespace="kube-system"}', values: '0 2x9 0x30'}
-      - {series: 'etcd_probe_finding_severity{job="control-plane-probe", instance="n1:9579", member="cluster", cause="writes-stalled", namespace="kube-system"}', values: '0 3x9 0x30'}
-      - {series: 'etcd_probe_finding_severity{job="control-plane-probe", instance="n2:9579", member="cluster", cause="writes-stalled", namespace="kube-system"}', values: '0 3x9 0x30'}
-      - {series: 'etcd_probe_finding_severity{job="control-plane-probe", instance="n3:9579", member="cluster", cause="writes-stalled", namespace="kube-system"}', values: '0 3x9 0x30'}
-      - {series: 'etcd_probe_finding_contributor_ratio{job="control-plane-probe", instance="n1:9579", member="m1", cause="disk-slow", process="tar", place="ops/backup", namespace="kube-system"}', values: '0.9x10'}
-      - {series: 'etcd_probe_build_info{job="control-plane-probe", instance="n1:9579", namespace="kube-system"}', values: '1x40'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n1", cluster_id="a"}', values: '1 15+15x7 1x10'}
+      - {series: 'etcd_probe_local_member_info{instance="n1", member="m1"}', values: '1x20'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n2", cluster_id="a"}', values: '1 1 stale'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n3", cluster_id="a"}', values: '1 1 stale'}
+      - {series: 'etcd_probe_problem_duration_seconds{instance="n1", cluster_id="a", kind="unavailable", member="cluster", headline="No quorum", impact="Impact.", next="Step.", runbook="entry"}', values: '_ 15 30 stale'}
+      - {series: 'etcd_probe_problem_duration_seconds{instance="n1", cluster_id="a", kind="unavailable", member="cluster", headline="Still no quorum", impact="Impact.", next="Step.", runbook="entry"}', values: '_x3 45+15x5 stale'}
+      - {series: 'etcd_probe_problem_duration_seconds{instance="n1", cluster_id="a", kind="requests-failing", member="m1"}', values: '_ _ 30+15x7 stale'}
     promql_expr_test:
-      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing"})
-        eval_time: 8m
-        exp_samples:
-          - {labels: '{alertname="EtcdCritical", member="m1"}', value: 1}
-      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing"})
-        eval_time: 25m
-        exp_samples:
-          - {labels: '{alertname="EtcdCritical", member="m1"}', value: 1}
-      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing"})
-        eval_time: 27m
-        exp_samples: []
-    alert_rule_test:
-      - {alertname: EtcdCritical, eval_time: 1m15s, exp_alerts: []}
-      - alertname: EtcdCritical
-        eval_time: 1m30s
-        exp_alerts:
-          - exp_labels: {job: control-plane-probe, namespace: kube-system, member: m1, severity: critical}
-            exp_annotations:
-              summary: "etcd member m1 is in critical condition: disk-slow, disk-stall, slow-requests, writes-stalled."
-              description: >-
-                Requests fail, or the leadership or the quorum is at risk. Critical in the last 15 minutes:
-                writes-stalled on cluster. disk-slow on m1. disk-stall on m1. slow-requests on m2. Likely source on m1:
-                ops/backup. The status page of any sidecar has the numbers and the next step.
-              runbook_url: http://n1:9579/runbook#etcdcritical
-
-  - name: a warning that turns critical is replaced
-    interval: 1m
-    input_series:
-      - {series: 'etcd_probe_status{job="control-plane-probe", instance="n1:9579", status="unknown"}', values: '0x40'}
-      - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n1:9579", member="m1"}', values: '1x40'}
-      - {series: 'etcd_probe_finding_severity{job="control-plane-probe", instance="n1:9579", member="m1", cause="disk-slow"}', values: '0 2x4 3 2 0x30'}
-      - {series: 'etcd_runbook_info{url="https://wiki.example.com/runbook"}', values: '1x40'}
-      - {series: 'etcd_probe_build_info{job="control-plane-probe", instance="n1:9579"}', values: '1x40'}
-    promql_expr_test:
-      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing"})
-        eval_time: 5m
-        exp_samples:
-          - {labels: '{alertname="EtcdDegraded", member="m1"}', value: 1}
-      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing"})
-        eval_time: 6m30s
-        exp_samples:
-          - {labels: '{alertname="EtcdCritical", member="m1"}', value: 1}
-      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing"})
-        eval_time: 21m
-        exp_samples:
-          - {labels: '{alertname="EtcdCritical", member="m1"}', value: 1}
-      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing"})
-        eval_time: 23m
-        exp_samples: []
-    alert_rule_test:
-      - {alertname: EtcdDegraded, eval_time: 3m, exp_alerts: []}
-      - alertname: EtcdDegraded
-        eval_time: 3m15s
-        exp_alerts:
-          - exp_labels: {job: control-plane-probe, member: m1, severity: warning}
-            exp_annotations:
-              summary: "etcd member m1 is degraded: disk-slow."
-              description: >-
-                etcd works, but a warning lasts or keeps returning. In the last 10 minutes: disk-slow on m1. The status
-                page of any sidecar has the numbers and the next step.
-              runbook_url: https://wiki.example.com/runbook#etcddegraded
-
-  - name: a short warning is no alert, and one that keeps returning is one
-    interval: 1m
-    input_series:
-      - {series: 'etcd_probe_status{job="control-plane-probe", instance="n1:9579", status="unknown"}', values: '0x40'}
-      - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n1:9579", member="m1"}', values: '1x40'}
-      - {series: 'etcd_probe_finding_severity{job="control-plane-probe", instance="n1:9579", member="m1", cause="disk-stall"}', values: '0 2 0x10 2 0x3 2 0x6 2 0x20'}
-    promql_expr_test:
-      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing"})
-        eval_time: 3m
-        exp_samples: []
-      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing"})
-        eval_time: 20m
-        exp_samples:
-          - {labels: '{alertname="EtcdDegraded", member="m1"}', value: 1}
-      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing"})
-        eval_time: 24m
-        exp_samples:
-          - {labels: '{alertname="EtcdDegraded", member="m1"}', value: 1}
-      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing"})
-        eval_time: 34m
-        exp_samples:
-          - {labels: '{alertname="EtcdDegraded", member="m1"}', value: 1}
-      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing"})
-        eval_time: 37m
-        exp_samples: []
-
-  - name: an fsync p99 over 10ms is a warning after 15 minutes
-    interval: 1m
-    input_series:
-      - {series: 'etcd_probe_status{job="control-plane-probe", instance="n1:9579", status="unknown"}', values: '0x40'}
-      - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n1:9579", member="m1"}', values: '1x40'}
-      - {series: 'etcd_probe_finding_severity{job="control-plane-probe", instance="n1:9579", member="m1", cause="disk-slow"}', values: '0 1x30'}
-    promql_expr_test:
-      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing"})
-        eval_time: 17m
-        exp_samples: []
-      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing"})
-        eval_time: 20m
-        exp_samples:
-          - {labels: '{alertname="EtcdDegraded", member="m1"}', value: 1}
-
-  - name: a sidecar that is cut off cannot blame the other members
-    interval: 1m
-    input_series:
-      - {series: 'etcd_probe_status{job="control-plane-probe", instance="n1:9579", status="unknown"}', values: '0x40'}
-      - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n1:9579", member="m1"}', values: '1x40'}
-      - {series: 'etcd_probe_status{job="control-plane-probe", instance="n2:9579", status="unknown"}', values: '0x40'}
-      - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n2:9579", member="m2"}', values: '1x40'}
-      - {series: 'etcd_probe_status{job="control-plane-probe", instance="n3:9579", status="unknown"}', values: '0x40'}
-      - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n3:9579", member="m3"}', values: '1x40'}
-      - {series: 'etcd_probe_finding_severity{job="control-plane-probe", instance="n1:9579", member="m1", cause="network-partition"}', values: '3x20'}
-      - {series: 'etcd_probe_finding_severity{job="control-plane-probe", instance="n2:9579", member="m1", cause="network-partition"}', values: '3x20'}
-      - {series: 'etcd_probe_finding_severity{job="control-plane-probe", instance="n3:9579", member="m1", cause="network-partition"}', values: '3x20'}
-      - {series: 'etcd_probe_finding_severity{job="control-plane-probe", instance="n1:9579", member="m2", cause="member-down"}', values: '3x20'}
-      - {series: 'etcd_probe_finding_severity{job="control-plane-probe", instance="n1:9579", member="m3", cause="member-down"}', values: '3x20'}
-      - {series: 'etcd_probe_finding_severity{job="control-plane-probe", instance="n1:9579", member="cluster", cause="no-leader"}', values: '3x20'}
-      - {series: 'etcd_probe_member_is_leader{job="control-plane-probe", instance="n2:9579", member="m2"}', values: '1x20'}
-    promql_expr_test:
-      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing"})
-        eval_time: 5m
-        exp_samples: []
-      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing"})
-        eval_time: 15m
-        exp_samples:
-          - {labels: '{alertname="EtcdCritical", member="m1"}', value: 1}
-
-  - name: a node that is down is one alert, after the time for a reboot
-    interval: 1m
-    input_series:
-      - {series: 'etcd_probe_status{job="control-plane-probe", instance="n1:9579", status="unknown"}', values: '0x40'}
-      - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n1:9579", member="m1"}', values: '1x40'}
-      - {series: 'etcd_probe_status{job="control-plane-probe", instance="n2:9579", status="unknown"}', values: '0x40'}
-      - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n2:9579", member="m2"}', values: '1x40'}
-      - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n3:9579", member="m3"}', values: '1 stale'}
-      - {series: 'up{job="control-plane-probe", instance="n3:9579"}', values: '1 0x30'}
-      - {series: 'etcd_probe_finding_severity{job="control-plane-probe", instance="n1:9579", member="m3", cause="member-down"}', values: '0 3x30'}
-      - {series: 'etcd_probe_finding_severity{job="control-plane-probe", instance="n2:9579", member="m3", cause="member-down"}', values: '0 3x30'}
-      - {series: 'etcd_probe_member_is_leader{job="control-plane-probe", instance="n1:9579", member="m1"}', values: '1x30'}
-    promql_expr_test:
-      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing"})
-        eval_time: 6m
-        exp_samples: []
-      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing"})
-        eval_time: 6m30s
-        exp_samples:
-          - {labels: '{alertname="EtcdCritical", member="m3"}', value: 1}
-      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing"})
-        eval_time: 20m
-        exp_samples:
-          - {labels: '{alertname="EtcdCritical", member="m3"}', value: 1}
-
-  - name: the only member has no time for a reboot
-    interval: 1m
-    input_series:
-      - {series: 'etcd_probe_status{job="control-plane-probe", instance="n1:9579", status="unknown"}', values: '0x40'}
-      - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n1:9579", member="m1"}', values: '1x40'}
-      - {series: 'etcd_probe_finding_severity{job="control-plane-probe", instance="n1:9579", member="m1", cause="member-down"}', values: '0 3x9'}
-      - {series: 'etcd_probe_member_is_leader{job="control-plane-probe", instance="n1:9579", member="m1"}', values: '1x10'}
-      - {series: 'etcd_probe_member_reachable{job="control-plane-probe", instance="n1:9579", member="m1"}', values: '1 0x9'}
-    promql_expr_test:
-      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing"})
-        eval_time: 1m30s
-        exp_samples:
-          - {labels: '{alertname="EtcdCritical", member="m1"}', value: 1}
-
-  - name: a lost quorum names the cluster, also while one member is still down
-    interval: 1m
-    input_series:
-      - {series: 'etcd_probe_status{job="control-plane-probe", instance="n1:9579", status="unknown"}', values: '0x40'}
-      - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n1:9579", member="m1"}', values: '1x40'}
-      - {series: 'etcd_probe_finding_severity{job="control-plane-probe", instance="n1:9579", member="m2", cause="member-down"}', values: '3x30'}
-      - {series: 'etcd_probe_finding_severity{job="control-plane-probe", instance="n1:9579", member="m3", cause="member-down"}', values: '3 3 0x30'}
-      - {series: 'etcd_probe_finding_severity{job="control-plane-probe", instance="n1:9579", member="cluster", cause="no-leader"}', values: '3 3 0x30'}
-    promql_expr_test:
-      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing"})
+      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing", alertname!="EtcdProbeAbsent"})
         eval_time: 1m
         exp_samples:
-          - {labels: '{alertname="EtcdCritical", member="cluster"}', value: 1}
-      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing"})
-        eval_time: 25m
+          - {labels: '{alertname="EtcdUnavailable", member="cluster"}', value: 1}
+      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing", alertname!="EtcdProbeAbsent"})
+        eval_time: 2m15s
         exp_samples:
-          - {labels: '{alertname="EtcdCritical", member="cluster"}', value: 1}
+          - {labels: '{alertname="EtcdUnavailable", member="cluster"}', value: 1}
+      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing", alertname!="EtcdProbeAbsent"})
+        eval_time: 3m30s
+        exp_samples: []
+    alert_rule_test:
+      - {alertname: EtcdUnavailable, eval_time: 15s, exp_alerts: []}
+      - alertname: EtcdUnavailable
+        eval_time: 30s
+        exp_alerts:
+          - exp_labels: {cluster_id: a, member: cluster, severity: critical}
+            exp_annotations:
+              summary: "prod: No quorum (for 30s)"
+              description: "Impact.\nStep."
+              status_url: http://n1/
+              runbook_url: http://n1/runbook#entry
 
-  - name: clusters with the same names and addresses are separate
-    interval: 1m
+  - name: a sidecar that is cut off pages for its own member, and blames no other
+    interval: 15s
     input_series:
-      - {series: 'etcd_probe_status{job="control-plane-probe", instance="n1:9579", status="unknown", cluster="eu"}', values: '0x40'}
-      - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n1:9579", member="m1", cluster="eu"}', values: '1x40'}
-      - {series: 'etcd_probe_status{job="control-plane-probe", instance="n1:9579", status="unknown", cluster="us"}', values: '0x40'}
-      - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n1:9579", member="m1", cluster="us"}', values: '1x40'}
-      - {series: 'etcd_probe_finding_severity{job="control-plane-probe", instance="n1:9579", member="m1", cause="disk-stall", cluster="eu"}', values: '3x10'}
-      - {series: 'etcd_probe_finding_severity{job="control-plane-probe", instance="n1:9579", member="m1", cause="cpu-starved", cluster="us"}', values: '2x10'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n1", cluster_id="a"}', values: '1+15x30'}
+      - {series: 'etcd_probe_local_member_info{instance="n1", member="m1"}', values: '1x30'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n2", cluster_id="a"}', values: '1x30'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n3", cluster_id="a"}', values: '1x30'}
+      - {series: 'etcd_probe_problem_duration_seconds{instance="n1", cluster_id="a", kind="unavailable", member="cluster"}', values: '_ 15+15x29'}
+      - {series: 'etcd_probe_problem_duration_seconds{instance="n1", cluster_id="a", kind="member-down", member="m2"}', values: '_ 15+15x29'}
+      - {series: 'etcd_probe_problem_duration_seconds{instance="n1", cluster_id="a", kind="requests-failing", member="m1", headline="m1 fails", impact="Impact.", next="Step.", runbook="entry"}', values: '_ _ 30+15x28'}
+      - {series: 'etcd_probe_problem_duration_seconds{instance="n2", cluster_id="a", kind="member-down", member="m1"}', values: '_ 15+15x29'}
+      - {series: 'etcd_probe_problem_duration_seconds{instance="n3", cluster_id="a", kind="member-down", member="m1"}', values: '_ 15+15x29'}
     promql_expr_test:
-      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing"})
-        eval_time: 5m
+      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing", alertname!="EtcdProbeAbsent"})
+        eval_time: 7m
         exp_samples:
-          - {labels: '{alertname="EtcdCritical", member="m1", cluster="eu"}', value: 1}
-          - {labels: '{alertname="EtcdDegraded", member="m1", cluster="us"}', value: 1}
+          - {labels: '{alertname="EtcdRequestsFailing", member="m1"}', value: 1}
+    alert_rule_test:
+      - {alertname: EtcdRequestsFailing, eval_time: 15s, exp_alerts: []}
+      - alertname: EtcdRequestsFailing
+        eval_time: 30s
+        exp_alerts:
+          - exp_labels: {cluster_id: a, member: m1, severity: critical}
+            exp_annotations:
+              summary: "etcd: m1 fails (for 30s)"
+              description: "Impact.\nStep."
+              status_url: http://n1/
+              runbook_url: http://n1/runbook#entry
 
-  - name: one sidecar is enough for a remote cluster
-    interval: 1m
+  - name: a healthy cluster with the same member names hides no outage, with or without a cluster label
+    interval: 15s
     input_series:
-      - {series: 'etcd_probe_status{job="control-plane-probe", instance="n1:9579", status="unknown", cluster="eu"}', values: '0x30'}
-      - {series: 'etcd_probe_finding_severity{job="control-plane-probe", instance="n1:9579", member="m2", cause="disk-slow", cluster="eu"}', values: '0 3 3 0x27'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n1", cluster_id="a", cluster="eu"}', values: '1x4'}
+      - {series: 'etcd_probe_problem_duration_seconds{instance="n1", cluster_id="a", kind="unavailable", member="cluster", cluster="us"}', values: '15x4'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n2", cluster_id="b"}', values: '1x4'}
+      - {series: 'etcd_probe_problem_duration_seconds{instance="n3", cluster_id="a", kind="unavailable", member="cluster"}', values: '15x4'}
     promql_expr_test:
-      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing"})
+      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing", alertname!="EtcdProbeAbsent"})
+        eval_time: 30s
+        exp_samples:
+          - {labels: '{alertname="EtcdUnavailable", member="cluster"}', value: 1}
+          - {labels: '{alertname="EtcdUnavailable", member="cluster", cluster="us"}', value: 1}
+
+  - name: an old sample from remote write hides no outage
+    interval: 15s
+    input_series:
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n1", cluster_id="a"}', values: '1'}
+      - {series: 'etcd_probe_problem_duration_seconds{instance="n2", cluster_id="a", kind="unavailable", member="cluster"}', values: '_ 15+15x4'}
+    promql_expr_test:
+      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing", alertname!="EtcdProbeAbsent"})
+        eval_time: 15s
+        exp_samples: []
+      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing", alertname!="EtcdProbeAbsent"})
+        eval_time: 30s
+        exp_samples:
+          - {labels: '{alertname="EtcdUnavailable", member="cluster"}', value: 1}
+
+  # Prometheus does not mark a series as stale that ended while it was down.
+  - name: series from before a restart of Prometheus neither page nor hide a page
+    interval: 15s
+    input_series:
+      - {series: 'etcd_probe_build_info{instance="n1"}', values: '1x10'}
+      - {series: 'etcd_probe_problem_duration_seconds{instance="n1", cluster_id="a", kind="requests-failing", member="m1"}', values: '40'}
+      - {series: 'instance:etcd_probe_problem:seconds{cluster_id="a", kind="requests-failing", member="m2"}', values: '40'}
+      - {series: 'member:etcd_probe_problem:seconds{cluster_id="a", kind="writes-refused", member="cluster"}', values: '40'}
+      - {series: 'cluster:etcd_probe_outage:seconds{cluster_id="a"}', values: '1'}
+      - {series: 'etcd_probe_problem_duration_seconds{instance="n1", cluster_id="a", kind="requests-failing", member="m3"}', values: '_x7 15x3'}
+    promql_expr_test:
+      - expr: count by (alertname, member) (ALERTS{alertstate="firing"})
         eval_time: 2m
         exp_samples:
-          - {labels: '{alertname="EtcdCritical", member="m2", cluster="eu"}', value: 1}
-      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing"})
-        eval_time: 19m
-        exp_samples: []
+          - {labels: '{alertname="EtcdRequestsFailing", member="m3"}', value: 1}
 
-  - name: a certificate that is due does not hide a new problem
-    interval: 1m
+  - name: a sidecar that is cut off is no outage if a restarted Prometheus scrapes it first
+    interval: 15s
     input_series:
-      - {series: 'etcd_probe_status{job="control-plane-probe", instance="n1:9579", status="unknown", cluster="eu"}', values: '0x40'}
-      - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n1:9579", member="m1", cluster="eu"}', values: '1x40'}
-      - {series: 'etcd_probe_finding_severity{job="control-plane-probe", instance="n1:9579", member="m1", cause="certificate-expiry", cluster="eu"}', values: '2x20'}
-      - {series: 'etcd_probe_finding_severity{job="control-plane-probe", instance="n1:9579", member="m1", cause="disk-slow", cluster="eu"}', values: '0x9 2x9'}
-    promql_expr_test:
-      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing"})
-        eval_time: 15m
-        exp_samples:
-          - {labels: '{alertname="EtcdNeedsMaintenance", member="m1", cluster="eu"}', value: 1}
-          - {labels: '{alertname="EtcdDegraded", member="m1", cluster="eu"}', value: 1}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n2", cluster_id="a"}', values: '1'}
+      - {series: 'etcd_probe_problem_duration_seconds{instance="n1", cluster_id="a", kind="unavailable", member="cluster"}', values: '_x8 160'}
     alert_rule_test:
-      - {alertname: EtcdNeedsMaintenance, eval_time: 4m, exp_alerts: []}
+      - {alertname: EtcdUnavailable, eval_time: 2m, exp_alerts: []}
+
+  - name: a new or worse problem is a new alert, and ends no other
+    interval: 15s
+    input_series:
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n1", cluster_id="a"}', values: '1x8'}
+      - {series: 'etcd_probe_local_member_info{instance="n1", member="m1"}', values: '1x8'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n2", cluster_id="a"}', values: '1x8'}
+      - {series: 'etcd_probe_local_member_info{instance="n2", member="m2"}', values: '1x8'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n3", cluster_id="a"}', values: '1x8'}
+      - {series: 'etcd_probe_local_member_info{instance="n3", member="m3"}', values: '1x8'}
+      - {series: 'etcd_probe_problem_duration_seconds{instance="n1", cluster_id="a", kind="degraded", member="m1", headline="m1: disk slow", impact="Impact.", next="Step.", runbook="entry"}', values: '_ 40x15'}
+      - {series: 'etcd_probe_problem_duration_seconds{instance="n2", cluster_id="a", kind="degraded", member="m1"}', values: '_ 50x15'}
+      - {series: 'etcd_probe_problem_duration_seconds{instance="n3", cluster_id="a", kind="degraded", member="m1"}', values: '_ 50x15'}
+      - {series: 'etcd_probe_problem_duration_seconds{instance="n1", cluster_id="a", kind="requests-failing", member="m1"}', values: '_ _ 15x15'}
+      - {series: 'etcd_probe_problem_duration_seconds{instance="n2", cluster_id="a", kind="requests-failing", member="m2"}', values: '_x4 15x12'}
+      - {series: 'etcd_probe_problem_duration_seconds{instance="n2", cluster_id="a", kind="degraded", member="m2"}', values: '_x6 40x3 stale'}
+      - {series: 'etcd_probe_problem_duration_seconds{instance="n3", cluster_id="a", kind="unavailable", member="cluster"}', values: '_x10 15x6'}
+    promql_expr_test:
+      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing", alertname!="EtcdProbeAbsent"})
+        eval_time: 2m
+        exp_samples:
+          - {labels: '{alertname="EtcdDegraded", member="m1"}', value: 1}
+          - {labels: '{alertname="EtcdRequestsFailing", member="m1"}', value: 1}
+          - {labels: '{alertname="EtcdRequestsFailing", member="m2"}', value: 1}
+      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing", alertname!="EtcdProbeAbsent"})
+        eval_time: 4m
+        exp_samples:
+          - {labels: '{alertname="EtcdDegraded", member="m1"}', value: 1}
+          - {labels: '{alertname="EtcdUnavailable", member="cluster"}', value: 1}
+    alert_rule_test:
+      - {alertname: EtcdDegraded, eval_time: 0s, exp_alerts: []}
+      - alertname: EtcdDegraded
+        eval_time: 15s
+        exp_alerts:
+          - exp_labels: {cluster_id: a, member: m1, severity: warning}
+            exp_annotations:
+              summary: "etcd: m1: disk slow (for 40s)"
+              description: "Impact.\nStep."
+              status_url: http://n1/
+              runbook_url: http://n1/runbook#entry
+
+  - name: a member whose sidecar is dead needs both others, and gaps under a minute do not end its page
+    interval: 15s
+    input_series:
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n1", cluster_id="a"}', values: '1x20'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n2", cluster_id="a"}', values: '1x20'}
+      - {series: 'etcd_probe_problem_duration_seconds{instance="n1", cluster_id="a", kind="requests-failing", member="m3"}', values: '15x20'}
+      - {series: 'etcd_probe_problem_duration_seconds{instance="n2", cluster_id="a", kind="requests-failing", member="m3"}', values: '_ 15 stale _ _ 15 stale _ _ 15 stale _ _ 15'}
+    promql_expr_test:
+      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing", alertname!="EtcdProbeAbsent"})
+        eval_time: 0s
+        exp_samples: []
+      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing", alertname!="EtcdProbeAbsent"})
+        eval_time: 1m
+        exp_samples:
+          - {labels: '{alertname="EtcdRequestsFailing", member="m3"}', value: 1}
+      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing", alertname!="EtcdProbeAbsent"})
+        eval_time: 2m
+        exp_samples:
+          - {labels: '{alertname="EtcdRequestsFailing", member="m3"}', value: 1}
+      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing", alertname!="EtcdProbeAbsent"})
+        eval_time: 3m
+        exp_samples:
+          - {labels: '{alertname="EtcdRequestsFailing", member="m3"}', value: 1}
+
+  - name: a node that is down is one ticket, after the time for a reboot
+    interval: 15s
+    input_series:
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n1", cluster_id="a"}', values: '1x60'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n2", cluster_id="a"}', values: '1x60'}
+      - {series: 'etcd_probe_local_member_info{instance="n3", member="m3"}', values: '1 stale'}
+      - {series: 'up{instance="n3"}', values: '1 0x60'}
+      - {series: 'etcd_probe_status{instance="n3", status="unknown"}', values: '0 stale'}
+      - {series: 'etcd_probe_problem_duration_seconds{instance="n1", cluster_id="a", kind="member-down", member="m3", headline="m3: member down", impact="Impact.", next="Step.", runbook="entry"}', values: '1+15x60'}
+      - {series: 'etcd_probe_problem_duration_seconds{instance="n2", cluster_id="a", kind="member-down", member="m3"}', values: '0+15x60'}
+    promql_expr_test:
+      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing", alertname!="EtcdProbeAbsent"})
+        eval_time: 12m
+        exp_samples:
+          - {labels: '{alertname="EtcdMemberDown", member="m3"}', value: 1}
+    alert_rule_test:
+      - {alertname: EtcdMemberDown, eval_time: 4m45s, exp_alerts: []}
+      - alertname: EtcdMemberDown
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: {cluster_id: a, member: m3, severity: warning}
+            exp_annotations:
+              summary: "etcd: m3: member down (for 5m 1s)"
+              description: "Impact.\nStep."
+              status_url: http://n1/
+              runbook_url: http://n1/runbook#entry
+
+  - name: trouble that is over is a ticket, unless it had an alert
+    interval: 15s
+    input_series:
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n1", cluster_id="a"}', values: '1x20'}
+      - {series: 'etcd_probe_local_member_info{instance="n1", member="m1"}', values: '1x20'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n2", cluster_id="a"}', values: '1x20'}
+      - {series: 'etcd_probe_local_member_info{instance="n2", member="m2"}', values: '1x20'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n3", cluster_id="a"}', values: '1x20'}
+      - {series: 'etcd_probe_local_member_info{instance="n3", member="m3"}', values: '1x20'}
+      - {series: 'etcd_probe_problem_duration_seconds{instance="n1", cluster_id="a", kind="at-risk", member="m1", headline="m1: disk stalls", impact="Impact.", next="Step.", runbook="entry"}', values: '_x8 25x3 stale'}
+      - {series: 'etcd_probe_problem_duration_seconds{instance="n2", cluster_id="a", kind="degraded", member="m2"}', values: '40x3 stale'}
+      - {series: 'etcd_probe_problem_duration_seconds{instance="n2", cluster_id="a", kind="at-risk", member="m2"}', values: '_x8 90x3 stale'}
+    promql_expr_test:
+      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing", alertname!="EtcdProbeAbsent"})
+        eval_time: 5m
+        exp_samples:
+          - {labels: '{alertname="EtcdAtRisk", member="m1"}', value: 1}
+    alert_rule_test:
+      - {alertname: EtcdAtRisk, eval_time: 1m, exp_alerts: []}
+      - alertname: EtcdAtRisk
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: {cluster_id: a, member: m1, severity: warning}
+            exp_annotations:
+              summary: "etcd: m1: disk stalls (it is over)"
+              description: "Impact.\nStep."
+              status_url: http://n1/
+              runbook_url: http://n1/runbook#entry
+
+  - name: each stage of a database that fills notifies, and one sidecar is enough
+    interval: 15s
+    input_series:
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n1", cluster_id="a"}', values: '1x30'}
+      - {series: 'etcd_probe_local_member_info{instance="n1", member="m1"}', values: '1x30'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n2", cluster_id="a"}', values: '1x30'}
+      - {series: 'etcd_probe_local_member_info{instance="n2", member="m2"}', values: '1x30'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n3", cluster_id="a"}', values: '1x30'}
+      - {series: 'etcd_probe_local_member_info{instance="n3", member="m3"}', values: '1x30'}
+      - {series: 'etcd_probe_problem_duration_seconds{instance="n1", cluster_id="a", kind="maintenance", member="cluster", cause="quota", headline="Filling", impact="Impact.", next="Step.", runbook="entry"}', values: '9x21 stale'}
+      - {series: 'etcd_probe_problem_duration_seconds{instance="n1", cluster_id="a", kind="in-danger", member="cluster", cause="quota", headline="Nearly full", impact="Impact.", next="Step.", runbook="entry"}', values: '_x22 9x3 stale'}
+      - {series: 'etcd_probe_problem_duration_seconds{instance="n1", cluster_id="a", kind="writes-refused", member="cluster", cause="alarm", headline="Full", impact="Impact.", next="Step.", runbook="entry"}', values: '_x26 9x3'}
+    alert_rule_test:
+      - {alertname: EtcdNeedsMaintenance, eval_time: 4m45s, exp_alerts: []}
       - alertname: EtcdNeedsMaintenance
         eval_time: 5m
         exp_alerts:
-          - exp_labels: {job: control-plane-probe, cluster: eu, member: m1, cause: certificate-expiry, severity: warning}
+          - exp_labels: {cluster_id: a, member: cluster, severity: warning, cause: quota}
             exp_annotations:
-              summary: "etcd member m1 (eu) needs maintenance: certificate-expiry."
-              description: >-
-                This does not go away by itself, and can cause an outage later. The status page of any sidecar has the
-                numbers and the next step.
-              runbook_url: docs/runbook.md#certificate-expiry
+              summary: "etcd: Filling (for 9s)"
+              description: "Impact.\nStep."
+              status_url: http://n1/
+              runbook_url: http://n1/runbook#entry
+      - {alertname: EtcdInDanger, eval_time: 5m45s, exp_alerts: []}
+      - alertname: EtcdInDanger
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {cluster_id: a, member: cluster, severity: critical, cause: quota}
+            exp_annotations:
+              summary: "etcd: Nearly full (for 9s)"
+              description: "Impact.\nStep."
+              status_url: http://n1/
+              runbook_url: http://n1/runbook#entry
+      - {alertname: EtcdWritesRefused, eval_time: 6m15s, exp_alerts: []}
+      - alertname: EtcdWritesRefused
+        eval_time: 6m30s
+        exp_alerts:
+          - exp_labels: {cluster_id: a, member: cluster, severity: critical, cause: alarm}
+            exp_annotations:
+              summary: "etcd: Full (for 9s)"
+              description: "Impact.\nStep."
+              status_url: http://n1/
+              runbook_url: http://n1/runbook#entry
 
-  - name: a database that fills is one alert at a time
+  - name: the death of the last sidecar pages, but a restore with a new cluster ID does not
     interval: 1m
     input_series:
-      - {series: 'etcd_probe_status{job="control-plane-probe", instance="n1:9579", status="unknown"}', values: '0x40'}
-      - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n1:9579", member="m1"}', values: '1x40'}
-      - {series: 'etcd_probe_finding_severity{job="control-plane-probe", instance="n1:9579", member="cluster", cause="not-compacted"}', values: '2x30'}
-      - {series: 'etcd_probe_finding_severity{job="control-plane-probe", instance="n1:9579", member="m1", cause="quota"}', values: '0x6 2x7 0x15'}
-      - {series: 'etcd_probe_finding_severity{job="control-plane-probe", instance="n1:9579", member="m1", cause="alarm"}', values: '0x14 3x15'}
-    promql_expr_test:
-      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing"})
-        eval_time: 6m
-        exp_samples:
-          - {labels: '{alertname="EtcdNeedsMaintenance", member="cluster"}', value: 1}
-      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing"})
-        eval_time: 14m
-        exp_samples:
-          - {labels: '{alertname="EtcdNeedsMaintenance", member="cluster"}', value: 1}
-      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing"})
-        eval_time: 16m
-        exp_samples:
-          - {labels: '{alertname="EtcdCritical", member="cluster"}', value: 1}
-      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing"})
-        eval_time: 25m
-        exp_samples:
-          - {labels: '{alertname="EtcdCritical", member="cluster"}', value: 1}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n1", cluster_id="a"}', values: '1 stale'}
+      - {series: 'up{instance="n1"}', values: '1 0x5'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n2", cluster_id="a"}', values: '1x2 stale'}
+      - {series: 'up{instance="n2"}', values: '1x2 0x3'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n3", cluster_id="old"}', values: '1 stale'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n3", cluster_id="new"}', values: '_ 1x5'}
+      - {series: 'up{instance="n3"}', values: '1x6'}
+    alert_rule_test:
+      - {alertname: EtcdUnreachable, eval_time: 3m45s, exp_alerts: []}
+      - alertname: EtcdUnreachable
+        eval_time: 4m
+        exp_alerts:
+          - exp_labels: {cluster_id: a, severity: critical}
+            exp_annotations:
+              summary: "etcd: etcd may be down. No sidecar has reported a write for over 1m"
+              description: |-
+                The nodes or all their sidecars are down, or the sidecars cannot use etcd.
+                See whether etcd works (on any member): `sudo etcd-probe check`
+              runbook_url: docs/runbook.md#alerts
 
-  - name: a sidecar that is down has the name of its member
+  - name: a sidecar that is down is found under any job name
     interval: 1m
     input_series:
       - {series: 'etcd_probe_status{job="other", instance="n1:9579", status="unknown"}', values: '0x40'}
@@ -303,33 +319,36 @@ tests:
       - {series: 'up{job="other", instance="n2:9579"}', values: '1 0x20'}
       - {series: 'up{job="node", instance="n3:9579"}', values: '0x20'}
     promql_expr_test:
-      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing"})
+      - expr: count by (alertname, cluster, instance) (ALERTS{alertstate="firing"})
         eval_time: 15m
         exp_samples:
-          - {labels: '{alertname="EtcdProbeBlind", member="m2"}', value: 1}
+          - {labels: '{alertname="EtcdProbeBlind", instance="n2:9579"}', value: 1}
     alert_rule_test:
       - {alertname: EtcdProbeBlind, eval_time: 10m, exp_alerts: []}
       - alertname: EtcdProbeBlind
         eval_time: 11m
         exp_alerts:
-          - exp_labels: {job: other, member: m2, severity: warning}
+          - exp_labels: {job: other, instance: "n2:9579", severity: warning}
             exp_annotations:
-              summary: "etcd member m2 is not fully monitored: scrape-fails."
-              description: >-
-                scrape-fails at n2:9579. Problems of etcd can go unnoticed until this is fixed.
-              runbook_url: docs/runbook.md#etcdprobeblind
+              summary: "etcd: The sidecar at n2:9579 has not worked for 10m (scrape-fails)"
+              description: |-
+                Problems of its member can go unnoticed.
+                Read its pod's log, or the journal (on its node): `sudo journalctl -u etcd-probe -n 20`
+              runbook_url: docs/runbook.md#alerts
 
-  - name: sidecars that never responded are one alert
+  - name: sidecars that never responded are reported
     interval: 1m
     input_series:
       - {series: 'up{job="control-plane-probe", instance="n1:9579"}', values: '0x20'}
       - {series: 'up{job="control-plane-probe", instance="n2:9579"}', values: '0x20'}
       - {series: 'up{job="control-plane-probe", instance="n3:9579"}', values: '0x20'}
     promql_expr_test:
-      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing"})
+      - expr: count by (alertname, cluster, instance) (ALERTS{alertstate="firing"})
         eval_time: 15m
         exp_samples:
-          - {labels: '{alertname="EtcdProbeBlind", member="cluster"}', value: 1}
+          - {labels: '{alertname="EtcdProbeBlind", instance="n1:9579"}', value: 1}
+          - {labels: '{alertname="EtcdProbeBlind", instance="n2:9579"}', value: 1}
+          - {labels: '{alertname="EtcdProbeBlind", instance="n3:9579"}', value: 1}
 
   - name: a target is not a sidecar because another cluster has one at the same address
     interval: 1m
@@ -338,12 +357,12 @@ tests:
       - {series: 'up{job="other", instance="n1:9579", cluster="eu"}', values: '1 0x20'}
       - {series: 'up{job="other", instance="n1:9579", cluster="us"}', values: '0x20'}
     promql_expr_test:
-      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing"})
+      - expr: count by (alertname, cluster, instance) (ALERTS{alertstate="firing"})
         eval_time: 15m
         exp_samples:
-          - {labels: '{alertname="EtcdProbeBlind", member="n1:9579", cluster="eu"}', value: 1}
+          - {labels: '{alertname="EtcdProbeBlind", instance="n1:9579", cluster="eu"}', value: 1}
 
-  - name: a cluster that stops sending by remote write is one alert
+  - name: a cluster that stops sending by remote write is reported
     interval: 1m
     input_series:
       - {series: 'up{job="control-plane-probe", instance="n1:9579", cluster="eu"}', values: '1x20'}
@@ -354,26 +373,11 @@ tests:
       - {series: 'up{job="control-plane-probe", instance="n2:9579", cluster="us"}', values: '1'}
       - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n2:9579", member="m2", cluster="us"}', values: '1'}
     promql_expr_test:
-      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing"})
+      - expr: count by (alertname, cluster, instance) (ALERTS{alertstate="firing"})
         eval_time: 16m
         exp_samples:
-          - {labels: '{alertname="EtcdProbeBlind", member="cluster", cluster="us"}', value: 1}
-
-  - name: the summary names a cluster that is only an external label
-    interval: 1m
-    external_labels: {cluster: eu}
-    input_series:
-      - {series: 'up{job="control-plane-probe", instance="n1:9579"}', values: '0x20'}
-    alert_rule_test:
-      - alertname: EtcdProbeBlind
-        eval_time: 11m
-        exp_alerts:
-          - exp_labels: {job: control-plane-probe, member: "n1:9579", severity: warning}
-            exp_annotations:
-              summary: "etcd member n1:9579 (eu) is not fully monitored: scrape-fails."
-              description: >-
-                scrape-fails at n1:9579. Problems of etcd can go unnoticed until this is fixed.
-              runbook_url: docs/runbook.md#etcdprobeblind
+          - {labels: '{alertname="EtcdProbeBlind", instance="n1:9579", cluster="us"}', value: 1}
+          - {labels: '{alertname="EtcdProbeBlind", instance="n2:9579", cluster="us"}', value: 1}
 
   - name: a sidecar that responds can be blind too
     interval: 1m
@@ -390,12 +394,12 @@ tests:
       - {series: 'etcd_probe_last_report_timestamp_seconds{job="control-plane-probe", instance="n1:9579", cluster="d"}', values: '0+60x20'}
       - {series: 'etcd_probe_disk_probe_state{job="control-plane-probe", instance="n1:9579", state="failed", cluster="d"}', values: '0x20'}
     promql_expr_test:
-      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing"})
+      - expr: count by (alertname, cluster, instance) (ALERTS{alertstate="firing"})
         eval_time: 15m
         exp_samples:
-          - {labels: '{alertname="EtcdProbeBlind", member="n1:9579", cluster="a"}', value: 1}
-          - {labels: '{alertname="EtcdProbeBlind", member="m1", cluster="b"}', value: 1}
-          - {labels: '{alertname="EtcdProbeBlind", member="m1", cluster="c"}', value: 1}
+          - {labels: '{alertname="EtcdProbeBlind", instance="n1:9579", cluster="a"}', value: 1}
+          - {labels: '{alertname="EtcdProbeBlind", instance="n1:9579", cluster="b"}', value: 1}
+          - {labels: '{alertname="EtcdProbeBlind", instance="n1:9579", cluster="c"}', value: 1}
 
   - name: a target that is gone is an alert, unless its member was removed
     interval: 1m
@@ -407,10 +411,10 @@ tests:
       - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n2:9579", member="m2"}', values: '1 stale'}
       - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n3:9579", member="m3"}', values: '1 stale'}
     promql_expr_test:
-      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing"})
+      - expr: count by (alertname, cluster, instance) (ALERTS{alertstate="firing"})
         eval_time: 15m
         exp_samples:
-          - {labels: '{alertname="EtcdProbeBlind", member="m2"}', value: 1}
+          - {labels: '{alertname="EtcdProbeBlind", instance="n2:9579"}', value: 1}
 
   - name: protection is suspended, but not in a dry run
     interval: 1m
@@ -421,25 +425,26 @@ tests:
       - {series: 'etcd_probe_protection_mode{job="control-plane-probe", instance="n2:9579", mode="on"}', values: '0x9'}
       - {series: 'etcd_probe_protection_suspended{job="control-plane-probe", instance="n2:9579"}', values: '1x9'}
     promql_expr_test:
-      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing"})
+      - expr: count by (alertname, cluster, instance) (ALERTS{alertstate="firing"})
         eval_time: 4m
         exp_samples: []
-      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing"})
+      - expr: count by (alertname, cluster, instance) (ALERTS{alertstate="firing"})
         eval_time: 6m
         exp_samples:
-          - {labels: '{alertname="EtcdProbeProtectionSuspended", member="cluster"}', value: 1}
+          - {labels: '{alertname="EtcdProbeProtectionSuspended"}', value: 1}
     alert_rule_test:
       - {alertname: EtcdProbeProtectionSuspended, eval_time: 1m, exp_alerts: []}
       - alertname: EtcdProbeProtectionSuspended
         eval_time: 2m
         exp_alerts:
-          - exp_labels: {job: control-plane-probe, member: cluster, severity: warning}
+          - exp_labels: {job: control-plane-probe, severity: warning}
             exp_annotations:
-              summary: "etcd cluster has no leader protection for now."
+              summary: "etcd: No leader protection for now"
+              status_url: http://n1:9579/
               description: >-
                 A sidecar will not move the leadership, because a move failed or did not help, or because the hourly
                 budget of leader changes is used up. Its status page has the reason.
-              runbook_url: docs/runbook.md#etcdprobeprotectionsuspended
+              runbook_url: docs/runbook.md#alerts
 
   - name: no sidecar is scraped
     interval: 1m
@@ -452,89 +457,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
-              summary: "Prometheus does not scrape any etcd-probe."
+              summary: "Prometheus does not scrape any etcd-probe"
               description: >-
                 No other alert of etcd-probe can fire. Add the sidecars to the scrape configuration, or check that the
                 PodMonitor has the labels that your Prometheus selects.
-              runbook_url: docs/runbook.md#etcdprobeabsent
-
-  - name: a near miss that three sidecars report is one alert, and a critical finding replaces it
-    interval: 1m
-    input_series:
-      - {series: 'etcd_probe_status{job="control-plane-probe", instance="n1:9579", status="unknown"}', values: '0x40'}
-      - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n1:9579", member="m1"}', values: '1x40'}
-      - {series: 'etcd_probe_member_reachable{job="control-plane-probe", instance="n1:9579", member="m2"}', values: '1x40'}
-      - {series: 'etcd_probe_status{job="control-plane-probe", instance="n2:9579", status="unknown"}', values: '0x40'}
-      - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n2:9579", member="m2"}', values: '1x40'}
-      - {series: 'etcd_probe_member_reachable{job="control-plane-probe", instance="n2:9579", member="m2"}', values: '1x40'}
-      - {series: 'etcd_probe_status{job="control-plane-probe", instance="n3:9579", status="unknown"}', values: '0x40'}
-      - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n3:9579", member="m3"}', values: '1x40'}
-      - {series: 'etcd_probe_member_reachable{job="control-plane-probe", instance="n3:9579", member="m2"}', values: '1x40'}
-      - {series: 'etcd_probe_member_headroom_ratio{job="control-plane-probe", instance="n1:9579", member="m2"}', values: '0.99 0.35x39'}
-      - {series: 'etcd_probe_member_headroom_ratio{job="control-plane-probe", instance="n2:9579", member="m2"}', values: '0.99 0.3x8 -1x30'}
-      - {series: 'etcd_probe_member_headroom_ratio{job="control-plane-probe", instance="n3:9579", member="m2"}', values: '0.99 0.32x39'}
-      - {series: 'etcd_probe_finding_severity{job="control-plane-probe", instance="n2:9579", member="m2", cause="disk-stall"}', values: '0x9 3 0x29'}
-    promql_expr_test:
-      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing"})
-        eval_time: 5m
-        exp_samples:
-          - {labels: '{alertname="EtcdMemberAtRisk", member="m2"}', value: 1}
-      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing"})
-        eval_time: 11m
-        exp_samples:
-          - {labels: '{alertname="EtcdCritical", member="m2"}', value: 1}
-      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing"})
-        eval_time: 30m
-        exp_samples:
-          - {labels: '{alertname="EtcdMemberAtRisk", member="m2"}', value: 1}
-    alert_rule_test:
-      - {alertname: EtcdMemberAtRisk, eval_time: 1m15s, exp_alerts: []}
-      - alertname: EtcdMemberAtRisk
-        eval_time: 1m30s
-        exp_alerts:
-          - exp_labels: {job: control-plane-probe, member: m2, severity: warning}
-            exp_annotations:
-              summary: "etcd member m2 is at risk: it stalled for at least half the election timeout."
-              description: >-
-                Its longest stall of the last day left 30% of the election timeout. A leader that uses it up can lose
-                the leadership. Run etcd-probe check on its node for the time and the reason.
-              runbook_url: docs/runbook.md#etcdmemberatrisk
-
-  - name: a near miss that the member's own sidecar did not see needs a majority
-    interval: 1m
-    input_series:
-      - {series: 'etcd_probe_status{job="control-plane-probe", instance="n1:9579", status="unknown"}', values: '0x40'}
-      - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n1:9579", member="m1"}', values: '1x40'}
-      - {series: 'etcd_probe_member_reachable{job="control-plane-probe", instance="n1:9579", member="m2"}', values: '1x40'}
-      - {series: 'etcd_probe_status{job="control-plane-probe", instance="n2:9579", status="unknown"}', values: '0x40'}
-      - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n2:9579", member="m2"}', values: '1x40'}
-      - {series: 'etcd_probe_member_reachable{job="control-plane-probe", instance="n2:9579", member="m2"}', values: '1x40'}
-      - {series: 'etcd_probe_status{job="control-plane-probe", instance="n3:9579", status="unknown"}', values: '0x40'}
-      - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n3:9579", member="m3"}', values: '1x40'}
-      - {series: 'etcd_probe_member_reachable{job="control-plane-probe", instance="n3:9579", member="m2"}', values: '1x40'}
-      - {series: 'etcd_probe_member_headroom_ratio{job="control-plane-probe", instance="n1:9579", member="m2"}', values: '0.2x40'}
-      - {series: 'etcd_probe_member_headroom_ratio{job="control-plane-probe", instance="n2:9579", member="m2"}', values: '0.99x40'}
-      - {series: 'etcd_probe_member_headroom_ratio{job="control-plane-probe", instance="n3:9579", member="m2"}', values: '0.51x9 0.5x9 0.99x20'}
-    promql_expr_test:
-      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing"})
-        eval_time: 9m
-        exp_samples: []
-      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing"})
-        eval_time: 11m
-        exp_samples:
-          - {labels: '{alertname="EtcdMemberAtRisk", member="m2"}', value: 1}
-      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing"})
-        eval_time: 21m
-        exp_samples: []
-
-  - name: one sidecar reports a near miss of a remote cluster
-    interval: 1m
-    input_series:
-      - {series: 'etcd_probe_status{job="control-plane-probe", instance="remote:9579", cluster="eu", status="unknown"}', values: '0x5'}
-      - {series: 'etcd_probe_member_reachable{job="control-plane-probe", instance="remote:9579", cluster="eu", member="m2"}', values: '1x5'}
-      - {series: 'etcd_probe_member_headroom_ratio{job="control-plane-probe", instance="remote:9579", cluster="eu", member="m2"}', values: '0.4x5'}
-    promql_expr_test:
-      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing"})
-        eval_time: 1m
-        exp_samples:
-          - {labels: '{alertname="EtcdMemberAtRisk", cluster="eu", member="m2"}', value: 1}
+              runbook_url: docs/runbook.md#alerts

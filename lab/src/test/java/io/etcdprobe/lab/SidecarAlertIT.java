@@ -39,13 +39,12 @@ import org.junit.jupiter.api.io.TempDir;
 class SidecarAlertIT {
 
   private static final int DISK_MIB = 300;
-  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(45);
 
   private static final String LONG_STALL =
       "etcd_probe_disk_stalls_total{longer_than='leadership_at_risk', origin='disk'} > 0";
 
-  private static final String DISK_ALERT =
-      "ALERTS{alertname='EtcdCritical', alertstate='firing', member='m1'}";
+  private static final String DISK_ALERT = "ALERTS{severity='critical', alertstate='firing'}";
 
   /** The bcrypt hash of "scrape-me". */
   private static final String PASSWORD_HASH =
@@ -97,8 +96,7 @@ class SidecarAlertIT {
         assertThat(firing(prometheus))
             .singleElement()
             .satisfies(alert ->
-                assertThat(alert.at("/annotations/summary").asText())
-                    .startsWith("etcd member m1 is in critical condition: "));
+                assertThat(alert.at("/annotations/summary").asText()).contains("m1: disk"));
       }
     }
   }
@@ -172,18 +170,14 @@ class SidecarAlertIT {
     cleanup.own(() -> Cleanup.terminate(process));
   }
 
-  /**
-   * Starts a Prometheus that scrapes and evaluates every second, and fires critical alerts without
-   * the usual 30s delay.
-   */
+  /** Starts a Prometheus that scrapes and evaluates every second. */
   private static PrometheusServer scraping(PrometheusRelease release, Path directory, int port)
       throws Exception {
     Path own = Files.createDirectory(directory.resolve(release.version()));
     Files.writeString(
         own.resolve("alerts.rules.yml"),
         Files.readString(Path.of("../examples/prometheus/alerts.rules.yml"))
-            .replace("interval: 15s", "interval: 1s")
-            .replace("for: 30s", "for: 0s"));
+            .replace("interval: 5s", "interval: 1s"));
     String configuration =
         """
         global: {scrape_interval: 1s, scrape_timeout: 1s, evaluation_interval: 1s}

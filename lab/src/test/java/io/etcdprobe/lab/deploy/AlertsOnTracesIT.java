@@ -3,10 +3,12 @@ package io.etcdprobe.lab.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.etcdprobe.core.common.limit.Status;
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.watch.alert.ProblemTracker;
+import io.etcdprobe.core.watch.alert.Problems;
 import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
 import io.etcdprobe.core.watch.sidecar.SelfReading;
 import io.etcdprobe.core.watch.sidecar.SidecarReport;
@@ -19,9 +21,9 @@ import io.prometheus.client.Collector.MetricFamilySamples;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -47,41 +49,40 @@ import org.junit.jupiter.api.io.TempDir;
 class AlertsOnTracesIT {
 
   /**
-   * The test cases, one per line. The first column names a trace, which is a recording of a
-   * cluster's measurements. The last column names the only alert that must fire, and the member
-   * that the alert is about.
-   *
-   * <p>A trace may end before the simulated fault is fixed. The second column says what the
-   * sidecars report until then. "stays" keeps the last state of the trace, "@60" keeps the state at
-   * second 60, and "repeats" starts the trace over.
+   * The test cases: a trace, a second of it, and the only alert that must fire, with its member.
+   * The sidecars keep reporting that second's problems until the fault is fixed.
    */
   private static final String FAULTS =
       """
-      healthy-busy.3.5.30.1                            repeats  none
-      rolling-restart.3.5.30.1                         stays    none
-      sidecar-slow-disk.3.5.30.1                       repeats  EtcdDegraded m1
-      slow-leader-disk-1000ms.3.5.30.1                 repeats  EtcdCritical m3
-      kubernetes-slow-leader-200ms.3.5.30.1            repeats  EtcdCritical m2
-      growing-stalls.3.5.30.1                          repeats  EtcdCritical m1
-      leader-stall-1500ms.3.5.30.1                     stays    EtcdCritical m3
-      kubernetes-all-disks-hang-sidecar.3.5.30.1       stays    EtcdCritical cluster
-      full-disk.3.5.30.1                               @60      EtcdCritical m1
-      cpu-starved-leader.3.5.30.1                      repeats  EtcdCritical m3
-      link-loss-leader.3.5.30.1                        repeats  EtcdDegraded m2
-      partition-follower.3.5.30.1                      repeats  EtcdCritical m1
-      quorum-lost.3.5.30.1                             repeats  EtcdCritical cluster
-      database-grows.3.5.30.1                          repeats  EtcdNeedsMaintenance cluster
-      nospace.3.5.30.1                                 stays    EtcdCritical cluster
-      data-diverged-busy.3.5.30.1                      stays    EtcdCritical m3
-      kubernetes-restore.3.5.30.1                      stays    EtcdCritical cluster
-      quota-differs.3.5.30.1                           stays    EtcdNeedsMaintenance m3
+      healthy-busy                        999
+      rolling-restart                     999
+      defragmentation-large               999
+      slow-leader-disk-1000ms             60   EtcdRequestsFailing:m3
+      slow-leader-disk-200ms              80   EtcdDegraded:m2
+      growing-stalls                      90   EtcdDegraded:m1
+      leader-stall-1500ms                 71   EtcdDegraded:m3
+      kubernetes-slow-leader-500ms        41   EtcdRequestsFailing:m2
+      kubernetes-all-disks-hang-sidecar   84   EtcdUnavailable:cluster
+      full-disk                           60   EtcdMemberDown:m1
+      sidecar-disk-fills                  240  EtcdInDanger:m1
+      cpu-starved-leader                  70   EtcdRequestsFailing:m3
+      link-loss-leader                    90   EtcdDegraded:m2
+      partition-follower                  50   EtcdRequestsFailing:m1
+      quorum-lost                         50   EtcdUnavailable:cluster
+      database-grows                      200  EtcdInDanger:cluster
+      nospace                             60   EtcdWritesRefused:cluster
+      data-diverged-busy                  999  EtcdInDanger:cluster
+      kubernetes-restore                  999  EtcdInDanger:cluster
+      quota-differs                       999  EtcdNeedsMaintenance:cluster
       """;
 
   private static final int SCRAPE_SECONDS = 15;
-  private static final int FIXED_SECONDS = 10 * 60;
-  private static final int SCRAPES = 28 * 60 / SCRAPE_SECONDS;
+  private static final int FIXED_SECONDS = 7 * 60;
+  private static final int SCRAPES = 13 * 60 / SCRAPE_SECONDS;
   private static final DiskProbeReport NO_PROBE = DiskProbeReport.off();
   private static final SelfReading SELF = RecordBuilder.of(SelfReading.class).build();
+
+  private record State(WatchReport report, Problems problems) {}
 
   @Test
   void firesOneAlertForEachFault(@TempDir(factory = MemoryDirectory.class) Path memory)
@@ -90,15 +91,12 @@ class AlertsOnTracesIT {
     List<Map<String, String>> series = new ArrayList<>();
     List<Map<String, Object>> alerts = new ArrayList<>();
     for (String line : FAULTS.lines().toList()) {
-      String[] fault = line.split(" +", -1);
-      NavigableMap<Long, WatchReport> reports = replay(fault[0]);
-      if (fault[1].startsWith("@")) {
-        reports = reports.headMap(Long.valueOf(fault[1].substring(1)), true);
-      }
+      String[] fault = line.split("[ :]+", -1);
+      List<Replay.Step> steps = replay(fault[0], Long.parseLong(fault[1]));
       for (int sidecar = 1; sidecar <= 3; sidecar++) {
-        series.addAll(scrape(fault[0], sidecar, reports, fault[1].equals("repeats")));
+        series.addAll(scrape(fault[0], sidecar, states(steps, "m" + sidecar)));
       }
-      if (!fault[2].equals("none")) {
+      if (fault.length > 2) {
         String labels = "{cluster='%s', alertname='%s', member='%s'}";
         alerts.add(Map.of("labels", labels.formatted(fault[0], fault[2], fault[3]), "value", 1));
       }
@@ -138,18 +136,39 @@ class AlertsOnTracesIT {
         "expr", query, "eval_time", (SCRAPES - 1) * SCRAPE_SECONDS + "s", "exp_samples", expected);
   }
 
-  /**
-   * Replays a trace (a recording of a cluster's measurements) and returns the resulting reports.
-   * The map key is the number of seconds since the trace started.
-   */
-  private static NavigableMap<Long, WatchReport> replay(String trace) throws IOException {
-    NavigableMap<Long, WatchReport> reports = new TreeMap<>();
-    try (Replay replay = new Replay(Path.of("traces", trace + ".trace.xz"))) {
-      for (Replay.Step step = replay.next(); step != null; step = replay.next()) {
-        reports.put(TimeUnit.NANOSECONDS.toSeconds(step.elapsedNanos()), step.report());
+  private static List<Replay.Step> replay(String trace, long lastSecond) throws IOException {
+    List<Replay.Step> steps = new ArrayList<>();
+    try (Replay replay = new Replay(Path.of("traces", trace + ".3.5.30.1.trace.xz"))) {
+      for (Replay.Step step = replay.next();
+          step != null && second(step) <= lastSecond;
+          step = replay.next()) {
+        steps.add(step);
       }
     }
-    return reports;
+    return steps;
+  }
+
+  private static long second(Replay.Step step) {
+    return TimeUnit.NANOSECONDS.toSeconds(step.elapsedNanos());
+  }
+
+  /** Returns what a member's sidecar reports from each second on. */
+  private static NavigableMap<Long, State> states(List<Replay.Step> steps, String member) {
+    NavigableMap<Long, State> states = new TreeMap<>();
+    ProblemTracker tracker = new ProblemTracker();
+    for (Replay.Step step : steps) {
+      states.put(
+          second(step),
+          new State(
+              step.report(), tracker.update(step.evaluation().facts(), step.report(), member)));
+    }
+    State last = states.lastEntry().getValue();
+    states.put(
+        (long) FIXED_SECONDS,
+        new State(
+            last.report.judgedAgain(List.of(), List.of()),
+            new Problems(last.problems.clusterId(), Duration.ZERO, List.of())));
+    return states;
   }
 
   /**
@@ -157,8 +176,7 @@ class AlertsOnTracesIT {
    * that no rule uses are left out.
    */
   private static List<Map<String, String>> scrape(
-      String cluster, int sidecar, NavigableMap<Long, WatchReport> reports, boolean repeats)
-      throws IOException {
+      String cluster, int sidecar, NavigableMap<Long, State> states) throws IOException {
     String rules = Files.readString(Rules.ALERTS);
     String target =
         "job='control-plane-probe', cluster='%s', instance='node%d:9579'"
@@ -167,7 +185,10 @@ class AlertsOnTracesIT {
     Map<String, String[]> series = new LinkedHashMap<>();
     for (int scrape = 0; scrape < SCRAPES; scrape++) {
       long second = (long) scrape * SCRAPE_SECONDS + 5L * (sidecar - 1);
-      WatchReport watch = reportAt(second, reports, repeats);
+      State state = Objects.requireNonNull(states.floorEntry(second)).getValue();
+      WatchReport watch =
+          RecordBuilder.from(state.report).with("time", Instant.ofEpochSecond(second)).build();
+      metrics.updateProblems(state.problems);
       metrics.update(
           new SidecarReport(
               "",
@@ -192,35 +213,16 @@ class AlertsOnTracesIT {
             sample.getValue().toString();
       }
     }
-    // Remove each finding's severity series if it is always zero. Otherwise, promtool would spend
-    // most of its time on these zeros.
-    series
-        .entrySet()
-        .removeIf(each ->
-            each.getKey().startsWith("etcd_probe_finding_severity")
-                && Arrays.stream(each.getValue()).allMatch(List.of("0.0", "stale")::contains));
     return series.entrySet().stream()
         .map(each -> Map.of("series", each.getKey(), "values", String.join(" ", each.getValue())))
         .toList();
   }
 
-  private static WatchReport reportAt(
-      long second, NavigableMap<Long, WatchReport> reports, boolean repeats) {
-    long inTrace = repeats ? second % (reports.lastKey() + 1) : second;
-    RecordBuilder<WatchReport> report =
-        RecordBuilder.from(Objects.requireNonNull(reports.floorEntry(inTrace)).getValue())
-            .with("time", Instant.ofEpochSecond(second));
-    if (second >= FIXED_SECONDS) {
-      report =
-          report.with("findings", List.of()).with("doubts", List.of()).with("status", Status.OK);
-    }
-    return report.build();
-  }
-
   private static String selector(MetricFamilySamples.Sample sample, String target) {
     StringBuilder text = new StringBuilder(sample.name + "{" + target);
     for (int i = 0; i < sample.labelNames.size(); i++) {
-      text.append(", " + sample.labelNames.get(i) + "='" + sample.labelValues.get(i) + "'");
+      text.append(
+          ", " + sample.labelNames.get(i) + "=" + TextNode.valueOf(sample.labelValues.get(i)));
     }
     return text.append('}').toString();
   }

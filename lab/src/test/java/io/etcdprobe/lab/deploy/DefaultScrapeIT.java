@@ -48,12 +48,12 @@ class DefaultScrapeIT {
       """;
 
   /**
-   * A query that has a result only when the whole setup works. The recording rules must count
-   * exactly one sidecar. That sidecar must monitor m1 and must have measured the disk. The result
-   * contains the runbook URL.
+   * A query that has a result only when the whole setup works. Exactly one sidecar must see writes
+   * succeed. That sidecar must monitor m1 and must have measured the disk. The result contains the
+   * address that alerts link to.
    */
   private static final String READY =
-      "etcd_probe:runbook:info and on () cluster:etcd_probe_sidecars:count == 1"
+      "etcd_probe_build_info and on () count(etcd_probe_cluster_last_commit_age_seconds < 10) == 1"
           + " and on () etcd_probe_local_member_info{member='m1'}"
           + " and on () etcd_probe_disk_samples_total > 0";
 
@@ -80,15 +80,16 @@ class DefaultScrapeIT {
       for (int i = 0; i < releases.size(); i++) {
         String query = "http://127.0.0.1:" + (FIRST_PORT + i) + "/api/v1/query";
         String response =
-            await(releases.get(i) + " has evaluated the rules")
+            await(releases.get(i) + " has scraped the sidecar")
                 .atMost(Duration.ofSeconds(75))
                 .pollInterval(Duration.ofMillis(500))
                 .until(
                     () -> curl(namespaces, query, "--data-urlencode", "query=" + READY),
-                    text -> text.contains("/runbook"));
-        String url = new ObjectMapper().readTree(response).at("/data/result/0/metric/url").asText();
+                    text -> text.contains("instance"));
+        String address =
+            new ObjectMapper().readTree(response).at("/data/result/0/metric/instance").asText();
 
-        assertThat(curl(namespaces, url)).contains("id=\"disk-slow\"");
+        assertThat(curl(namespaces, "http://" + address + "/runbook")).contains("id=\"disk-slow\"");
       }
     } finally {
       List<ProcessHandle> init = namespaces.children().toList();

@@ -118,6 +118,13 @@ class KubernetesIT {
   }
 
   @Test
+  void alertsLinkWithTlsIfTheListenerUsesIt() throws Exception {
+    assertThat(Helm.render("prometheusRule.enabled=true,listener.secretName=probe"))
+        .contains("status_url: https://")
+        .doesNotContain("_url: http://");
+  }
+
+  @Test
   void chartContainsUnchangedAlertRulesAndDashboard() throws Exception {
     Map<String, JsonNode> objects = new HashMap<>();
     Yaml.documents(Helm.render("prometheusRule.enabled=true,dashboard.enabled=true"))

@@ -27,13 +27,14 @@ import org.junit.jupiter.api.io.TempDir;
  * have the same member and instance names.
  *
  * <p>The pages were saved from the three sidecars of a real cluster, while it was healthy and while
- * strace delayed each fdatasync of m3 by 1.5s.
+ * strace delayed each fdatasync of m3 by 1.5s. The series that the alerts read are from a second run.
  */
 @Nightly
 class ManyClustersIT {
 
   private static final List<String> FAULTY = List.of("c17", "c42");
-  private static final String CRITICAL = "ALERTS{alertname='EtcdCritical', alertstate='firing'}";
+  private static final String CRITICAL =
+      "ALERTS{alertname='EtcdRequestsFailing', alertstate='firing'}";
 
   @Test
   @Timeout(240)
@@ -53,14 +54,9 @@ class ManyClustersIT {
       assertThat(rows(server, CRITICAL, "cluster", "member"))
           .containsExactlyInAnyOrder("c17 m3", "c42 m3");
       assertThat(rows(server, "ALERTS", "cluster")).isSubsetOf(FAULTY);
-      for (String ranking :
-          List.of(
-              "sort(member:etcd_probe_member_headroom_ratio:agreed)",
-              panel("Members by headroom"))) {
-        List<String> members = rows(server, ranking, "cluster", "member");
-        assertThat(members).hasSize(300).doesNotHaveDuplicates();
-        assertThat(members.subList(0, 2)).containsExactlyInAnyOrder("c17 m3", "c42 m3");
-      }
+      List<String> members = rows(server, panel("Members by headroom"), "cluster", "member");
+      assertThat(members).hasSize(300).doesNotHaveDuplicates();
+      assertThat(members.subList(0, 2)).containsExactlyInAnyOrder("c17 m3", "c42 m3");
       assertThat(rows(server, panel("Clusters by status"))).hasSize(100);
       assertThat(rows(server, panel("Clusters by status") + " > 0", "cluster"))
           .containsExactlyInAnyOrderElementsOf(FAULTY);

@@ -3,17 +3,18 @@ package io.etcdprobe.lab.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.watch.alert.Problem;
 import io.etcdprobe.testing.AllVersions;
 import io.etcdprobe.testing.Concurrent;
 import io.etcdprobe.testing.MemoryDirectory;
+import io.etcdprobe.testing.Require;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -52,7 +53,7 @@ class RulesIT {
     String text =
         Files.readString(Rules.TESTS)
             .replace("../", Rules.DIRECTORY.toAbsolutePath() + "/")
-            .replaceAll("instance=(\"[^\"]+\")", "instance=$1, node=$1, container=\"probe\"");
+            .replaceAll("(series: .*instance=(\"[^\"]+\"))", "$1, node=$2, container=\"probe\"");
     Path tests = Files.writeString(memory.resolve("labels.test.yml"), text);
 
     Tool.Result result = Rules.test(releases().getFirst(), tests, memory);
@@ -75,43 +76,57 @@ class RulesIT {
   }
 
   @Test
-  void startsAlertSummariesWithSameTemplateForMemberName() {
-    assertThat(Rules.alerts())
-        .filteredOn(alert -> !alert.path("alert").asText().equals("EtcdProbeAbsent"))
-        .allSatisfy(alert ->
-            assertThat(alert.at("/annotations/summary").asText())
-                .startsWith(
-                    "etcd {{ if eq $labels.member \"cluster\" }}cluster{{ else }}member {{"
-                        + " $labels.member }}{{ end }}{{ with or $labels.cluster"
-                        + " $externalLabels.cluster }} ({{ . }}){{ end }} "));
-  }
-
-  @Test
-  void linksEveryAlertToItsRunbookEntry() throws IOException {
+  void runbookHasAnEntryForEveryAlert() throws IOException {
     assertThat(Files.readAllLines(RUNBOOK))
         .filteredOn(line -> line.startsWith("### Etcd"))
         .map(line -> line.substring("### ".length()))
         .containsExactlyInAnyOrderElementsOf(names());
-    for (JsonNode alert : Rules.alerts()) {
-      String name = alert.path("alert").asText();
-      assertThat(alert.at("/annotations/runbook_url").asText())
-          .endsWith(
-              name.equals("EtcdNeedsMaintenance")
-                  ? "#{{ $labels.cause }}"
-                  : "#" + name.toLowerCase(Locale.ROOT));
-    }
   }
 
   @Test
-  void usesOnlyCauseLabelValuesThatSidecarCanReport() throws IOException {
-    List<String> selected =
-        Pattern.compile("cause(?:=|=~|!~)\"([^\"]+)\"")
-            .matcher(Files.readString(Rules.ALERTS))
-            .results()
-            .flatMap(match -> Stream.of(match.group(1).split("\\|", -1)))
-            .toList();
+  void hasOneAlertForEachKindOfProblem() {
+    Pattern kind = Pattern.compile("kind=\"([^\"]+)\"");
 
-    assertThat(selected).isNotEmpty().isSubsetOf(Cause.watched().stream().map(Cause::key).toList());
+    assertThat(
+            Rules.alerts().stream()
+                .flatMap(alert -> kind.matcher(alert.path("expr").asText()).results())
+                .map(match -> match.group(1))
+                .distinct())
+        .containsExactlyInAnyOrderElementsOf(
+            Stream.of(Problem.Kind.values()).map(Problem.Kind::key).toList());
+  }
+
+  @Test
+  void alertmanagerPagesOnlyForCriticalAlerts() throws Exception {
+    Require.programs("amtool");
+    Path routes = Rules.DIRECTORY.resolve("alertmanager.yml");
+    Tool.Result checked = Tool.run(List.of("amtool", "check-config", routes.toString()));
+    assertThat(checked.status()).as(checked.output()).isZero();
+    assertThat(
+            Pattern.compile("Etcd\\w++(?!\\.)")
+                .matcher(Files.readString(routes))
+                .results()
+                .map(MatchResult::group))
+        .isNotEmpty()
+        .isSubsetOf(names());
+
+    for (JsonNode alert : Rules.alerts()) {
+      String name = "alertname=" + alert.path("alert").asText();
+      String severity = alert.at("/labels/severity").asText();
+      Tool.Result routed =
+          Tool.run(
+              List.of(
+                  "amtool",
+                  "config",
+                  "routes",
+                  "test",
+                  "--config.file=" + routes,
+                  name,
+                  "severity=" + severity));
+      assertThat(routed.output().strip())
+          .as(name)
+          .isEqualTo(severity.equals("critical") ? "pager" : "tickets");
+    }
   }
 
   @Test

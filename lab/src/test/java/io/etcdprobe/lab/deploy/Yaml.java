@@ -16,9 +16,10 @@ final class Yaml {
 
   private Yaml() {}
 
+  /** Reads a file with SnakeYAML, because Jackson does not resolve aliases. */
   static JsonNode read(Path file) {
     try {
-      return MAPPER.readTree(Files.readString(file));
+      return MAPPER.valueToTree(new org.yaml.snakeyaml.Yaml().load(Files.readString(file)));
     } catch (IOException failed) {
       throw new UncheckedIOException(file.toString(), failed);
     }
