@@ -110,14 +110,17 @@ final class NightRun {
       }
     }
     cleanup.own(ClientLoad.churn(cluster.gateway(), cluster.gateways(), CHURN_KEYS));
-    pager = cleanup.own(new Pager(helpers, journal));
+    pager = cleanup.own(new Pager(helpers, journal, example(options, "alertmanager.yml")));
     Path programs = Objects.requireNonNullElse(options.output().prometheus(), Path.of(""));
     pager.watch(programs.resolve("prometheus"), rules(options), sidecars.values());
   }
 
+  private static Path example(LabOptions options, String file) throws IOException {
+    return options.scenarios().resolve("../../examples/prometheus").resolve(file).toRealPath();
+  }
+
   private static List<Path> rules(LabOptions options) throws IOException {
-    Path ours =
-        options.scenarios().resolve("../../examples/prometheus/alerts.rules.yml").toRealPath();
+    Path ours = example(options, "alerts.rules.yml");
     Path mixin = options.output().alertRules();
     return mixin == null ? List.of(ours) : List.of(ours, mixin);
   }

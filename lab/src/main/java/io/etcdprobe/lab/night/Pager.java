@@ -16,16 +16,12 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Runs Prometheus and Alertmanager with their default timers, and records each notification. */
+/** Runs Prometheus and Alertmanager as the guide sets them up, and records each notification. */
 public final class Pager implements AutoCloseable {
 
   private static final String METRICS_FLAG = "--listen-metrics-urls=http://";
 
-  private static final String ALERTMANAGER =
-      """
-      route: {receiver: lab, group_by: [alertname, cluster]}
-      receivers: [{name: lab, webhook_configs: [{url: 'http://127.0.0.1:PORT/'}]}]
-      """;
+  private static final String RECEIVER = "127.0.0.1:5001";
 
   private final List<Process> processes = new ArrayList<>();
   private final String alertmanager = "127.0.0.1:" + FreePorts.one();
@@ -34,8 +30,13 @@ public final class Pager implements AutoCloseable {
   private final Group group;
   private final Path directory;
 
-  /** Starts the webhook and Alertmanager. */
-  public Pager(Group group, Journal journal) throws IOException {
+  /**
+   * Starts the webhook and Alertmanager.
+   *
+   * @param routes our alertmanager.yml. The mixin's alerts get its routes too, so that only the
+   *     rules are compared
+   */
+  public Pager(Group group, Journal journal, Path routes) throws IOException {
     this.group = group;
     directory = journal.directory("alerting");
     webhook = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -52,7 +53,9 @@ public final class Pager implements AutoCloseable {
     webhook.start();
     start(
         Path.of("prometheus-alertmanager"),
-        ALERTMANAGER.replace("PORT", Integer.toString(webhook.getAddress().getPort())),
+        Files.readString(routes)
+            .replace("\"Etcd.*\"", "\"[Ee]tcd.*\"")
+            .replace(RECEIVER, "127.0.0.1:" + webhook.getAddress().getPort()),
         "--storage.path=" + directory.resolve("alertmanager"),
         "--web.listen-address=" + alertmanager,
         "--cluster.listen-address=");

@@ -46,6 +46,7 @@ public final class NightScore {
         "\n",
         counts() + resources(),
         troubles(),
+        AlertScore.compare(night, truth),
         notifications(),
         details(EnumSet.allOf(Flaw.Kind.class)));
   }

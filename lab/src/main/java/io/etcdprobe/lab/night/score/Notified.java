@@ -17,7 +17,8 @@ import java.util.Set;
  * @param at when the webhook got it
  * @param pending when its condition became true, which decides what trouble it belongs to
  */
-record Notified(double at, double pending, String name, String member, String summary) {
+record Notified(
+    double at, double pending, String name, String member, String summary, boolean page) {
 
   static List<Notified> in(SavedNight night) {
     List<Notified> all = new ArrayList<>();
@@ -33,7 +34,8 @@ record Notified(double at, double pending, String name, String member, String su
                   night.seconds(pendingSince(night, labels, Instant.parse(fired))),
                   labels.path("alertname").asText(),
                   labels.path("member").asText(Finding.CLUSTER),
-                  alert.at("/annotations/summary").asText()));
+                  alert.at("/annotations/summary").asText(),
+                  labels.path("severity").asText().equals("critical")));
         }
       }
     }

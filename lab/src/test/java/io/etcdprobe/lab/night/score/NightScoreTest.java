@@ -200,17 +200,43 @@ class NightScoreTest {
 
   @Test
   void creditsAlertToTheTroubleThatMadeItPending() {
-    notifies("EtcdCritical", 140, 170);
-    notifies("EtcdCritical", 140, 390);
+    notifies("EtcdRequestsFailing", 140, 170);
+    notifies("EtcdRequestsFailing", 140, 390);
     notifies("etcdNoLeader", 320, 350);
     Map<String, ?> series =
         Map.of(
-            "metric", Map.of("alertname", "etcdNoLeader"), "values", List.of(List.of(320, "130")));
+            "metric",
+            Map.of("alertname", "etcdNoLeader", "severity", "critical"),
+            "values",
+            List.of(List.of(320, "130")));
     entries.add(new Entry.Pending(json(Map.of("data", Map.of("result", List.of(series))))));
     assertThat(score().notified(DISK, true)).isEqualTo("60s");
     assertThat(score().notified(DISK, false)).isEqualTo("240s");
     assertThat(score().notified(REBOOT, false)).isEqualTo("none");
     assertThat(score().text()).contains("2 of ours and 1 of the mixin");
+  }
+
+  @Test
+  void measuresPagesAgainstTheClientsWrites() {
+    entries.removeIf(each ->
+        each instanceof Entry.Request sent
+            && sent.sent() >= 110
+            && sent.sent() <= 150
+            && !sent.failed());
+    entries.add(new Entry.Request("m2", true, 160, 1.5, false));
+    notifies("EtcdUnavailable", 130, 135);
+    notifies("EtcdRequestsFailing", 205, 210);
+    notifies("EtcdRequestsFailing", 320, 325);
+    SavedNight night = new SavedNight(entries);
+
+    assertThat(AlertScore.of(night, new Truth(night), true))
+        .returns(List.of("26s"), AlertScore::outageDelays)
+        .returns("25s", AlertScore::diskLead)
+        .returns(1L, AlertScore::latePages)
+        .returns(1L, AlertScore::needlessPages)
+        .returns(2L, AlertScore::mostNotifications);
+    assertThat(AlertScore.of(night, new Truth(night), false).outageDelays())
+        .containsExactly("none");
   }
 
   @Test
@@ -270,7 +296,13 @@ class NightScoreTest {
 
   private void notifies(String name, int fired, int at) {
     Map<String, ?> alert =
-        Map.of("status", "firing", "labels", Map.of("alertname", name), "startsAt", time(fired));
+        Map.of(
+            "status",
+            "firing",
+            "labels",
+            Map.of("alertname", name, "severity", "critical"),
+            "startsAt",
+            time(fired));
     entries.add(
         new Entry.Notification(at, json(Map.of("status", "firing", "alerts", List.of(alert)))));
   }
