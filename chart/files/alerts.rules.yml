@@ -18,8 +18,8 @@ groups:
               max by (job, namespace, cluster, instance) (timestamp(etcd_probe_build_info))
           )
 
-      # One series for each problem. The member's own sidecar is enough, and knows most. The others need a majority for
-      # what a bad link of their own can look like.
+      # One series for each problem. The member's own sidecar is enough, and knows most. Otherwise half of all must agree
+      # on what a bad link of their own can look like.
       - record: member:etcd_probe_problem:seconds
         expr: |-
           topk by (job, namespace, cluster, cluster_id, kind, member, cause) (1,
@@ -31,7 +31,7 @@ groups:
               unless on (job, namespace, cluster, cluster_id, kind, member)
                 count by (job, namespace, cluster, cluster_id, kind, member) (
                   last_over_time(instance:etcd_probe_problem:seconds{kind=~"requests-failing|member-down|degraded|at-risk"}[1s])
-                ) <= on (job, namespace, cluster, cluster_id) group_left ()
+                ) < on (job, namespace, cluster, cluster_id) group_left ()
                 count by (job, namespace, cluster, cluster_id) (etcd_probe_cluster_last_commit_age_seconds < 10) / 2
             )
           )
@@ -69,7 +69,7 @@ groups:
       - alert: EtcdRequestsFailing
         expr: |-
           last_over_time(member:etcd_probe_problem:seconds{kind="requests-failing"}[1s])
-          unless on (job, namespace, cluster, cluster_id) last_over_time(cluster:etcd_probe_outage:seconds[30s])
+          unless on (job, namespace, cluster, cluster_id) last_over_time(cluster:etcd_probe_outage:seconds[45s])
         keep_firing_for: 1m
         labels: *page
         annotations: *text
@@ -84,7 +84,6 @@ groups:
       - alert: EtcdMemberDown
         expr: |-
           last_over_time(member:etcd_probe_problem:seconds{kind="member-down"}[1s])
-          unless on (job, namespace, cluster, cluster_id) ALERTS{alertname="EtcdUnavailable"}
           unless on (job, namespace, cluster, cluster_id, member) ALERTS{alertname="EtcdRequestsFailing"}
           # A page keeps a ticket from beginning, but does not end it.
           or last_over_time(member:etcd_probe_problem:seconds{kind="member-down"}[1s])

@@ -15,12 +15,12 @@ route:
       receiver: tickets
       group_by: [alertname, job, namespace, cluster]
       repeat_interval: 2d
-    # A ticket waits a moment, in case a page for the same trouble follows.
+    # The sidecars have already waited to see whether the problem lasts.
     - matchers: ['alertname=~"Etcd.*"']
       receiver: tickets
       group_by: ["..."]
-      group_wait: 15s
-      group_interval: 1m
+      group_wait: 0s
+      group_interval: 15s
       repeat_interval: 2d
 
 # A page holds back the alerts that it makes redundant. Nothing holds back a worse problem.

@@ -41,7 +41,7 @@ tests:
               status_url: http://n1/
               runbook_url: http://n1/runbook#entry
 
-  - name: a sidecar that is cut off pages for its own member, and blames no other
+  - name: a sidecar that is cut off pages for its own member
     interval: 15s
     input_series:
       - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n1", cluster_id="a"}', values: '1+15x30'}
@@ -49,7 +49,6 @@ tests:
       - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n2", cluster_id="a"}', values: '1x30'}
       - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n3", cluster_id="a"}', values: '1x30'}
       - {series: 'etcd_probe_problem_duration_seconds{instance="n1", cluster_id="a", kind="unavailable", member="cluster"}', values: '_ 15+15x29'}
-      - {series: 'etcd_probe_problem_duration_seconds{instance="n1", cluster_id="a", kind="member-down", member="m2"}', values: '_ 15+15x29'}
       - {series: 'etcd_probe_problem_duration_seconds{instance="n1", cluster_id="a", kind="requests-failing", member="m1", headline="m1 fails", impact="Impact.", next="Step.", runbook="entry"}', values: '_ _ 30+15x28'}
       - {series: 'etcd_probe_problem_duration_seconds{instance="n2", cluster_id="a", kind="member-down", member="m1"}', values: '_ 15+15x29'}
       - {series: 'etcd_probe_problem_duration_seconds{instance="n3", cluster_id="a", kind="member-down", member="m1"}', values: '_ 15+15x29'}
@@ -162,9 +161,10 @@ tests:
               status_url: http://n1/
               runbook_url: http://n1/runbook#entry
 
-  - name: a member whose sidecar is dead needs both others, and gaps under a minute do not end its page
+  - name: one of three sidecars cannot blame another member, and gaps under a minute do not end a page
     interval: 15s
     input_series:
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n3", cluster_id="a"}', values: '1x20'}
       - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n1", cluster_id="a"}', values: '1x20'}
       - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n2", cluster_id="a"}', values: '1x20'}
       - {series: 'etcd_probe_problem_duration_seconds{instance="n1", cluster_id="a", kind="requests-failing", member="m3"}', values: '15x20'}

@@ -27,7 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
  * have the same member and instance names.
  *
  * <p>The pages were saved from the three sidecars of a real cluster, while it was healthy and while
- * strace delayed each fdatasync of m3 by 1.5s. The series that the alerts read are from a second run.
+ * strace delayed each fdatasync of m3 by 1.5s. The series that the alerts read are from a second
+ * run.
  */
 @Nightly
 class ManyClustersIT {

@@ -82,7 +82,7 @@ final class DatabaseReader implements AutoCloseable {
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     for (int attempt = 1; ; attempt++) {
       Databases cluster = read(probe.evaluateWithFreeSpace());
-      boolean down = error != null && error.kind() == ReadError.Kind.REFUSED;
+      boolean down = error != null && error.unconnected();
       if ((cluster.failure() == null && (attempt >= ATTEMPTS || !awaitsApiServers()))
           || refusal() != null
           || (attempt >= ATTEMPTS && (down || System.nanoTime() - deadline >= 0))

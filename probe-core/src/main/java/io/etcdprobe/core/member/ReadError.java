@@ -62,6 +62,11 @@ public record ReadError(Kind kind, String request, String reason) {
     return kind == Kind.FORBIDDEN || kind == Kind.UNAUTHENTICATED;
   }
 
+  /** Returns whether no connection could be made, as when the process or its host is down. */
+  public boolean unconnected() {
+    return kind == Kind.REFUSED || kind == Kind.NO_CONNECTION;
+  }
+
   /** Returns whether an alarm blocks the request. */
   public boolean alarm() {
     return kind == Kind.NO_SPACE || kind == Kind.CORRUPT;

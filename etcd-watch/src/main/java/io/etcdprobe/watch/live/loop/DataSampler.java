@@ -218,7 +218,7 @@ final class DataSampler implements AutoCloseable {
     return member.raft().stream()
         .filter(result -> result.startNanos() - hashedAt > 0)
         .map(ReadResult::error)
-        .anyMatch(error -> error != null && error.kind() == ReadError.Kind.REFUSED);
+        .anyMatch(error -> error != null && error.unconnected());
   }
 
   /**

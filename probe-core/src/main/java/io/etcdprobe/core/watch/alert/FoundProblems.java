@@ -66,7 +66,9 @@ final class FoundProblems {
   /** Adds a moment, with the problems of {@link LostWrites}, which need no second notification. */
   List<Problem> update(Moment moment, List<Problem> lost) {
     streaks.values().removeIf(each -> each.forgotten(moment));
-    excuse(moment, lost.stream().anyMatch(each -> each.id().kind() == Kind.UNAVAILABLE));
+    Optional<Problem> outage =
+        lost.stream().filter(each -> each.id().kind() == Kind.UNAVAILABLE).findFirst();
+    excuse(moment, outage.isPresent());
     Map<Problem.Id, List<Finding>> present = new LinkedHashMap<>();
     for (Finding finding : moment.report().findings()) {
       id(finding, moment)
@@ -77,8 +79,15 @@ final class FoundProblems {
     streaks.entrySet().stream()
         .sorted(Map.Entry.comparingByValue(mostTellingFirst()))
         .flatMap(each -> problem(each.getKey(), each.getValue(), moment).stream())
+        .filter(problem -> outage.filter(each -> isPartOf(problem, each)).isEmpty())
         .forEach(problem -> open.putIfAbsent(problem.id(), problem));
     return List.copyOf(open.values());
+  }
+
+  /** To a node that is cut off, all healthy members look as if they went down at that moment. */
+  private static boolean isPartOf(Problem problem, Problem outage) {
+    return problem.id().kind() == Kind.MEMBER_DOWN
+        && problem.length().compareTo(outage.length().plus(SETTLING)) < 0;
   }
 
   private static Comparator<Streak> mostTellingFirst() {
@@ -107,10 +116,12 @@ final class FoundProblems {
 
   private void follow(Problem.Id id, List<Finding> findings, Moment moment) {
     WatchReport report = moment.report().judgedAgain(findings, List.of());
-    streaks
-        .computeIfAbsent(id, _ -> new Streak(moment.now(), report, id.kind()))
-        .add(moment.now(), report);
-    if (disturbsOthers(id)) {
+    Streak streak = streaks.computeIfAbsent(id, _ -> new Streak(moment.now(), report, id.kind()));
+    streak.add(moment.now(), report);
+    if (streak.since().equals(moment.now())) {
+      streak.setApart(followsChronic(id, streak));
+    }
+    if (disturbsOthers(id) && !streak.lasted(CHRONIC)) {
       troubled = moment.now();
     }
   }
@@ -124,6 +135,11 @@ final class FoundProblems {
   private Optional<Problem.Id> id(Finding finding, Moment moment) {
     Cause cause = finding.cause();
     String member = isShared(finding, moment) ? Finding.CLUSTER : finding.member();
+    // These are only notes while the cluster can spare the member, but they must not last.
+    if (cause == Cause.NOT_SERVING
+        || (cause == Cause.NOT_REACHABLE && member.equals(moment.local()))) {
+      return Optional.of(new Problem.Id(Kind.MEMBER_DOWN, finding.member(), null));
+    }
     if (finding.severity() == Severity.INFO) {
       return cause == Cause.DISK_SLOW
           ? Optional.of(new Problem.Id(Kind.MAINTENANCE, finding.member(), cause))
@@ -164,7 +180,8 @@ final class FoundProblems {
       case CERTIFICATE_EXPIRY, DATA_DIVERGED, OPEN_FILES, OTHER_CLUSTER, REVISION_WENT_BACK ->
           critical ? Kind.IN_DANGER : Kind.MAINTENANCE;
       case APPLY_BACKLOG -> critical ? Kind.IN_DANGER : Kind.DEGRADED;
-      case CLOCK, FILE_SYSTEM, NOT_COMPACTED, NOT_DURABLE, SETTINGS_DIFFER -> Kind.MAINTENANCE;
+      case CLOCK, FILE_SYSTEM, NOT_COMPACTED, NOT_DURABLE, PEER_LINK_DOWN, SETTINGS_DIFFER ->
+          Kind.MAINTENANCE;
       default -> Kind.DEGRADED;
     };
   }
@@ -192,8 +209,7 @@ final class FoundProblems {
         id.member().equals(Finding.CLUSTER) && unavailableAt.plus(SETTLING).isAfter(streak.seen());
     if (streak.goesOn(moment) && streak.lasted(LASTING) && !paged) {
       Problem.Id named =
-          new Problem.Id(
-              Kind.DEGRADED, id.member(), followsChronic(id, streak) ? id.cause() : null);
+          new Problem.Id(Kind.DEGRADED, id.member(), streak.apart() ? id.cause() : null);
       return Optional.of(streak.problem(named));
     }
     boolean justEnded =
@@ -220,9 +236,8 @@ final class FoundProblems {
         .filter(each -> each.getKey().member().equals(id.member()))
         .map(Map.Entry::getValue)
         .anyMatch(old ->
-            old.seen().isBefore(streak.since())
-                ? old.recurs()
-                : old.since().plus(CHRONIC).isBefore(streak.since()));
+            old.recurs()
+                || (old.lasted(CHRONIC) && old.seen().plus(Streak.GAP).isAfter(streak.since())));
   }
 
   /** Returns whether a recent problem of another member accounts for a streak. */
@@ -235,6 +250,7 @@ final class FoundProblems {
     boolean lostQuorum = streak.finding().harm().equals(Optional.of(Harm.Kind.NO_QUORUM));
     return Moment.mayBeEffect(streak.finding())
         && !lostQuorum
+        && (ofCluster || !streak.lasted(CHRONIC))
         && streaks.entrySet().stream()
             .filter(each -> disturbsOthers(each.getKey()))
             .filter(each -> !each.getKey().member().equals(id.member()))

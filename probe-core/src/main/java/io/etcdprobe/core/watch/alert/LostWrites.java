@@ -11,7 +11,6 @@ import io.etcdprobe.core.watch.alert.Problem.Kind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +49,9 @@ final class LostWrites {
   /** Whom each member's failures are reported under. A change would page again, so it is kept. */
   private final Map<String, String> culprits = new HashMap<>();
 
+  /** The latest outages that were long enough to report, by their start. */
+  private final Map<Instant, Harm> outages = new HashMap<>();
+
   private @Nullable Instant outageSince;
 
   /** Adds a moment, with the time of the last test request that proved a quorum, if any did. */
@@ -64,7 +66,7 @@ final class LostWrites {
   private Duration outage(Moment moment, @Nullable Instant committed) {
     Instant last = Objects.requireNonNullElse(committed, Instant.MIN);
     Optional<Instant> start = outageStarts(moment).min(Instant::compareTo);
-    // If no test request has ever worked, the outage ends with its signs.
+    // If test requests cannot work, the outage ends with its signs.
     if (outageSince == null || (committed == null ? start.isEmpty() : last.isAfter(outageSince))) {
       outageSince = start.map(from -> later(from, last)).orElse(null);
     }
@@ -98,7 +100,7 @@ final class LostWrites {
    * Returns the outage. A node that is cut off sees the same, so it also reports its own member.
    * The alert rules drop the one that the other sidecars contradict.
    */
-  private static List<Problem> unavailable(Moment moment, Duration length) {
+  private List<Problem> unavailable(Moment moment, Duration length) {
     Problem outage =
         new Problem(
             new Problem.Id(Kind.UNAVAILABLE, Finding.CLUSTER, null),
@@ -106,11 +108,15 @@ final class LostWrites {
             1,
             moment.only(each -> explainsOutage(each, moment)),
             new Problem.Loss(List.of(), length));
+    Instant since = moment.now().minus(length);
+    Instant first = moment.now().minus(MINUTE);
+    outages.put(since, new Harm(Harm.Kind.NO_QUORUM, List.of(), since, moment.now()));
+    outages.values().removeIf(each -> each.to().isBefore(first));
+    Duration lastMinute = Harm.total(outages.values().stream().map(each -> after(first, each)));
     String local = moment.local();
-    if (local.isEmpty() || moment.away(local) || length.compareTo(CUT_OFF) < 0) {
+    if (local.isEmpty() || moment.away(local) || lastMinute.compareTo(CUT_OFF) < 0) {
       return List.of(outage);
     }
-    Duration lastMinute = Collections.min(List.of(length, MINUTE));
     return List.of(
         outage, failing(moment, local, length, new Problem.Loss(List.of(local), lastMinute)));
   }
@@ -130,7 +136,8 @@ final class LostWrites {
     failures.keySet().retainAll(members);
     excusedUntil.keySet().retainAll(members);
     for (String member : members) {
-      if (unavailable || moment.away(member)) {
+      // The clients of a single member have no other to use while it restarts.
+      if (unavailable || (moment.away(member) && moment.report().cluster().size() != 1)) {
         excusedUntil.put(member, moment.now());
       }
       Instant first =
@@ -142,8 +149,7 @@ final class LostWrites {
                   moment.timeline().harms().stream())
               .filter(each -> isFailure(each) && each.members().contains(member))
               .filter(each -> each.to().isAfter(first))
-              .map(each ->
-                  new Harm(each.kind(), each.members(), later(each.from(), first), each.to()))
+              .map(each -> after(first, each))
               .distinct()
               .toList());
     }
@@ -182,7 +188,7 @@ final class LostWrites {
         length,
         1,
         moment.only(each ->
-            each.cause().delays()
+            (each.cause().delays() || each.cause() == Cause.MEMBER_DOWN)
                 && (culprit.equals(Finding.CLUSTER) || each.member().equals(culprit))),
         loss);
   }
@@ -225,6 +231,10 @@ final class LostWrites {
 
   private Stream<Harm> failuresOf(List<String> members) {
     return members.stream().flatMap(each -> failures.getOrDefault(each, List.of()).stream());
+  }
+
+  private static Harm after(Instant first, Harm harm) {
+    return new Harm(harm.kind(), harm.members(), later(harm.from(), first), harm.to());
   }
 
   private static Instant later(Instant one, Instant other) {

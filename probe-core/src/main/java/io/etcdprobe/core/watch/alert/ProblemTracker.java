@@ -8,6 +8,7 @@ import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.fact.RequestWait;
 import io.etcdprobe.core.watch.history.PolledPeriods;
 import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import io.etcdprobe.core.watch.window.NodeReading;
 import java.time.Duration;
@@ -48,7 +49,7 @@ public final class ProblemTracker {
     return new Problems(
         clusterId,
         committed == null ? null : Duration.between(committed, now),
-        update(moment, committed));
+        update(moment, rejected(window) ? null : committed));
   }
 
   List<Problem> update(Moment moment, @Nullable Instant lastCommit) {
@@ -73,9 +74,20 @@ public final class ProblemTracker {
   private static Stream<Instant> commits(ClusterWindow window) {
     return window.members().stream()
         .map(MemberWindow::canary)
-        .flatMap(tests -> (canWrite(tests.puts()) ? tests.puts() : tests.linearizable()).stream())
-        .filter(ReadResult::ok)
+        .flatMap(tests ->
+            canWrite(tests.puts())
+                ? tests.puts().stream().filter(ReadResult::ok)
+                : tests.linearizable().stream().filter(Lookback::reachedQuorum))
         .map(result -> monotonic(result.endNanos()));
+  }
+
+  /** Returns whether a member rejects our credentials, so that missing commits prove nothing. */
+  private static boolean rejected(ClusterWindow window) {
+    return window.members().stream()
+        .flatMap(member -> member.canary().linearizable().reversed().stream().limit(1))
+        .filter(read -> !Lookback.reachedQuorum(read))
+        .flatMap(read -> Stream.ofNullable(read.error()))
+        .anyMatch(error -> !error.ofMember());
   }
 
   private static boolean canWrite(List<ReadResult<Long>> puts) {

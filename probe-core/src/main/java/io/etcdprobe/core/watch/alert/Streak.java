@@ -2,7 +2,6 @@ package io.etcdprobe.core.watch.alert;
 
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.timeline.Restart;
 import io.etcdprobe.core.timeline.Timeline;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,7 +14,9 @@ final class Streak {
   static final Duration GAP = Duration.ofMinutes(1);
 
   /** Episodes that are closer than this are counted together. */
-  private static final Duration MEMORY = Restart.BACKOFF;
+  private static final Duration MEMORY = Duration.ofMinutes(6);
+
+  private static final Duration CRASH_MEMORY = Duration.ofMinutes(15);
 
   /** An upgrade and a reboot can restart a member three times, so a crash loop needs more. */
   private static final int CRASH_LOOP = 5;
@@ -27,6 +28,7 @@ final class Streak {
   private Instant since;
   private Instant seen;
   private int episodes = 1;
+  private boolean apart;
   private WatchReport latest;
   private WatchReport worst;
 
@@ -62,12 +64,21 @@ final class Streak {
     return episodes >= (absences ? CRASH_LOOP : RECURRING);
   }
 
+  /** Returns whether it needs a ticket of its own, beside an older one for its member. */
+  boolean apart() {
+    return apart;
+  }
+
+  void setApart(boolean own) {
+    apart = own;
+  }
+
   boolean goesOn(Moment moment) {
     return recurs() || seen.equals(moment.now());
   }
 
   boolean forgotten(Moment moment) {
-    return moment.passed(MEMORY, seen);
+    return moment.passed(absences ? CRASH_MEMORY : MEMORY, seen);
   }
 
   /** Returns the start of the latest episode, or of the first one if it recurs. */

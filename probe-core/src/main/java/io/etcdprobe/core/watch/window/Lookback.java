@@ -97,15 +97,15 @@ public final class Lookback {
 
   /**
    * Returns whether an etcd process is starting. A starting process reads its log and waits for its
-   * peers. The starting period begins when the port refuses a connection. It ends {@code nanos}
-   * after the first successful response.
+   * peers. The starting period begins when a connection cannot be made. It ends {@code nanos} after
+   * the first successful response.
    */
   public static <T> boolean startedWithin(List<ReadResult<T>> outcomes, long now, long nanos) {
     ReadResult<T> refused = null;
     ReadResult<T> answered = null;
     for (ReadResult<T> outcome : outcomes) {
       ReadError error = outcome.error();
-      if (error != null && error.kind() == ReadError.Kind.REFUSED) {
+      if (error != null && error.unconnected()) {
         refused = outcome;
         answered = null;
       } else if (answered == null && outcome.ok()) {
@@ -138,6 +138,15 @@ public final class Lookback {
     return error != null
         && error.refusal()
         && now - outcomes.getLast().endNanos() <= Thresholds.FRESH_NANOS;
+  }
+
+  /**
+   * Returns whether a quorum confirmed the read. A permission error counts as confirmed, because
+   * etcd checks permissions only after the quorum has confirmed the read.
+   */
+  public static boolean reachedQuorum(ReadResult<Long> read) {
+    ReadError error = read.error();
+    return error == null || error.kind() == ReadError.Kind.FORBIDDEN;
   }
 
   /**

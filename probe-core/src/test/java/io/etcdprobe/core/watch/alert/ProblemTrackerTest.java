@@ -40,6 +40,9 @@ class ProblemTrackerTest {
   private final List<MemberPeriod> periods = new ArrayList<>();
   private final BitSet withoutCommit = new BitSet();
 
+  private List<String> members = MEMBERS;
+  private boolean rejected;
+
   private static Instant at(int second) {
     return Instant.ofEpochSecond(second);
   }
@@ -71,8 +74,10 @@ class ProblemTrackerTest {
             .map(each -> each.until(Collections.min(List.of(each.to(), now)), true))
             .toList();
     WatchReport report =
-        WatchReport.unknown(now)
-            .withMembers(MEMBERS.stream().map(name -> member(name, now)).toList())
+        RecordBuilder.from(WatchReport.unknown(now))
+            .with("cluster", new WatchReport.Cluster("a", 1, "m1", members.size(), 0, 0, 0))
+            .build()
+            .withMembers(members.stream().map(name -> member(name, now)).toList())
             .withFindings(
                 findings.stream()
                     .filter(each -> each.from <= second && second <= each.to)
@@ -99,7 +104,8 @@ class ProblemTrackerTest {
     Map<Problem.Id, BitSet> open = new LinkedHashMap<>();
     for (int second = 0; second < 2000; second++) {
       for (Problem each :
-          tracker.update(moment(second), at(withoutCommit.previousClearBit(second)))) {
+          tracker.update(
+              moment(second), rejected ? null : at(withoutCommit.previousClearBit(second)))) {
         open.computeIfAbsent(each.id(), _ -> new BitSet()).set(second);
       }
     }
@@ -130,6 +136,9 @@ class ProblemTrackerTest {
 
     assertThat(problems(Problem.Kind.UNAVAILABLE)).containsExactly("unavailable cluster 110-169");
     assertThat(problems(Problem.Kind.DEGRADED)).isEmpty();
+    assertThat(problems(Problem.Kind.MEMBER_DOWN))
+        .hasSize(2)
+        .allMatch(each -> each.endsWith("-109"));
   }
 
   @Test
@@ -149,6 +158,61 @@ class ProblemTrackerTest {
 
     assertThat(problems())
         .containsExactly("unavailable cluster 110-159", "requests-failing m1 130-159");
+  }
+
+  @Test
+  void endsAnOutageWithItsSignsIfTheCredentialsAreRejected() {
+    rejected = true;
+    polled("m1", State.STALLED, 100, 120);
+
+    assertThat(problems()).containsExactly("unavailable cluster 110-124");
+  }
+
+  @Test
+  void addsUpTheCutsOfALinkThatFlaps() {
+    for (int from : List.of(100, 140)) {
+      polled("m1", State.STALLED, from, from + 25);
+      withoutCommit.set(from + 1, from + 25);
+    }
+
+    assertThat(problems(Problem.Kind.REQUESTS_FAILING))
+        .containsExactly("requests-failing m1 150-164");
+  }
+
+  @Test
+  void pagesForTheCrashLoopOfASingleMember() {
+    members = List.of("m1");
+    for (int from = 100; from < 160; from += 13) {
+      down("m1", from, from + 7);
+    }
+
+    assertThat(problems(Problem.Kind.REQUESTS_FAILING)).first().asString().contains("m1 127-");
+  }
+
+  @Test
+  void followsAMemberThatDoesNotServeEvenIfItCanBeSpared() {
+    found("m2", Cause.NOT_SERVING, INFO, 100, 900);
+
+    assertThat(problems()).containsExactly("member-down m2 100-900");
+  }
+
+  @Test
+  void keepsTheNameOfASecondProblemWhenTheFirstEnds() {
+    found("m2", Cause.DISK_SLOW, WARNING, 100, 1100);
+    found("m2", Cause.CPU_STARVED, WARNING, 1000, 1999);
+
+    assertThat(problems()).contains("degraded m2 cpu-starved 1040-1999");
+  }
+
+  @Test
+  void hidesNothingAsAnEffectForever() {
+    found("m2", Cause.DISK_SLOW, WARNING, 100, 1999);
+    found("m3", Cause.NETWORK_LOSS, WARNING, 100, 1999);
+    found(Finding.CLUSTER, Cause.LEADER_FLAPPING, WARNING, 100, 1999);
+
+    assertThat(problems())
+        .containsExactly(
+            "degraded m2 140-1999", "degraded m3 700-1999", "degraded cluster 1629-1999");
   }
 
   @Test
@@ -253,7 +317,7 @@ class ProblemTrackerTest {
       down("m2", from, from + 10);
     }
 
-    assertThat(problems()).hasSize(5).endsWith("member-down m2 340-769");
+    assertThat(problems()).hasSize(5).endsWith("member-down m2 340-1309");
   }
 
   @Test

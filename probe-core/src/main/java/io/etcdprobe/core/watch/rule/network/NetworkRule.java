@@ -118,7 +118,7 @@ public final class NetworkRule implements Rule {
     List<ReadResult<Long>> reads = reads(member, cluster);
     if (reads.isEmpty()
         || reads.size() >= Thresholds.ENOUGH_SAMPLES
-        || !QuorumReads.reachedQuorum(reads.getLast())) {
+        || !Lookback.reachedQuorum(reads.getLast())) {
       return false;
     }
     long extra = reads.getLast().nanos() - alone(member, cluster);
@@ -357,7 +357,7 @@ public final class NetworkRule implements Rule {
       MemberWindow seen, MemberWindow leader, long extra, ClusterWindow cluster) {
     long fastest =
         seen.canary().linearizable().stream()
-                .filter(QuorumReads::reachedQuorum)
+                .filter(Lookback::reachedQuorum)
                 .mapToLong(ReadResult::nanos)
                 .min()
                 .orElse(0)

@@ -2,7 +2,6 @@ package io.etcdprobe.core.watch.rule.network;
 
 import io.etcdprobe.core.member.Buckets;
 import io.etcdprobe.core.member.EtcdMetric;
-import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.window.ClusterWindow;
@@ -41,19 +40,10 @@ final class QuorumReads {
     return Stream.concat(
             cluster.leaderChangesNanos().stream(),
             member.canary().linearizable().stream()
-                .filter(read -> !reachedQuorum(read))
+                .filter(read -> !Lookback.reachedQuorum(read))
                 .map(ReadResult::endNanos))
         .mapToLong(nanos -> Math.max(0, cluster.nowNanos() - nanos - Thresholds.SETTLING_NANOS))
         .reduce(windowNanos, Math::min);
-  }
-
-  /**
-   * Returns whether a quorum confirmed the read. A permission error counts as confirmed, because
-   * etcd checks permissions only after the quorum has confirmed the read.
-   */
-  static boolean reachedQuorum(ReadResult<Long> read) {
-    ReadError error = read.error();
-    return error == null || error.kind() == ReadError.Kind.FORBIDDEN;
   }
 
   /**

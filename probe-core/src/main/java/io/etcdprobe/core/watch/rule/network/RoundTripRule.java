@@ -208,7 +208,7 @@ public final class RoundTripRule implements Rule {
             cluster.timing(follower).heartbeatNanos() / 2.0,
             QuorumReads.allowanceNanos(cluster, alone));
     return !Lookback.within(follower.canary().linearizable(), now, FALLEN_NANOS).stream()
-            .allMatch(QuorumReads::reachedQuorum)
+            .allMatch(Lookback::reachedQuorum)
         || QuorumReads.within(follower, cluster, FALLEN_NANOS).stream()
                 .filter(read -> read.nanos() - alone >= limit)
                 .count()
