@@ -137,11 +137,13 @@ public final class Installations {
     if (kind == InstallationKind.SYSTEMD && !shell.has().test("systemctl")) {
       kind = InstallationKind.OTHER;
     }
+    // A sidecar outlives the process, and then its link in /proc is gone or is another's.
+    boolean expires = log instanceof LogSource.OpenFile && shell.user() == Shell.User.SERVICE;
     return new Installation(
         kind,
         OneLine.of(member),
         new Trusted(service),
-        log == null ? List.of() : Step.of("").script("sudo " + log.command()).command(),
+        log == null || expires ? List.of() : Step.of("").script("sudo " + log.command()).command(),
         kind == InstallationKind.DOCKER ? null : flagFile(layout, process, root),
         data == null
             ? new Trusted("")

@@ -9,6 +9,7 @@ import io.etcdprobe.core.common.installation.Shell;
 import io.etcdprobe.core.common.text.Argument.Trusted;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Remedies;
+import io.etcdprobe.testing.RecordBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,6 +58,20 @@ class InstallationsTest {
     assertThat(
             installation.fit(List.of(Remedies.autoCompact())).getFirst().command().contains("sed"))
         .isEqualTo(edits);
+  }
+
+  @Test
+  void givesASidecarNoLogThatEndsWithTheProcess(@TempDir Path root) throws IOException {
+    staticPod(root, "manifests/etcd.yaml", "--log-level=info");
+    EtcdFinder finder = new EtcdFinder(root);
+    LocalEtcd etcd =
+        RecordBuilder.from(requireNonNull(finder.ofNode()).etcd())
+            .with("log", new LogSource.OpenFile(Path.of("/proc/7/fd/2"), "etcd.log"))
+            .build();
+    Shell present = RecordBuilder.from(Shell.UNKNOWN).with("user", Shell.User.ROOT).build();
+
+    assertThat(new Installations(finder, Shell.UNKNOWN).of(etcd).log()).isEmpty();
+    assertThat(new Installations(finder, present).of(etcd).log()).contains("/proc/7/fd/2");
   }
 
   private static Installation staticPod(Path root, String file, String flag) throws IOException {
