@@ -47,10 +47,12 @@ class ManyClustersIT {
     String configuration = configuration(pages.getAddress().getPort());
     try (PrometheusServer server =
         new PrometheusServer(PrometheusRelease.all().getLast(), directory, configuration)) {
-      await("both alerts fire")
+      await("all sidecars are scraped, and both alerts fire")
           .atMost(Duration.ofMinutes(3))
           .pollInterval(Duration.ofSeconds(1))
-          .until(() -> rows(server, CRITICAL).size() >= FAULTY.size());
+          .until(() ->
+              rows(server, "up == 1").size() == 300
+                  && rows(server, CRITICAL).size() >= FAULTY.size());
 
       assertThat(rows(server, CRITICAL, "cluster", "member"))
           .containsExactlyInAnyOrder("c17 m3", "c42 m3");
