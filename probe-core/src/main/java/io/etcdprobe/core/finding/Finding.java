@@ -127,6 +127,11 @@ public record Finding(
         });
   }
 
+  /** Returns whether it only reports CPU steal, which can last for weeks without harm. */
+  public boolean onlySteal() {
+    return reason == null && Measure.CPU_STEAL_RATIO.isIn(evidence);
+  }
+
   /** Returns a copy with a different severity. */
   public Finding withSeverity(Severity other) {
     return new Finding(

@@ -140,11 +140,7 @@ public record Headline(String title, Optional<Finding> finding) {
             Comparator.comparing(Finding::severity)
                 .reversed()
                 .thenComparing(finding -> finding.member().equals(Finding.CLUSTER))
-                .thenComparing(Headline::onlySteal));
-  }
-
-  private static boolean onlySteal(Finding finding) {
-    return finding.reason() == null && Measure.CPU_STEAL_RATIO.isIn(finding.evidence());
+                .thenComparing(Finding::onlySteal));
   }
 
   private static String whyUnknown(WatchReport report) {

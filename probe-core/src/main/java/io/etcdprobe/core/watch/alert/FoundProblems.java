@@ -75,6 +75,10 @@ final class FoundProblems {
           .ifPresent(id -> present.computeIfAbsent(id, _ -> new ArrayList<>()).add(finding));
     }
     present.forEach((id, findings) -> follow(id, findings, moment));
+    streaks.entrySet().stream()
+        .filter(each ->
+            each.getKey().kind() == Kind.DEGRADED && isEffect(each.getKey(), each.getValue()))
+        .forEach(each -> each.getValue().forgetEarlier());
     Map<Problem.Id, Problem> open = new LinkedHashMap<>();
     streaks.entrySet().stream()
         .sorted(Map.Entry.comparingByValue(mostTellingFirst()))
@@ -182,7 +186,7 @@ final class FoundProblems {
       case APPLY_BACKLOG -> critical ? Kind.IN_DANGER : Kind.DEGRADED;
       case CLOCK, FILE_SYSTEM, NOT_COMPACTED, NOT_DURABLE, PEER_LINK_DOWN, SETTINGS_DIFFER ->
           Kind.MAINTENANCE;
-      default -> Kind.DEGRADED;
+      default -> finding.onlySteal() && !critical ? Kind.MAINTENANCE : Kind.DEGRADED;
     };
   }
 
@@ -258,7 +262,7 @@ final class FoundProblems {
             .filter(other -> ofCluster || !Moment.mayBeEffect(other.finding()))
             .anyMatch(other ->
                 other.seen().plus(SETTLING).isAfter(streak.seen())
-                    && other.since().isBefore(streak.since().plus(LASTING))
-                    && other.since().plus(CHRONIC).isAfter(streak.since()));
+                    && other.since().isBefore(streak.latestStart().plus(LASTING))
+                    && other.latestStart().plus(CHRONIC).isAfter(streak.latestStart()));
   }
 }

@@ -52,6 +52,9 @@ final class LostWrites {
   /** The latest outages that were long enough to report, by their start. */
   private final Map<Instant, Harm> outages = new HashMap<>();
 
+  /** When each member last had a finding that delays. Some rules stop once requests time out. */
+  private final Map<String, Instant> slowAt = new HashMap<>();
+
   private @Nullable Instant outageSince;
 
   /** Adds a moment, with the time of the last test request that proved a quorum, if any did. */
@@ -160,16 +163,14 @@ final class LostWrites {
 
   /** Returns one problem for each member that is to blame for requests that keep failing. */
   private List<Problem> failing(Moment moment) {
+    delays(moment).forEach(each -> slowAt.put(each.member(), moment.now()));
+    slowAt.values().removeIf(time -> moment.passed(FAILING.multipliedBy(2), time));
     culprits.keySet().removeIf(member -> !failedFor(AFFECTED, member));
     Map<String, List<String>> byCulprit = new TreeMap<>();
     for (String member : failures.keySet()) {
       if (failedFor(FAILING, member)
           && failuresOf(List.of(member)).anyMatch(each -> moment.goesOn(each.to()))) {
-        sharedCulprit(moment)
-            .ifPresent(
-                shared -> failures.keySet().forEach(each -> culprits.putIfAbsent(each, shared)));
-        String culprit = culprits.computeIfAbsent(member, itself -> itself);
-        byCulprit.computeIfAbsent(culprit, _ -> new ArrayList<>()).add(member);
+        byCulprit.computeIfAbsent(culprit(member, moment), _ -> new ArrayList<>()).add(member);
       }
     }
     List<Problem> problems = new ArrayList<>();
@@ -193,6 +194,35 @@ final class LostWrites {
         loss);
   }
 
+  private String culprit(String member, Moment moment) {
+    // A member that is blamed for the failures through others needs no second page for its own.
+    failures.keySet().stream()
+        .filter(culprits::containsValue)
+        .forEach(each -> culprits.putIfAbsent(each, each));
+    sharedCulprit(moment)
+        .ifPresent(shared -> failures.keySet().forEach(each -> culprits.putIfAbsent(each, shared)));
+    return culprits.computeIfAbsent(member, _ -> likelyCulprit(member, moment));
+  }
+
+  /**
+   * Returns whom to name if requests still succeed through some member. That can be a slow leader,
+   * because its followers wait for it longer than its own clients do.
+   */
+  private String likelyCulprit(String member, Moment moment) {
+    boolean alone =
+        failures.keySet().stream()
+            .filter(other -> !other.equals(member) && !other.equals(culprits.get(other)))
+            .noneMatch(other -> failedFor(AFFECTED, other) && !slowAt.containsKey(other));
+    return Stream.of(member, moment.report().cluster().leader())
+        .filter(slowAt::containsKey)
+        .findFirst()
+        .orElse(alone ? member : Finding.CLUSTER);
+  }
+
+  private static Stream<Finding> delays(Moment moment) {
+    return moment.warnings().filter(each -> each.cause().delays() && !each.onlySteal());
+  }
+
   /**
    * Returns whom to name if requests fail through all members, because that is one problem. It is a
    * member only if the findings single one out.
@@ -206,11 +236,7 @@ final class LostWrites {
     if (serving.size() < 2 || !serving.stream().allMatch(each -> failedFor(AFFECTED, each))) {
       return Optional.empty();
     }
-    List<Finding> delays =
-        moment
-            .warnings()
-            .filter(each -> each.cause().delays() && serving.contains(each.member()))
-            .toList();
+    List<Finding> delays = delays(moment).filter(each -> serving.contains(each.member())).toList();
     boolean onlyEffects = delays.stream().allMatch(Moment::mayBeEffect);
     List<String> suspects =
         delays.stream()

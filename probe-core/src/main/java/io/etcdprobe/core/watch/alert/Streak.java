@@ -24,7 +24,7 @@ final class Streak {
   private static final int RECURRING = 3;
 
   private final boolean absences;
-  private final Instant first;
+  private Instant first;
   private Instant since;
   private Instant seen;
   private int episodes = 1;
@@ -84,6 +84,17 @@ final class Streak {
   /** Returns the start of the latest episode, or of the first one if it recurs. */
   Instant since() {
     return recurs() ? first : since;
+  }
+
+  /** Returns the start of the latest episode. */
+  Instant latestStart() {
+    return since;
+  }
+
+  /** Counts the episodes anew, because the latest one is another problem's effect. */
+  void forgetEarlier() {
+    first = since;
+    episodes = 1;
   }
 
   Instant seen() {

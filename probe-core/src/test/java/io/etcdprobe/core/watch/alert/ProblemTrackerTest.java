@@ -273,6 +273,50 @@ class ProblemTrackerTest {
   }
 
   @Test
+  void namesTheSlowLeaderForFailuresThroughItsFollowers() {
+    polled("m2", State.FAILING, 100, 160);
+    polled("m3", State.FAILING, 120, 160);
+    polled("m1", State.FAILING, 140, 160);
+    found("m1", Cause.NETWORK_SLOW, WARNING, 90, 108);
+    found("m2", Cause.NETWORK_SLOW, WARNING, 140, 160);
+
+    assertThat(problems(Problem.Kind.REQUESTS_FAILING))
+        .containsExactly("requests-failing m1 115-164");
+  }
+
+  @Test
+  void doesNotAddUpTheEffectsOfSeparateTroubles() {
+    for (int i = 0; i < MEMBERS.size(); i++) {
+      int from = 100 + 200 * i;
+      found(MEMBERS.get(i), Cause.DISK_STALL, WARNING, from, from + 25);
+      found(Finding.CLUSTER, Cause.WRITES_STALLED, WARNING, from, from + 30);
+    }
+
+    assertThat(problems()).isEmpty();
+  }
+
+  @Test
+  void namesNoMemberIfSeveralFailTogetherWithoutAFinding() {
+    polled("m2", State.FAILING, 100, 160);
+    polled("m3", State.FAILING, 103, 160);
+
+    assertThat(problems()).containsExactly("requests-failing cluster 115-164");
+  }
+
+  @Test
+  void takesStealWithoutAStallForMaintenance() {
+    found(
+        "m1",
+        Cause.CPU_STARVED,
+        WARNING,
+        100,
+        200,
+        new Evidence(Measure.CPU_STEAL_RATIO, 0.11, ""));
+
+    assertThat(problems()).containsExactly("maintenance m1 cpu-starved 100-200");
+  }
+
+  @Test
   void reportsASecondFailingMemberSeparately() {
     polled("m2", State.FAILING, 100, 300);
     polled("m3", State.FAILING, 200, 300);
