@@ -77,6 +77,13 @@ public record RecordedFinding(Finding finding, Instant from, Instant to) {
     return new RecordedFinding(found.withAdvice(List.of()), from, to.isBefore(from) ? from : to);
   }
 
+  /** Returns a copy that begins no earlier than a time, unless its length was measured. */
+  RecordedFinding notBefore(Instant first) {
+    return lengthNanos() > 0 || !from.isBefore(first)
+        ? this
+        : new RecordedFinding(finding, Collections.min(List.of(first, to)), to);
+  }
+
   private long lengthNanos() {
     return finding.stallNanos() > 0 ? finding.stallNanos() : finding.longestNanos(SILENCE);
   }
