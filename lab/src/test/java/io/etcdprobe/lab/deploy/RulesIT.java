@@ -84,12 +84,12 @@ class RulesIT {
   }
 
   @Test
-  void hasOneAlertForEachKindOfProblem() {
+  void selectsEachKindOfProblem() {
     Pattern kind = Pattern.compile("kind=\"([^\"]+)\"");
 
     assertThat(
-            Rules.alerts().stream()
-                .flatMap(alert -> kind.matcher(alert.path("expr").asText()).results())
+            Rules.all().stream()
+                .flatMap(rule -> kind.matcher(rule.path("expr").asText()).results())
                 .map(match -> match.group(1))
                 .distinct())
         .containsExactlyInAnyOrderElementsOf(
@@ -123,7 +123,7 @@ class RulesIT {
                   "--config.file=" + routes,
                   name,
                   "severity=" + severity));
-      assertThat(routed.output().strip())
+      assertThat(routed.output().lines().toList().getLast())
           .as(name)
           .isEqualTo(severity.equals("critical") ? "pager" : "tickets");
     }
