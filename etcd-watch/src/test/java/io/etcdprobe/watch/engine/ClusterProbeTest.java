@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Doubt;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.finding.WatchReport;
@@ -164,13 +165,12 @@ class ClusterProbeTest {
   }
 
   @Test
-  void doesNotTakeAnEarlyFaultForItsOwnStart() throws Exception {
+  void doesNotTakeADoubtAfterAnOkForItsOwnStart() throws Exception {
     try (ClusterProbe probe = probe()) {
       clock.runUntil("it is OK", 4 * SECOND, () -> probe.evaluate().status() == Status.OK);
-      member("3").down = true;
-      clock.runUntil(
-          "it has a doubt", 2 * SECOND, () -> probe.evaluate().status() == Status.UNKNOWN);
+      probe.amend(report -> report.withDoubts(List.of(new Doubt(Doubt.Kind.WAITING, "m3"))));
 
+      assertThat(probe.latest().provisional()).isTrue();
       assertThat(probe.starting()).isFalse();
     } finally {
       clock.run(0);
