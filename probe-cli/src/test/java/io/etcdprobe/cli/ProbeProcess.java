@@ -1,5 +1,7 @@
 package io.etcdprobe.cli;
 
+import java.util.stream.Stream;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -166,7 +168,12 @@ public final class ProbeProcess {
 
   /** Sends a signal to the Java process, even if it runs under a wrapper such as strace. */
   public void signal(String name) throws IOException, InterruptedException {
-    ProcessHandle java = process.descendants().findFirst().orElse(process.toHandle());
+    // A prefix may start the JVM as its child, and the JVM has children too, such as systemctl.
+    ProcessHandle java =
+        Stream.concat(Stream.of(process.toHandle()), process.descendants())
+            .filter(each -> each.info().command().orElse("").endsWith("/java"))
+            .findFirst()
+            .orElse(process.toHandle());
     // A minimal Debian has kill only as a shell built-in.
     new ProcessBuilder("sh", "-c", "kill -" + name + " " + java.pid()).start().waitFor();
   }
