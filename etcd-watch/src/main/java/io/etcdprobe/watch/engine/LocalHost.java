@@ -96,8 +96,8 @@ public final class LocalHost implements LocalSource, AutoCloseable {
   }
 
   @Override
-  public Connections connections() {
-    return sockets::read;
+  public ConnectionReader connections() {
+    return sockets;
   }
 
   @Override

@@ -1,5 +1,9 @@
 package io.etcdprobe.fsync.host;
 
+import io.etcdprobe.fsync.posix.InterfaceStats;
+import java.net.InetSocketAddress;
+import io.etcdprobe.core.watch.sidecar.InterfaceReading;
+
 import io.etcdprobe.core.watch.sidecar.TcpConnection;
 import io.etcdprobe.core.watch.sidecar.TcpConnection.Path;
 import io.etcdprobe.core.watch.sidecar.TcpConnection.Receiving;
@@ -32,15 +36,17 @@ public final class ConnectionReader implements AutoCloseable {
   static final int MAX_SOCKETS = 2048;
 
   private @Nullable SocketDiag kernel;
+  private @Nullable InterfaceStats interfaces;
   private boolean closed;
 
   /**
    * Returns the sockets whose local or remote port is one of the given ports.
    *
    * @param ports at most 64 ports
+   * @param servers at most 64 addresses. The connections to them are included too
    * @throws IOException if the kernel does not respond, or the ports have too many sockets
    */
-  public synchronized List<TcpConnection> read(Collection<Integer> ports) throws IOException {
+  public synchronized List<TcpConnection> read(Collection<Integer> ports, Collection<InetSocketAddress> servers) throws IOException {
     if (closed) {
       throw PosixException.closed("netlink");
     }
@@ -52,7 +58,7 @@ public final class ConnectionReader implements AutoCloseable {
     List<TcpConnection> connections = new ArrayList<>();
     try {
       open.read(
-          ports,
+          ports, servers,
           socket -> {
             if (connections.size() <= MAX_SOCKETS) {
               connections.add(connection(socket));
@@ -68,6 +74,26 @@ public final class ConnectionReader implements AutoCloseable {
       throw new IOException("the ports have more than " + MAX_SOCKETS + " sockets");
     }
     return connections;
+  }
+
+  /** Returns the counters of the interface with an index, or null if they cannot be read. */
+  public synchronized @Nullable InterfaceReading readInterface(int index) {
+    try {
+      if (interfaces == null && !closed) {
+        interfaces = new InterfaceStats();
+      }
+      return interfaces == null ? null : interfaces.read(index);
+    } catch (PosixException unavailable) {
+      closeInterfaces();
+      return null;
+    }
+  }
+
+  private void closeInterfaces() {
+    if (interfaces != null) {
+      interfaces.close();
+      interfaces = null;
+    }
   }
 
   private static TcpConnection connection(Socket socket) {
@@ -94,7 +120,7 @@ public final class ConnectionReader implements AutoCloseable {
             (int) socket.tcpInfo(TcpInfo.PATH_MTU)),
         new Receiving(
             socket.tcpInfo(TcpInfo.BYTES_RECEIVED),
-            MILLI * socket.tcpInfo(TcpInfo.LAST_DATA_RECEIVED)));
+            MILLI * socket.tcpInfo(TcpInfo.LAST_DATA_RECEIVED), socket.tcpInfo(TcpInfo.DATA_SEGMENTS_RECEIVED), socket.tcpInfo(TcpInfo.OUT_OF_ORDER)));
   }
 
   /**
@@ -117,6 +143,7 @@ public final class ConnectionReader implements AutoCloseable {
   @Override
   public synchronized void close() {
     closed = true;
+    closeInterfaces();
     SocketDiag open = kernel;
     kernel = null;
     if (open != null) {

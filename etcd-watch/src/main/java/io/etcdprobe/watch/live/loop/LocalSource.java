@@ -1,5 +1,7 @@
 package io.etcdprobe.watch.live.loop;
 
+import io.etcdprobe.fsync.host.ConnectionReader;
+
 import io.etcdprobe.core.common.stall.Wait;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
@@ -17,21 +19,10 @@ import java.util.function.LongPredicate;
  */
 public interface LocalSource {
 
-  /** Provides the kernel's statistics for the TCP connections in this network namespace. */
-  @FunctionalInterface
-  interface Connections {
 
-    /**
-     * Returns the sockets that use one of the given ports at either end. Never blocks.
-     *
-     * @param ports the ports, at most 64
-     * @throws IOException if the statistics are unavailable. The message gives the reason.
-     */
-    List<TcpConnection> read(Set<Integer> ports) throws IOException;
-  }
 
-  /** Returns the source of this machine's TCP connection statistics. */
-  Connections connections();
+  /** Returns the source of the statistics of TCP connections and network interfaces. */
+  ConnectionReader connections();
 
   /** Measures the machine once. This is usually fast, but may block if a file system hangs. */
   ReadResult<HostReading> host();

@@ -204,7 +204,7 @@ final class NodeSampler implements AutoCloseable {
     }
     ClientUrl url = own.getFirst();
     try {
-      for (TcpConnection tcp : machine.connections().read(Set.of(url.port()))) {
+      for (TcpConnection tcp : machine.connections().read(Set.of(url.port()), List.of())) {
         String host = tcp.remoteAddress();
         if (tcp.open() && tcp.localPort() == url.port() && !PeerAddresses.local(host)) {
           callers.put(new ClientUrl(url.secure(), host, url.port()).toString(), host);

@@ -1,5 +1,9 @@
 package io.etcdprobe.watch.live.loop;
 
+import java.util.Comparator;
+import org.jspecify.annotations.Nullable;
+import io.etcdprobe.core.watch.sidecar.InterfaceReading;
+
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.watch.sidecar.PeerConnection;
 import io.etcdprobe.core.watch.sidecar.PeerReading;
@@ -41,12 +45,17 @@ final class PeerAddresses {
 
   private static final long LOOKUP_TIMEOUT_NANOS = 2_000_000_000L;
 
+  /** How many client connections to one peer are kept. An API server has about a hundred. */
+  private static final int CLIENTS = 8;
+
   private record HostPort(String address, int port) {}
 
   private final Set<Integer> own = new TreeSet<>();
   private final Set<Integer> ports = new TreeSet<>();
   private final Map<HostPort, String> byHostPort = new HashMap<>();
   private final Map<String, String> byAddress = new HashMap<>();
+  private final Map<HostPort, String> byClientPort = new HashMap<>();
+  private int device;
 
   /**
    * Whether the watched member has a peer address on this machine. The next field tells whether any
@@ -71,10 +80,11 @@ final class PeerAddresses {
     PeerAddresses found = new PeerAddresses();
     Map<String, Set<String>> users = new HashMap<>();
     for (MemberInfo member : members) {
-      for (HostPort place : hostPorts(member, names)) {
+      for (HostPort place : hostPorts(member.peerUrls(), names)) {
         users.computeIfAbsent(place.address, absent -> new TreeSet<>()).add(member.id());
         if (member.id().equals(self)) {
           found.own.add(place.port);
+          found.device = found.device == 0 ? interfaceOf(place.address) : found.device;
           found.ownIsLocal |= local.test(place.address);
         } else {
           found.byHostPort.put(place, member.id());
@@ -88,13 +98,20 @@ final class PeerAddresses {
         .keySet()
         .removeIf(place -> users.getOrDefault(place.address, Set.of()).size() > 1);
     found.byHostPort.forEach((place, id) -> found.byAddress.put(place.address, id));
+    for (MemberInfo member : members) {
+      if (found.byAddress.containsValue(member.id())) {
+        hostPorts(member.clientUrls(), names).stream()
+            .filter(place -> member.id().equals(found.byAddress.get(place.address)))
+            .forEach(place -> found.byClientPort.put(place, member.id()));
+      }
+    }
     return found;
   }
 
-  private static List<HostPort> hostPorts(MemberInfo member, NameService names)
+  private static List<HostPort> hostPorts(List<String> urls, NameService names)
       throws InterruptedException {
     List<HostPort> hostPorts = new ArrayList<>();
-    for (String text : member.peerUrls()) {
+    for (String text : urls) {
       try {
         ClientUrl url = ClientUrl.of(text);
         for (InetSocketAddress address :
@@ -120,6 +137,27 @@ final class PeerAddresses {
     } catch (SocketException unknown) {
       return false;
     }
+  }
+
+  private static int interfaceOf(String address) {
+    try {
+      NetworkInterface found = NetworkInterface.getByInetAddress(InetAddress.ofLiteral(address));
+      return found == null || found.isLoopback() ? 0 : found.getIndex();
+    } catch (SocketException unknown) {
+      return 0;
+    }
+  }
+
+  /** Returns the index of the interface with the member's peer address, or 0 if it is unknown. */
+  int device() {
+    return device;
+  }
+
+  /** Returns the client ports that the peers have on their peer addresses. */
+  List<InetSocketAddress> clientPorts() {
+    return byClientPort.keySet().stream().limit(MAX_PORTS)
+        .map(place -> new InetSocketAddress(InetAddress.ofLiteral(place.address), place.port))
+        .toList();
   }
 
   /** Returns the peer ports, which the kernel uses to filter sockets. */
@@ -148,7 +186,7 @@ final class PeerAddresses {
    * Finds the peer that each TCP connection belongs to. Connections that do not belong to a peer
    * are dropped.
    */
-  PeerReading reading(List<TcpConnection> all) {
+  PeerReading reading(List<TcpConnection> all, @Nullable InterfaceReading counters) {
     boolean here = false;
     List<PeerConnection> connections = new ArrayList<>();
     for (TcpConnection connection : all) {
@@ -166,6 +204,12 @@ final class PeerAddresses {
         connections.add(new PeerConnection(dialled, true, connection));
       }
     }
-    return new PeerReading(here, connections);
+    List<PeerConnection> clients = new ArrayList<>();
+    byClientPort.forEach((place, peer) -> all.stream()
+        .filter(tcp -> tcp.open() && place.equals(new HostPort(tcp.remoteAddress(), tcp.remotePort())))
+        .sorted(Comparator.comparingLong(tcp -> tcp.receiving().agoNanos()))
+        .limit(CLIENTS)
+        .forEach(tcp -> clients.add(new PeerConnection(peer, true, tcp))));
+    return new PeerReading(here, connections, clients, counters);
   }
 }

@@ -1,5 +1,7 @@
 package io.etcdprobe.watch.live.loop;
 
+import io.etcdprobe.fsync.host.ConnectionReader;
+
 import io.etcdprobe.core.finding.PeersReport;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.member.RaftReading;
@@ -97,7 +99,7 @@ final class PeerSampler {
    * polling, because they end the {@link QuietPeriod} (a period without anything unusual).
    */
   void sample(
-      LocalSource.Connections sockets,
+      ConnectionReader sockets,
       @Nullable RaftReading raft,
       long heartbeatNanos,
       long electionNanos) {
@@ -114,7 +116,7 @@ final class PeerSampler {
     long start = clock.nanoTime();
     PeerReading reading;
     try {
-      reading = known.reading(sockets.read(known.ports()));
+      reading = known.reading(sockets.read(known.ports(), known.clientPorts()), known.device() == 0 ? null : sockets.readInterface(known.device()));
     } catch (IOException refused) {
       String text = "the kernel's TCP statistics are unavailable: " + refused.getMessage();
       readings.add(

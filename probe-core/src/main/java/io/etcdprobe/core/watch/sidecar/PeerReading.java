@@ -1,5 +1,7 @@
 package io.etcdprobe.core.watch.sidecar;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.List;
 
 /**
@@ -9,18 +11,28 @@ import java.util.List;
  *     If not, the member's connections are in another namespace, and {@code connections} is
  *     meaningless
  * @param connections the connections whose other end is known to be a peer
+ * @param clients the most active connections from this node to the peers' client ports. They take the
+ *     same path, and two followers exchange too few packets to measure loss
+ * @param device the interface that has the member's peer address; null if unknown
  */
-public record PeerReading(boolean here, List<PeerConnection> connections) {
+public record PeerReading(boolean here, List<PeerConnection> connections, List<PeerConnection> clients, @Nullable InterfaceReading device) {
 
   public PeerReading {
     connections = List.copyOf(connections);
+    clients = List.copyOf(clients);
   }
 
-  /** Returns the connections to one peer. */
+  /** Returns the member's connections to one peer. */
   public List<TcpConnection> to(String peer) {
-    return connections.stream()
-        .filter(connection -> connection.peer().equals(peer))
-        .map(PeerConnection::tcp)
-        .toList();
+    return select(connections, peer);
+  }
+
+  /** Returns the connections to one peer's client port. */
+  public List<TcpConnection> clientsOf(String peer) {
+    return select(clients, peer);
+  }
+
+  private static List<TcpConnection> select(List<PeerConnection> all, String peer) {
+    return all.stream().filter(each -> each.peer().equals(peer)).map(PeerConnection::tcp).toList();
   }
 }

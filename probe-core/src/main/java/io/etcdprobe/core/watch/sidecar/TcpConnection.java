@@ -91,8 +91,10 @@ public record TcpConnection(
    *
    * @param bytes the bytes received so far
    * @param agoNanos the time since data was last received, in nanoseconds
+   * @param segments the number of data segments received
+   * @param outOfOrderSegments how many of them arrived after a gap; 0 before Linux 5.4
    */
-  public record Receiving(long bytes, long agoNanos) {}
+  public record Receiving(long bytes, long agoNanos, long segments, long outOfOrderSegments) {}
 
   /** Returns whether the connection is established. */
   public boolean open() {
