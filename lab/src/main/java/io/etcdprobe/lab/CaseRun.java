@@ -118,7 +118,7 @@ final class CaseRun {
       Member node = drawn.node() == Case.OUTSIDE ? null : ranks.get(drawn.node());
       NodeView view =
           node == null || drawn.source() == Case.Source.SIDECAR
-              ? new NodeView(running.scratch().directory().resolve("outside"), helpers)
+              ? new NodeView(running.scratch().directory().resolve("outside"), helpers, false)
               : node.node();
       List<String> access = access(cluster, drawn.node());
       if (node != null && drawn.source() != Case.Source.MEMBERS) {
@@ -227,7 +227,7 @@ final class CaseRun {
     }
     // The proxies use more CPU time than the members, so only link faults get them.
     if (drawn.actions().stream().anyMatch(action -> Case.ofNetwork(action.fault()))) {
-      features.add(Cluster.Feature.PROXIES);
+      features.add(drawn.routed() ? Cluster.Feature.ROUTER : Cluster.Feature.PROXIES);
     }
     return features;
   }

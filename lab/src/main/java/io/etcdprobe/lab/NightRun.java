@@ -41,7 +41,7 @@ final class NightRun {
 
   private static final Cluster.Plan PLAN =
       new Cluster.Plan(
-          Layout.KUBEADM, 0, List.of(), 3, Set.of(Cluster.Feature.NODES, Cluster.Feature.PROXIES));
+          Layout.KUBEADM, 0, List.of(), 3, Set.of(Cluster.Feature.NODES, Cluster.Feature.ROUTER));
 
   private static final int ASK_BEFORE_END_SECONDS = 35;
   private static final int ASK_AFTER_SECONDS = 35;

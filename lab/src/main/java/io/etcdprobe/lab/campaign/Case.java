@@ -44,6 +44,9 @@ public record Case(
   /** Lower seeds keep the plans with which their results were recorded. */
   private static final int FIRST_RECURRING_SEED = 9001;
 
+  /** From this seed on, link faults affect real packets, and there are more kinds of them. */
+  private static final int FIRST_ROUTED_SEED = 13001;
+
   /** Where the commands get their data. A seed always draws {@link #MEMBERS}. */
   public enum Source {
     /** The members, and no sidecar runs. */
@@ -93,7 +96,14 @@ public record Case(
   public static boolean ofNetwork(Fault fault) {
     return fault instanceof Fault.LinkDelay
         || fault instanceof Fault.LinkLoss
+        || fault instanceof Fault.LinkFull
+        || fault instanceof Fault.LinkDown
         || fault instanceof Fault.Partition;
+  }
+
+  /** Returns whether link faults are injected by a router instead of proxies. */
+  public boolean routed() {
+    return seed >= FIRST_ROUTED_SEED;
   }
 
   /** Draws a case. The result depends only on the seed. */
@@ -144,6 +154,14 @@ public record Case(
         && random.nextBoolean()) {
       when = When.RECURRING;
     }
+    if (seed >= FIRST_ROUTED_SEED && actions.stream().anyMatch(each -> ofNetwork(each.fault))) {
+      layout = Layout.KUBEADM;
+      actions =
+          actions.stream()
+              .map(
+                  each -> ofNetwork(each.fault) ? new Action(routedFault(random), each.rank) : each)
+              .toList();
+    }
     return new Case(
         "seed-" + seed,
         seed,
@@ -190,6 +208,16 @@ public record Case(
         new Fault.CpuQuota(pick(random, 1, 3, 10), pick(random, 0, 4)),
         new Fault.LinkDelay(pick(random, 10, 100, 300, 1500), pick(random, 0, 20)),
         new Fault.LinkLoss(pick(random, 2, 10, 30)),
+        new Fault.Partition());
+  }
+
+  private static Fault routedFault(Random random) {
+    return pick(
+        random,
+        new Fault.LinkDelay(pick(random, 5, 50, 150, 500), pick(random, 0, 20)),
+        new Fault.LinkLoss(pick(random, 1, 10, 20, 40)),
+        new Fault.LinkFull(20),
+        new Fault.LinkDown(),
         new Fault.Partition());
   }
 

@@ -309,8 +309,11 @@ public final class Oracle {
       case Fault.Kill _ -> EnumSet.of(Cause.MEMBER_DOWN, Cause.NOT_SERVING, Cause.CRASHED);
       case Fault.LinkDelay delay when delay.millis() >= 1000 * DAMAGE_SECONDS ->
           EnumSet.of(Cause.NETWORK_SLOW, Cause.NETWORK_LOSS, Cause.NETWORK_PARTITION);
-      case Fault.LinkDelay _, Fault.LinkLoss _ ->
+      case Fault.LinkDelay _, Fault.LinkLoss _, Fault.LinkFull _ ->
           EnumSet.of(Cause.NETWORK_SLOW, Cause.NETWORK_LOSS);
+      // From another node, a pulled cable looks like a node without power.
+      case Fault.LinkDown _ ->
+          EnumSet.of(Cause.NETWORK_PARTITION, Cause.NETWORK_LOSS, Cause.MEMBER_DOWN);
       case Fault.Partition _ ->
           EnumSet.of(Cause.NETWORK_PARTITION, Cause.NETWORK_SLOW, Cause.NETWORK_LOSS);
       case Fault.Restart _ -> EnumSet.of(Cause.MEMBER_DOWN, Cause.NOT_SERVING, Cause.STOPPED);

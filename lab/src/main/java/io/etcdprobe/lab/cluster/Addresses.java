@@ -1,5 +1,6 @@
 package io.etcdprobe.lab.cluster;
 
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -45,6 +46,11 @@ public record Addresses(
         client,
         "",
         List.of());
+  }
+
+  /** Returns the address of the member's node. */
+  public String host() {
+    return URI.create(listenPeer).getHost();
   }
 
   public static String url(String scheme, String host, int port) {

@@ -70,6 +70,8 @@ public final class Cluster {
   public enum Feature {
     /** Peers connect through proxies, which link faults need. */
     PROXIES,
+    /** The {@link #NODES} have kubeadm's ports and their own networks, with a {@link Router}. */
+    ROUTER,
     /** Clients must log in. */
     AUTHENTICATION,
     /** Each member gets a {@link NodeView}. */
@@ -84,6 +86,7 @@ public final class Cluster {
   private final Plan plan;
   private final @Nullable LabCertificates credentials;
   private final Gateway gateway;
+  private final @Nullable Router router;
 
   /**
    * Creates the disks, cgroups and proxies. Call {@link #start} to start the members.
@@ -97,10 +100,14 @@ public final class Cluster {
     this.scratch = scratch;
     this.etcd = etcd;
     this.plan = plan;
+    router = plan.has(Feature.ROUTER) ? cleanup.own(new Router(links)) : null;
     // With authentication, etcd's JSON gateway rejects a certificate that has a common name.
     credentials =
         plan.layout().secured()
-            ? new LabCertificates(scratch.directory(), !plan.has(Feature.AUTHENTICATION))
+            ? new LabCertificates(
+                scratch.directory(),
+                !plan.has(Feature.AUTHENTICATION),
+                router == null ? Layout.NODES : router.addresses())
             : null;
     gateway = cleanup.own(new Gateway(credentials));
     for (int i = 1; i <= plan.size(); i++) {
@@ -123,10 +130,13 @@ public final class Cluster {
             ? cleanup.own(new PeerProxy(name, target, links, this::owner)).port()
             : peer;
     Addresses addresses =
-        plan.layout()
-            .addresses(
-                index,
-                new Layout.Ports(FreePorts.one(), FreePorts.one(), FreePorts.one(), peer, proxy));
+        router != null
+            ? Layout.onNode(router.address(index))
+            : plan.layout()
+                .addresses(
+                    index,
+                    new Layout.Ports(
+                        FreePorts.one(), FreePorts.one(), FreePorts.one(), peer, proxy));
     List<String> more = new ArrayList<>(plan.etcd());
     if (credentials != null) {
       more.addAll(credentials.memberArguments());
@@ -139,7 +149,11 @@ public final class Cluster {
     }
     Member member = new Member(name, etcd, scratch.directory(), disk, group, addresses, more);
     if (plan.has(Feature.NODES)) {
-      member.placeOn(new NodeView(scratch.directory().resolve(name + "-node"), group));
+      member.placeOn(
+          new NodeView(scratch.directory().resolve(name + "-node"), group, router != null));
+    }
+    if (router != null) {
+      router.connect(index, member.node().pid());
     }
     members.put(name, cleanup.own(member));
     return member;
@@ -163,8 +177,20 @@ public final class Cluster {
     return found;
   }
 
-  public Links links() {
-    return links;
+  /** Sets the state of the links between a member and its peers. */
+  public void setLinks(Member member, Link link) throws IOException {
+    links.set(member.name(), link);
+    if (router != null) {
+      router.update();
+    }
+  }
+
+  /** Returns the router of a cluster with {@link Feature#ROUTER}. */
+  public Router router() throws IOException {
+    if (router == null) {
+      throw new IOException("only nights and the campaign can inject this fault");
+    }
+    return router;
   }
 
   public Gateway gateway() {

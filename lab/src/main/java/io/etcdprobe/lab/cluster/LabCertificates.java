@@ -30,8 +30,9 @@ public final class LabCertificates {
    * Creates the keys and certificates as files in the given directory.
    *
    * @param named whether the certificate has a common name
+   * @param nodes the addresses that it is valid for, besides loopback
    */
-  LabCertificates(Path directory, boolean named) throws IOException {
+  LabCertificates(Path directory, boolean named, List<String> nodes) throws IOException {
     ca = directory.resolve("ca.crt");
     certificate = directory.resolve("lab.crt");
     key = directory.resolve("lab.key");
@@ -49,7 +50,7 @@ public final class LabCertificates {
         subjectAltName=IP:127.0.0.1,IP:::1,IP:%s
         extendedKeyUsage=serverAuth,clientAuth
         """
-            .formatted(String.join(",IP:", Layout.NODES)));
+            .formatted(String.join(",IP:", nodes)));
     openssl(
         "req -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -subj /O=system:masters"
             + (named ? "/CN=lab" : "")

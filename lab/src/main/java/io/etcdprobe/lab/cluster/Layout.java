@@ -99,7 +99,7 @@ public enum Layout {
   STACKED(true, false) {
     @Override
     public Addresses addresses(int index, Ports ports) {
-      return onNode(index);
+      return onNode(NODES.get(index - 1));
     }
   },
 
@@ -108,7 +108,7 @@ public enum Layout {
   EXTERNAL(true, false) {
     @Override
     public Addresses addresses(int index, Ports ports) {
-      return onNode(index);
+      return onNode(NODES.get(index - 1));
     }
   };
 
@@ -158,8 +158,7 @@ public enum Layout {
    * Returns a member's addresses with kubeadm's ports and flags. Peers connect directly, without
    * the lab's proxy.
    */
-  private static Addresses onNode(int index) {
-    String host = NODES.get(index - 1);
+  static Addresses onNode(String host) {
     return Addresses.at("https", host, new Ports(2379, 0, 0, 2380, 2380))
         .withFlag("--listen-metrics-urls=" + Addresses.url("http", host, NODE_METRICS_PORT))
         .withFlag("--snapshot-count=10000");

@@ -26,22 +26,30 @@ public final class NodeView {
   private static final String START = "unshare --mount-proc \"$@\" & wait 2>/dev/null";
 
   private final Path root;
-  private final String namespace;
+  private final long pid;
 
   /**
    * Creates a node without etcd.
    *
    * @param root a new directory for the node's files
    * @param group the cgroups of the namespace's first process. Closing them removes the namespace
+   * @param ownNetwork whether the node gets a network namespace too
    */
-  public NodeView(Path root, Group group) throws IOException {
+  public NodeView(Path root, Group group, boolean ownNetwork) throws IOException {
     this.root = root;
     for (String directory : List.of("etc", "log", "lib")) {
       Files.createDirectories(root.resolve(directory));
     }
     Process first =
-        group.start(List.of("unshare", "--pid", "--fork", "sleep", "inf"), new ProcessBuilder());
-    namespace = "--pid=/proc/" + child(first).pid() + "/ns/pid";
+        group.start(
+            List.of("unshare", ownNetwork ? "-pn" : "-p", "--fork", "sleep", "inf"),
+            new ProcessBuilder());
+    pid = child(first).pid();
+  }
+
+  /** Returns the process that holds the node's namespaces. */
+  long pid() {
+    return pid;
   }
 
   /** Writes a member's manifest, and returns the command that starts it as a child on this node. */
@@ -53,14 +61,33 @@ public final class NodeView {
     Files.createSymbolicLink(pod.resolve("0.log"), log);
     // If nsenter were the parent, it would stop itself whenever etcd is paused.
     return Stream.concat(
-            Stream.of("nsenter", "--no-fork", namespace, "sh", "-c", START, "sh"), etcd.stream())
+            Stream.of(
+                "nsenter",
+                "--no-fork",
+                "--pid",
+                "--net",
+                "--target=" + pid,
+                "sh",
+                "-c",
+                START,
+                "sh"),
+            etcd.stream())
         .toList();
   }
 
   /** Returns the words that run the command after them on this node. */
   public List<String> prefix() {
     return List.of(
-        "nsenter", namespace, "unshare", "--mount-proc", "sh", "-c", MOUNTS, root.toString());
+        "nsenter",
+        "--pid",
+        "--net",
+        "--target=" + pid,
+        "unshare",
+        "--mount-proc",
+        "sh",
+        "-c",
+        MOUNTS,
+        root.toString());
   }
 
   /** Returns a builder whose environment has no settings of etcd or etcd-probe. */

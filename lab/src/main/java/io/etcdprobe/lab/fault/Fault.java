@@ -29,6 +29,8 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
   @JsonSubTypes.Type(value = Fault.CpuQuota.class, name = "cpu-quota"),
   @JsonSubTypes.Type(value = Fault.LinkDelay.class, name = "link-delay"),
   @JsonSubTypes.Type(value = Fault.LinkLoss.class, name = "link-loss"),
+  @JsonSubTypes.Type(value = Fault.LinkFull.class, name = "link-full"),
+  @JsonSubTypes.Type(value = Fault.LinkDown.class, name = "link-down"),
   @JsonSubTypes.Type(value = Fault.Partition.class, name = "partition"),
   @JsonSubTypes.Type(value = Fault.Defragment.class, name = "defragment"),
   @JsonSubTypes.Type(value = Fault.SaveSnapshot.class, name = "save-snapshot"),
@@ -159,9 +161,15 @@ public sealed interface Fault {
    * the data in chunks, and delays {@code percent} percent of the chunks by 200ms.
    *
    * <p>A retransmission can be lost too. With the same probability, a delayed chunk therefore waits
-   * another 400ms, and so on.
+   * another 400ms, and so on. A router drops real packets instead, in both directions.
    */
   record LinkLoss(double percent) implements Fault {}
+
+  /** Fills the link to the member's node with other traffic. It needs a router. */
+  record LinkFull(int megabits) implements Fault {}
+
+  /** Pulls the cable of the member's node. It needs a router. */
+  record LinkDown() implements Fault {}
 
   /** Blocks all traffic between the member and its peers. Clients can still reach the member. */
   record Partition() implements Fault {}

@@ -100,6 +100,11 @@ public final class Injector {
                   0,
                   false));
       case Fault.LinkLoss loss -> link(member, new Link(0, 0, loss.percent() / 100, false));
+      case Fault.LinkFull full -> cluster.router().fill(member, full.megabits())::close;
+      case Fault.LinkDown _ -> {
+        cluster.router().carrier(member, false);
+        yield () -> cluster.router().carrier(member, true);
+      }
       case Fault.Partition partition -> link(member, new Link(0, 0, 0, true));
       case Fault.Defragment defragment -> {
         cluster.defragment(member);
@@ -146,9 +151,9 @@ public final class Injector {
     return load::close;
   }
 
-  private ActiveFault link(Member member, Link link) {
-    cluster.links().set(member.name(), link);
-    return () -> cluster.links().set(member.name(), Link.CLEAN);
+  private ActiveFault link(Member member, Link link) throws IOException {
+    cluster.setLinks(member, link);
+    return () -> cluster.setLinks(member, Link.CLEAN);
   }
 
   private static ActiveFault diskIops(Member member, int iops) throws IOException {

@@ -5,7 +5,6 @@ import io.etcdprobe.lab.bench.parts.ProcessUsage;
 import io.etcdprobe.lab.cluster.Group;
 import io.etcdprobe.lab.cluster.Member;
 import io.etcdprobe.lab.cluster.NodeView;
-import io.etcdprobe.testing.FreePorts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -30,7 +29,7 @@ public final class SidecarService implements AutoCloseable {
 
   private static final int TIMEOUT_MILLIS = 5000;
 
-  private final String address = "127.0.0.1:" + FreePorts.one();
+  private final String address;
   private final Member member;
   private final String probe;
   private final Group group;
@@ -46,6 +45,7 @@ public final class SidecarService implements AutoCloseable {
   /** Starts the sidecar, which has to find the member and its certificates by itself. */
   public SidecarService(Member member, String probe, Group group, Journal journal) {
     this.member = member;
+    address = member.addresses().host() + ":9579";
     this.probe = probe;
     this.group = group;
     this.journal = journal;

@@ -83,12 +83,7 @@ public record Trouble(Kind kind, int at, List<Action> actions) {
                       pick(random, 1, 2)));
           case MEMORY ->
               List.of(new Action(rank, 0, 60, new Fault.MemoryLimit(pick(random, 100, 120))));
-          case WORSENING_LINK ->
-              List.of(
-                  random.nextBoolean()
-                      ? worsening(
-                          rank, 20, millis -> new Fault.LinkDelay(millis, 20), 30, 150, 400, 700)
-                      : worsening(rank, 20, Fault.LinkLoss::new, 2, 10, 20, 30));
+          case WORSENING_LINK -> link(rank, random);
           case OVERLAP ->
               List.of(
                   new Action(rank, 0, 70, new Fault.DiskIops(pick(random, 8, 15))),
@@ -136,6 +131,20 @@ public record Trouble(Kind kind, int at, List<Action> actions) {
           case SNAPSHOT -> List.of(new Action(rank, 0, 0, new Fault.SaveSnapshot()));
         };
     return new Trouble(kind, at, actions);
+  }
+
+  private static List<Action> link(int rank, Random random) {
+    return switch (random.nextInt(4)) {
+      case 0 -> List.of(worsening(rank, 20, Fault.LinkLoss::new, 2, 10, 20, 30));
+      case 1 ->
+          IntStream.range(0, 6)
+              .mapToObj(i -> new Action(rank, 15 * i, 5, new Fault.LinkDown()))
+              .toList();
+      case 2 -> List.of(new Action(rank, 0, 80, new Fault.LinkFull(20)));
+      default ->
+          List.of(
+              worsening(rank, 20, millis -> new Fault.LinkDelay(millis, 20), 30, 150, 400, 700));
+    };
   }
 
   private static List<Action> stalls(int rank, Random random) {
