@@ -114,7 +114,7 @@ public final class SidecarReports {
         evil,
         evil,
         MemberTiming.ASSUMED,
-        watch.with(new PeersReport("", List.of(peer(evil, 0)))),
+        watch.with(new PeersReport("", List.of(peer(evil, 0)), null)),
         probe,
         host,
         Map.of(),
@@ -206,7 +206,8 @@ public final class SidecarReports {
             .map(MemberReport::name)
             .filter(name -> !name.equals(self))
             .map(name -> peer(name, name.equals("m3") ? 17 : 0))
-            .toList());
+            .toList(),
+        null);
   }
 
   private static PeersReport.Peer peer(String name, long retransmitted) {
@@ -217,6 +218,9 @@ public final class SidecarReports {
         1448 * retransmitted,
         86_400,
         retransmitted,
+        400,
+        0,
+        0,
         204_000_000L,
         12_000_000L,
         retransmitted,

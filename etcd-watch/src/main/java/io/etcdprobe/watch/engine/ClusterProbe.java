@@ -566,7 +566,12 @@ public final class ClusterProbe implements AutoCloseable {
   /** Returns whether the remedy depends on a member that is not named yet, or on its peers. */
   private boolean lacksCause() {
     Cause cause = Headline.of(latest).finding().map(Finding::cause).orElse(null);
+    Evaluation last = watch.evaluation();
+    boolean linkInDoubt =
+        last != null
+            && latest.members().stream().anyMatch(each -> last.facts().linkInDoubt(each.name()));
     return cause == Cause.WRITES_STALLED
+        || (linkInDoubt && (cause == null || cause == Cause.SLOW_REQUESTS))
         || (cause == Cause.DISK_STALL && latest.cluster().size() == 0);
   }
 

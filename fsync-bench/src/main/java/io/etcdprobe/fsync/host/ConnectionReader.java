@@ -1,20 +1,19 @@
 package io.etcdprobe.fsync.host;
 
-import io.etcdprobe.fsync.posix.InterfaceStats;
-import java.net.InetSocketAddress;
-import io.etcdprobe.core.watch.sidecar.InterfaceReading;
-
+import io.etcdprobe.core.finding.InterfaceReading;
 import io.etcdprobe.core.watch.sidecar.TcpConnection;
 import io.etcdprobe.core.watch.sidecar.TcpConnection.Path;
 import io.etcdprobe.core.watch.sidecar.TcpConnection.Receiving;
 import io.etcdprobe.core.watch.sidecar.TcpConnection.Sending;
 import io.etcdprobe.core.watch.sidecar.TcpConnection.State;
+import io.etcdprobe.fsync.posix.InterfaceStats;
 import io.etcdprobe.fsync.posix.PosixException;
 import io.etcdprobe.fsync.posix.SocketDiag;
 import io.etcdprobe.fsync.posix.SocketDiag.Socket;
 import io.etcdprobe.fsync.posix.SocketDiag.TcpInfo;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -46,7 +45,8 @@ public final class ConnectionReader implements AutoCloseable {
    * @param servers at most 64 addresses. The connections to them are included too
    * @throws IOException if the kernel does not respond, or the ports have too many sockets
    */
-  public synchronized List<TcpConnection> read(Collection<Integer> ports, Collection<InetSocketAddress> servers) throws IOException {
+  public synchronized List<TcpConnection> read(
+      Collection<Integer> ports, Collection<InetSocketAddress> servers) throws IOException {
     if (closed) {
       throw PosixException.closed("netlink");
     }
@@ -58,7 +58,8 @@ public final class ConnectionReader implements AutoCloseable {
     List<TcpConnection> connections = new ArrayList<>();
     try {
       open.read(
-          ports, servers,
+          ports,
+          servers,
           socket -> {
             if (connections.size() <= MAX_SOCKETS) {
               connections.add(connection(socket));
@@ -120,7 +121,9 @@ public final class ConnectionReader implements AutoCloseable {
             (int) socket.tcpInfo(TcpInfo.PATH_MTU)),
         new Receiving(
             socket.tcpInfo(TcpInfo.BYTES_RECEIVED),
-            MILLI * socket.tcpInfo(TcpInfo.LAST_DATA_RECEIVED), socket.tcpInfo(TcpInfo.DATA_SEGMENTS_RECEIVED), socket.tcpInfo(TcpInfo.OUT_OF_ORDER)));
+            MILLI * socket.tcpInfo(TcpInfo.LAST_DATA_RECEIVED),
+            socket.tcpInfo(TcpInfo.DATA_SEGMENTS_RECEIVED),
+            socket.tcpInfo(TcpInfo.OUT_OF_ORDER)));
   }
 
   /**

@@ -1,11 +1,11 @@
 package io.etcdprobe.fsync.posix;
 
-import java.nio.ByteOrder;
 import java.lang.foreign.Arena;
-import java.nio.ByteBuffer;
-import java.util.function.Consumer;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.function.Consumer;
 
 /** A netlink(7) socket that sends one request at a time. Not thread-safe. */
 final class Netlink implements AutoCloseable {
@@ -63,8 +63,11 @@ final class Netlink implements AutoCloseable {
     return ByteBuffer.allocate(bytes).order(ByteOrder.nativeOrder());
   }
 
-  /** Sends a request, and passes on the body of each response. It is valid only during that call. */
-  void request(int type, int flags, ByteBuffer body, Consumer<ByteBuffer> found) throws PosixException {
+  /**
+   * Sends a request, and passes on the body of each response. It is valid only during that call.
+   */
+  void request(int type, int flags, ByteBuffer body, Consumer<ByteBuffer> found)
+      throws PosixException {
     if (!arena.scope().isAlive()) {
       throw PosixException.closed("netlink");
     }
@@ -96,7 +99,8 @@ final class Netlink implements AutoCloseable {
           case DONE -> {
             return true;
           }
-          case ERROR -> throw new PosixException("request", "netlink", -response.getInt(at + HEADER_BYTES));
+          case ERROR ->
+              throw new PosixException("request", "netlink", -response.getInt(at + HEADER_BYTES));
           default -> found.accept(slice(response, at + HEADER_BYTES, bytes - HEADER_BYTES));
         }
       }
@@ -121,7 +125,9 @@ final class Netlink implements AutoCloseable {
     return body(0);
   }
 
-  /** Returns an unsigned number of 1, 4 or 8 bytes, or 0 if this kernel's structure ends before it. */
+  /**
+   * Returns an unsigned number of 1, 4 or 8 bytes, or 0 if this kernel's structure ends before it.
+   */
   static long number(ByteBuffer value, int offset, int bytes) {
     if (offset + bytes > value.limit()) {
       return 0;

@@ -1,16 +1,7 @@
 package io.etcdprobe.fsync.posix;
 
 import java.net.InetSocketAddress;
-
-import static java.lang.foreign.ValueLayout.JAVA_BYTE;
-import static java.lang.foreign.ValueLayout.JAVA_INT_UNALIGNED;
-import static java.lang.foreign.ValueLayout.JAVA_SHORT_UNALIGNED;
-
-import java.lang.foreign.Arena;
-import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.util.Collection;
 import java.util.function.Consumer;
 
@@ -27,19 +18,12 @@ public final class SocketDiag implements AutoCloseable {
   private static final int AF_INET = 2;
   private static final int AF_INET6 = 10;
 
-
   private static final int NETLINK_SOCK_DIAG = 4;
-
-
-
-
 
   private static final int REQUEST_BYTES = 56;
 
   private static final int SOCKET_BYTES = 72;
   private static final int SOCK_DIAG_BY_FAMILY = 20;
-
-
 
   private static final int IPPROTO_TCP = 6;
   private static final int WITH_TCP_INFO = 1 << 1;
@@ -67,10 +51,7 @@ public final class SocketDiag implements AutoCloseable {
    */
   private static final int PORT_BYTES = 2 * (2 * 8 + 4);
 
-
   private static final int MAX_PORTS = 64;
-
-
 
   /**
    * A view of one socket in the kernel's response. It is valid only during the callback that
@@ -79,7 +60,6 @@ public final class SocketDiag implements AutoCloseable {
   public static final class Socket {
 
     private final ByteBuffer response;
-
 
     private final ByteBuffer info;
 
@@ -205,15 +185,6 @@ public final class SocketDiag implements AutoCloseable {
     }
   }
 
-
-
-
-
-
-
-
-
-
   private final Netlink kernel;
 
   /**
@@ -233,18 +204,27 @@ public final class SocketDiag implements AutoCloseable {
    * @param servers at most 64 resolved addresses. The connections to them are included too
    * @throws PosixException if the kernel rejects the request
    */
-  public synchronized void read(Collection<Integer> ports, Collection<InetSocketAddress> servers, Consumer<Socket> found)
+  public synchronized void read(
+      Collection<Integer> ports, Collection<InetSocketAddress> servers, Consumer<Socket> found)
       throws PosixException {
     if (ports.isEmpty() || ports.size() > MAX_PORTS) {
       throw new IllegalArgumentException(ports.size() + " ports");
     }
     for (int family : new int[] {AF_INET, AF_INET6}) {
-      kernel.request(SOCK_DIAG_BY_FAMILY, Netlink.DUMP, request(family, ports, servers), body -> found.accept(new Socket(body)));
+      kernel.request(
+          SOCK_DIAG_BY_FAMILY,
+          Netlink.DUMP,
+          request(family, ports, servers),
+          body -> found.accept(new Socket(body)));
     }
   }
 
-  private static ByteBuffer request(int family, Collection<Integer> ports, Collection<InetSocketAddress> servers) {
-    int filter = Netlink.ATTRIBUTE_BYTES + ports.size() * PORT_BYTES + servers.stream().mapToInt(SocketDiag::filterBytes).sum();
+  private static ByteBuffer request(
+      int family, Collection<Integer> ports, Collection<InetSocketAddress> servers) {
+    int filter =
+        Netlink.ATTRIBUTE_BYTES
+            + ports.size() * PORT_BYTES
+            + servers.stream().mapToInt(SocketDiag::filterBytes).sum();
     ByteBuffer request = Netlink.body(REQUEST_BYTES + filter);
     request.put((byte) family).put((byte) IPPROTO_TCP).put((byte) WITH_TCP_INFO);
     request.putInt(4, 1 << ESTABLISHED | 1 << SYN_SENT | 1 << LISTEN);
@@ -253,24 +233,30 @@ public final class SocketDiag implements AutoCloseable {
     return request;
   }
 
-  /** Returns the size of an instruction with a struct inet_diag_hostcond, and of the jump after it. */
+  /**
+   * Returns the size of an instruction with a struct inet_diag_hostcond, and of the jump after it.
+   */
   private static int filterBytes(InetSocketAddress server) {
     return 4 + 8 + server.getAddress().getAddress().length + 4;
   }
 
   /**
    * Writes the filter program that the kernel runs for each socket (sock_diag). The program accepts
-   * a socket if its source or destination port is in {@code ports}, or if its destination is one of the servers.
+   * a socket if its source or destination port is in {@code ports}, or if its destination is one of
+   * the servers.
    *
    * <p>A jump to the end of the program accepts the socket. A jump 4 bytes past the end rejects it.
    * The kernel validates the program by following it as if every condition were true. A jump may
    * only lead to an instruction on that path.
    */
-  private static void fill(ByteBuffer filter, Collection<Integer> ports, Collection<InetSocketAddress> servers) {
+  private static void fill(
+      ByteBuffer filter, Collection<Integer> ports, Collection<InetSocketAddress> servers) {
     for (InetSocketAddress server : servers) {
       byte[] address = server.getAddress().getAddress();
       operation(filter, TARGET_IS, filterBytes(server) - 4, filterBytes(server));
-      filter.put((byte) (address.length == 4 ? AF_INET : AF_INET6)).put((byte) (8 * address.length));
+      filter
+          .put((byte) (address.length == 4 ? AF_INET : AF_INET6))
+          .put((byte) (8 * address.length));
       filter.putShort((short) 0).putInt(server.getPort()).put(address);
       operation(filter, JUMP, 4, filter.remaining());
     }

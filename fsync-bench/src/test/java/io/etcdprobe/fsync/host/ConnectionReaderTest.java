@@ -4,14 +4,19 @@ import static io.etcdprobe.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.etcdprobe.core.finding.InterfaceReading;
 import io.etcdprobe.core.watch.sidecar.TcpConnection;
 import io.etcdprobe.core.watch.sidecar.TcpConnection.State;
 import java.io.IOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -35,7 +40,7 @@ class ConnectionReaderTest {
       assertThat(served.getInputStream().readNBytes(1000)).hasSize(1000);
       int port = server.getLocalPort();
 
-      List<TcpConnection> found = reader.read(Set.of(port));
+      List<TcpConnection> found = reader.read(Set.of(port), List.of());
 
       assertThat(found)
           .extracting(TcpConnection::state)
@@ -68,7 +73,7 @@ class ConnectionReaderTest {
         sockets.add(server.accept());
       }
 
-      assertThatThrownBy(() -> reader.read(Set.of(server.getLocalPort())))
+      assertThatThrownBy(() -> reader.read(Set.of(server.getLocalPort()), List.of()))
           .hasMessage("the ports have more than 2048 sockets");
     } finally {
       for (Socket socket : sockets) {
@@ -97,7 +102,7 @@ class ConnectionReaderTest {
 
       await("bytes are queued")
           .until(() ->
-              end(reader.read(Set.of(server.getLocalPort())), client.getLocalPort())
+              end(reader.read(Set.of(server.getLocalPort()), List.of()), client.getLocalPort())
                       .sending()
                       .queuedBytes()
                   > 0);
@@ -125,11 +130,11 @@ class ConnectionReaderTest {
       }
       ports.remove(other.getLocalPort());
 
-      assertThat(reader.read(ports))
+      assertThat(reader.read(ports, List.of()))
           .extracting(TcpConnection::localPort)
           .contains(one.getLocalPort(), two.getLocalPort())
           .doesNotContain(other.getLocalPort());
-      assertThat(reader.read(Set.of(other.getLocalPort())))
+      assertThat(reader.read(Set.of(other.getLocalPort()), List.of()))
           .extracting(TcpConnection::localPort)
           .containsExactly(other.getLocalPort());
     }
@@ -140,8 +145,43 @@ class ConnectionReaderTest {
     ConnectionReader reader = new ConnectionReader();
     reader.close();
 
-    assertThatThrownBy(() -> reader.read(Set.of(1)))
+    assertThatThrownBy(() -> reader.read(Set.of(1), List.of()))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("closed");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"127.0.0.1", "::1"})
+  void readsOnlyTheClientsEndOfAConnectionToAServer(String address) throws IOException {
+    InetAddress host = InetAddress.ofLiteral(address);
+    try (ServerSocket server = new ServerSocket(0, 1, host);
+        Socket client = new Socket(host, server.getLocalPort());
+        ConnectionReader reader = new ConnectionReader()) {
+      InetSocketAddress other =
+          new InetSocketAddress(InetAddress.ofLiteral("127.0.0.9"), server.getLocalPort());
+      List<InetSocketAddress> both =
+          List.of(other, new InetSocketAddress(host, server.getLocalPort()));
+
+      assertThat(reader.read(Set.of(2), both))
+          .extracting(TcpConnection::localPort)
+          .containsExactly(client.getLocalPort());
+      assertThat(reader.read(Set.of(2), List.of(other))).isEmpty();
+    }
+  }
+
+  @Test
+  void countsTheBytesOfAnInterface() throws IOException {
+    try (ConnectionReader reader = new ConnectionReader();
+        DatagramSocket socket = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
+      assertThat(reader.readInterface(Integer.MAX_VALUE)).isNull();
+      InterfaceReading before = Objects.requireNonNull(reader.readInterface(1));
+
+      socket.send(new DatagramPacket(new byte[30_000], 30_000, socket.getLocalSocketAddress()));
+
+      InterfaceReading after = Objects.requireNonNull(reader.readInterface(1));
+      assertThat(after.name()).isEqualTo("lo");
+      assertThat(after.carrier()).isTrue();
+      assertThat(after.sentBytes() - before.sentBytes()).isGreaterThan(30_000);
+    }
   }
 }

@@ -119,7 +119,7 @@ final class PeerScenario {
             .may(Role.CLUSTER, ELECTIONS),
         of("the path to one follower loses a twentieth")
             .rule(BETWEEN + "numgen random mod 100 < 5 drop")
-            .expect(Role.ONE, 30, "from LEADER to ONE were lost", "network-loss")
+            .expect(Role.ONE, 30, "were lost", "network-loss")
             .may(Role.ONE, "network-slow")
             .may(Role.CLUSTER, ELECTIONS)
             .lasts(40),

@@ -175,7 +175,8 @@ record PastCheck(
             identified ? found.history().of(cluster) : History.empty(present.time()),
             log,
             all.findings(),
-            period);
+            period,
+            all.flappedInterface().isPresent() ? Set.of(member) : Set.of());
     ElectionTiming timing =
         all.members().stream()
             .flatMap(each -> Stream.ofNullable(each.timing()))

@@ -6,6 +6,7 @@ import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.explain.CountedProblem;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.Incident.Culprit;
+import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
@@ -15,6 +16,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -69,13 +71,16 @@ public record Episode(
     MEASURED
   }
 
-  /** Returns an incident as a check shows it if it is recent. */
-  static Episode of(Incident incident) {
-    // One member's log reads the same whether its network failed or its peers hung.
+  /**
+   * Returns an incident as a check shows it if it is recent.
+   *
+   * @param flapped the members whose network link went down at some time
+   */
+  static Episode of(Incident incident, Set<String> flapped) {
+    Optional<Culprit> sure =
+        incident.culprit().filter(each -> incident.recorded() != null || !ambiguous(each));
     Optional<Culprit> culprit =
-        incident
-            .culprit()
-            .filter(each -> incident.recorded() != null || each.cause() != Cause.NETWORK_PARTITION);
+        sure.or(() -> incident.culprit().filter(each -> flapped.contains(each.member())));
     Harm harm = incident.harm();
     TimeRange time = incident.timeWithStalls();
     return new Episode(
@@ -87,7 +92,7 @@ public record Episode(
             ? incident.suspects().getFirst().member()
             : culprit.map(Culprit::member).orElse(Finding.CLUSTER),
         culprit.map(Culprit::cause).orElse(null),
-        culprit.map(Episode::basis).orElse(Basis.NONE),
+        sure.map(Episode::basis).orElse(culprit.isPresent() ? Basis.GUESSED : Basis.NONE),
         incident,
         null);
   }
@@ -105,6 +110,15 @@ public record Episode(
         cause == null ? Basis.NONE : Basis.COUNTED,
         null,
         problem);
+  }
+
+  /**
+   * One member's log reads the same whether its network failed or its peers hung. A peer that
+   * refused it a vote shows that both were running.
+   */
+  private static boolean ambiguous(Culprit culprit) {
+    return culprit.cause() == Cause.NETWORK_PARTITION
+        && culprit.evidence().stream().noneMatch(each -> each.is(EventType.VOTE_IGNORED));
   }
 
   private static Basis basis(Culprit culprit) {

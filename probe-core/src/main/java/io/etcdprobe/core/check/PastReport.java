@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -110,6 +111,19 @@ public record PastReport(
         episodes,
         planned,
         risks);
+  }
+
+  /** Returns a warning with a cause within five minutes of the first episode, if that has none. */
+  public Optional<Episode> relatedCause() {
+    Episode lead = episodes.getFirst();
+    Instant from = lead.from();
+    return episodes.stream()
+        .filter(each -> lead.cause() == null && each.cause() != null && each.warns())
+        .filter(each ->
+            from != null
+                && each.from() != null
+                && Duration.between(from, each.from()).abs().compareTo(JUST_NOW) <= 0)
+        .findFirst();
   }
 
   PastReport beside(Status now) {

@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -46,9 +47,14 @@ import org.jspecify.annotations.Nullable;
  *     ended
  * @param log the local member's log, or those of all pods; null if there is none
  * @param present the findings of the check itself
+ * @param flapped the members whose network link went down at some time
  */
 public record Retrospect(
-    History history, @Nullable MemberLog log, List<Finding> present, LookbackPeriod period) {
+    History history,
+    @Nullable MemberLog log,
+    List<Finding> present,
+    LookbackPeriod period,
+    Set<String> flapped) {
 
   /** The part of a period that a history must cover to show that nothing happened in it. */
   private static final double MOSTLY = 0.9;
@@ -59,6 +65,12 @@ public record Retrospect(
         present.stream()
             .filter(each -> each.severity() != Severity.INFO || each.cause() == Cause.NOT_SERVING)
             .toList();
+  }
+
+  /** Creates a view that knows nothing about network interfaces. */
+  public Retrospect(
+      History history, @Nullable MemberLog log, List<Finding> present, LookbackPeriod period) {
+    this(history, log, present, period, Set.of());
   }
 
   /**
@@ -93,7 +105,7 @@ public record Retrospect(
     List<Episode> recorded =
         assessment.incidents().stream()
             .filter(each -> !(onlyTransfers && each.onlyLeaderChange()))
-            .map(Episode::of)
+            .map(each -> Episode.of(each, flapped))
             .filter(each -> each.endsAfter(from()))
             .toList();
     List<Episode> all = new ArrayList<>();

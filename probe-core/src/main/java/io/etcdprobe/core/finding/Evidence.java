@@ -34,6 +34,11 @@ public record Evidence(String key, double value, String source) {
         && Measure.LATE_HEARTBEATS.of(evidence) <= 0;
   }
 
+  /** Returns the longest time in the evidence that our requests took, in nanoseconds, or 0. */
+  public static long waitNanos(List<Evidence> evidence) {
+    return Math.round(1e9 * TIMED.stream().mapToDouble(each -> each.of(evidence)).max().orElse(0));
+  }
+
   /** Creates evidence that decisions depend on. */
   public Evidence(Measure measure, double value, String source) {
     this(measure.key(), value, source);

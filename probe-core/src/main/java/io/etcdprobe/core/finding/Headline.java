@@ -116,7 +116,22 @@ public record Headline(String title, Optional<Finding> finding) {
               || Measure.PEER_SILENT_SECONDS.isIn(finding.evidence());
       return finding.member() + (silent ? " is not responding" : " responds slowly");
     }
-    return finding.member() + ": " + finding.cause().text();
+    return finding.member() + ": " + detailed(finding.cause(), finding.evidence());
+  }
+
+  private static String detailed(Cause cause, List<Evidence> evidence) {
+    if (Measure.CARRIER_LOSSES.isIn(evidence)) {
+      return "network link went down";
+    }
+    if (Measure.INTERFACE_BYTES_PER_SECOND.isIn(evidence)) {
+      return "network link probably full";
+    }
+    if (Measure.ONE_LINK.isIn(evidence)) {
+      return cause == Cause.NETWORK_PARTITION
+          ? "cut off from the leader"
+          : cause.text() + " on one link";
+    }
+    return cause.text() + (Measure.QUORUM_UNSEEN.isIn(evidence) ? ", or they are down" : "");
   }
 
   /** Describes a cause by its measured reason, if that says more. */

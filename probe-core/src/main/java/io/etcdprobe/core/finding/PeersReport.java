@@ -9,8 +9,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param unknown why no statistics are available; null if they are
  * @param paths one entry per peer, sorted by name
+ * @param device the interface that has the member's peer address; null if unknown
  */
-public record PeersReport(@MaybeUnknown String unknown, List<Peer> paths) {
+public record PeersReport(
+    @MaybeUnknown String unknown, List<Peer> paths, @Nullable InterfaceReading device) {
 
   /** Copies the list. */
   public PeersReport {
@@ -19,7 +21,7 @@ public record PeersReport(@MaybeUnknown String unknown, List<Peer> paths) {
 
   /** Creates a report without statistics, with the reason why they are unavailable. */
   public static PeersReport notKnown(String why) {
-    return new PeersReport(why, List.of());
+    return new PeersReport(why, List.of(), null);
   }
 
   /**
@@ -27,13 +29,16 @@ public record PeersReport(@MaybeUnknown String unknown, List<Peer> paths) {
    *
    * @param name the peer's etcd name, or its ID
    * @param connections the number of open connections
-   * @param roundTripNanos the lowest smoothed round-trip time of the connections, in nanoseconds;
-   *     null if there is none
+   * @param roundTripNanos the median round-trip time of the last 5s, in nanoseconds; null if there
+   *     is none
    * @param queuedBytes the bytes that the member has written but the peer's host has not
    *     acknowledged
    * @param sentSegments the number of data segments sent
    * @param retransmittedSegments the number of segments that were lost and retransmitted.
    *     Retransmissions that arrived as duplicates are not counted
+   * @param recentSentSegments the number of segments sent to the peer's etcd in the last 20s
+   * @param recentLostSegments how many of those were lost
+   * @param recentGaps how often segments from the peer were missing or out of order in that time
    * @param retransmissionTimeoutNanos the highest retransmission timeout (RTO) of the connections,
    *     in nanoseconds; null if there is none
    * @param silentNanos the time since anything was received from the peer, in nanoseconds; null if
@@ -53,6 +58,9 @@ public record PeersReport(@MaybeUnknown String unknown, List<Peer> paths) {
       long queuedBytes,
       long sentSegments,
       long retransmittedSegments,
+      long recentSentSegments,
+      long recentLostSegments,
+      long recentGaps,
       @Nullable Long retransmissionTimeoutNanos,
       @Nullable Long silentNanos,
       long silencesOverTwoHeartbeats,

@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -305,5 +306,10 @@ public record WatchReport(
   /** Returns the number of known members, whether watched or not. */
   public int known() {
     return members.size() + (int) unwatched.stream().filter(UnwatchedMember::isMember).count();
+  }
+
+  /** Returns this node's network interface if its link has gone down since the boot. */
+  public Optional<InterfaceReading> flappedInterface() {
+    return Optional.ofNullable(peers).map(PeersReport::device).filter(InterfaceReading::flapped);
   }
 }

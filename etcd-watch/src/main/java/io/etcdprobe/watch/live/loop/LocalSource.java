@@ -1,16 +1,12 @@
 package io.etcdprobe.watch.live.loop;
 
-import io.etcdprobe.fsync.host.ConnectionReader;
-
 import io.etcdprobe.core.common.stall.Wait;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
 import io.etcdprobe.core.watch.sidecar.HostReading;
-import io.etcdprobe.core.watch.sidecar.TcpConnection;
 import io.etcdprobe.core.watch.window.ProbeDelay;
-import java.io.IOException;
+import io.etcdprobe.fsync.host.ConnectionReader;
 import java.util.List;
-import java.util.Set;
 import java.util.function.LongPredicate;
 
 /**
@@ -18,8 +14,6 @@ import java.util.function.LongPredicate;
  * configured endpoint.
  */
 public interface LocalSource {
-
-
 
   /** Returns the source of the statistics of TCP connections and network interfaces. */
   ConnectionReader connections();

@@ -1,9 +1,6 @@
 package io.etcdprobe.watch.live.loop;
 
-import java.util.Comparator;
-import org.jspecify.annotations.Nullable;
-import io.etcdprobe.core.watch.sidecar.InterfaceReading;
-
+import io.etcdprobe.core.finding.InterfaceReading;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.watch.sidecar.PeerConnection;
 import io.etcdprobe.core.watch.sidecar.PeerReading;
@@ -18,6 +15,7 @@ import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +23,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the peer that each TCP connection of the local member belongs to. It uses the peer URLs in
@@ -155,7 +154,8 @@ final class PeerAddresses {
 
   /** Returns the client ports that the peers have on their peer addresses. */
   List<InetSocketAddress> clientPorts() {
-    return byClientPort.keySet().stream().limit(MAX_PORTS)
+    return byClientPort.keySet().stream()
+        .limit(MAX_PORTS)
         .map(place -> new InetSocketAddress(InetAddress.ofLiteral(place.address), place.port))
         .toList();
   }
@@ -205,11 +205,13 @@ final class PeerAddresses {
       }
     }
     List<PeerConnection> clients = new ArrayList<>();
-    byClientPort.forEach((place, peer) -> all.stream()
-        .filter(tcp -> tcp.open() && place.equals(new HostPort(tcp.remoteAddress(), tcp.remotePort())))
-        .sorted(Comparator.comparingLong(tcp -> tcp.receiving().agoNanos()))
-        .limit(CLIENTS)
-        .forEach(tcp -> clients.add(new PeerConnection(peer, true, tcp))));
+    byClientPort.forEach((place, peer) ->
+        all.stream()
+            .filter(tcp ->
+                tcp.open() && place.equals(new HostPort(tcp.remoteAddress(), tcp.remotePort())))
+            .sorted(Comparator.comparingLong(tcp -> tcp.receiving().agoNanos()))
+            .limit(CLIENTS)
+            .forEach(tcp -> clients.add(new PeerConnection(peer, true, tcp))));
     return new PeerReading(here, connections, clients, counters);
   }
 }

@@ -1,6 +1,7 @@
 package io.etcdprobe.watch.live.loop;
 
 import io.etcdprobe.core.finding.PeersReport;
+import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.fact.PeerPath;
 import io.etcdprobe.core.watch.sidecar.PeerReading;
 import io.etcdprobe.core.watch.sidecar.TcpConnection;
@@ -136,21 +137,21 @@ final class PeerCounters {
   }
 
   private static PeerPath path(String peer, PeerReading reading) {
-    return new PeerPath(peer, reading.to(peer), List.of(), 0, null);
+    return PeerPath.of(peer, List.of(ReadResult.answered(0, 0, reading)));
   }
 
   private Totals of(String peer) {
     return totals.computeIfAbsent(peer, absent -> new Totals());
   }
 
-  /** Returns the state of the connections to one peer. */
-  PeersReport.Peer report(String id, String name, PeerReading reading) {
+  /** Returns the state of the connections to one peer, from the successful recent readings. */
+  PeersReport.Peer report(String id, String name, List<ReadResult<PeerReading>> recent) {
     Totals sum = of(id);
-    PeerPath path = path(id, reading);
+    PeerPath path = PeerPath.of(id, recent);
     List<TcpConnection> open = path.open();
     long roundTrip = path.roundTripNanos();
     long resend = open.stream().mapToLong(tcp -> tcp.path().resendNanos()).max().orElse(0);
-    long queued = reading.to(id).stream().mapToLong(tcp -> tcp.sending().queuedBytes()).sum();
+    long queued = path.now().stream().mapToLong(tcp -> tcp.sending().queuedBytes()).sum();
     return new PeersReport.Peer(
         name,
         open.size(),
@@ -158,6 +159,9 @@ final class PeerCounters {
         queued,
         sum.sent,
         sum.maxLost,
+        path.traffic().outgoing().sent(),
+        path.traffic().outgoing().lost(),
+        path.traffic().incoming().lost(),
         resend == 0 ? null : (Long) resend,
         silentNanos(path),
         sum.silences,

@@ -1,15 +1,16 @@
 package io.etcdprobe.watch.live.loop;
 
-import io.etcdprobe.fsync.host.ConnectionReader;
-
 import io.etcdprobe.core.finding.PeersReport;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.member.RaftReading;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.ReadResult;
+import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.sidecar.PeerConnection;
 import io.etcdprobe.core.watch.sidecar.PeerReading;
 import io.etcdprobe.core.watch.sidecar.TcpConnection;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.fsync.host.ConnectionReader;
 import io.etcdprobe.watch.client.access.NameService;
 import io.etcdprobe.watch.live.polling.QuietPeriod;
 import io.etcdprobe.watch.timer.SleepClock;
@@ -116,7 +117,10 @@ final class PeerSampler {
     long start = clock.nanoTime();
     PeerReading reading;
     try {
-      reading = known.reading(sockets.read(known.ports(), known.clientPorts()), known.device() == 0 ? null : sockets.readInterface(known.device()));
+      reading =
+          known.reading(
+              sockets.read(known.ports(), known.clientPorts()),
+              known.device() == 0 ? null : sockets.readInterface(known.device()));
     } catch (IOException refused) {
       String text = "the kernel's TCP statistics are unavailable: " + refused.getMessage();
       readings.add(
@@ -169,7 +173,7 @@ final class PeerSampler {
       return PeersReport.notKnown("the member's peers are unknown");
     }
     if (peers.isEmpty()) {
-      return new PeersReport("", List.of()); // The cluster has only one member.
+      return new PeersReport("", List.of(), null); // The cluster has only one member.
     }
     ReadResult<PeerReading> latest = readings.latest();
     if (latest == null) {
@@ -188,12 +192,15 @@ final class PeerSampler {
       return PeersReport.notKnown(
           "the member has no peer connections in etcd-probe's network namespace");
     }
+    List<ReadResult<PeerReading>> recent =
+        Lookback.within(readings.all(), latest.endNanos(), Thresholds.EVENT_WINDOW_NANOS).stream()
+            .filter(ReadResult::ok)
+            .toList();
     synchronized (tally) {
       return new PeersReport(
           "",
-          peers.stream()
-              .map(peer -> tally.report(peer.id(), peer.displayName(), reading))
-              .toList());
+          peers.stream().map(peer -> tally.report(peer.id(), peer.displayName(), recent)).toList(),
+          reading.device());
     }
   }
 }

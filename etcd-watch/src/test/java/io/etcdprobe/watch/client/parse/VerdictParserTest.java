@@ -50,6 +50,7 @@ public class VerdictParserTest {
       "culprit":null}],
     "peers":{"unknown":null,"paths":[{"name":"m2","connections":5,"round_trip_ns":310000,
       "queued_bytes":0,"sent_segments":86400,"retransmitted_segments":17,
+      "recent_sent_segments":400,"recent_lost_segments":0,"recent_gaps":0,
       "retransmission_timeout_ns":204000000,"silent_ns":null,"silences_over_two_heartbeats":3,
       "silences_over_election":1,"mtu_bytes":1450,"segment_bytes":1398}]}}
     """;
@@ -121,12 +122,16 @@ public class VerdictParserTest {
                                 0,
                                 86_400,
                                 17,
+                                400,
+                                0,
+                                0,
                                 204_000_000L,
                                 null,
                                 3,
                                 1,
                                 1450,
-                                1398))),
+                                1398)),
+                        null),
                     null)));
   }
 

@@ -39,7 +39,7 @@ class PeerAddressesTest {
         state,
         new TcpConnection.Sending(0, 0, 0, 0, 0, 0, 0),
         new TcpConnection.Path(1, 1, 200_000_000, 1448, 1500),
-        new TcpConnection.Receiving(1, 0));
+        new TcpConnection.Receiving(1, 0, 0, 0));
   }
 
   private static PeerAddresses of(MemberInfo... members) throws InterruptedException {
@@ -62,7 +62,8 @@ class PeerAddressesTest {
                 tcp("10.0.0.1", 40_001, "fd00:0:0:0:0:0:0:2", 2380, State.DIALLING),
                 tcp("10.0.0.1", 40_002, "fd00:0:0:0:0:0:0:3", 12380, State.OPEN),
                 tcp("10.0.0.1", 40_003, "10.0.0.9", 2380, State.OPEN),
-                tcp("10.0.0.1", 2380, "10.0.0.8", 2380, State.OPEN)));
+                tcp("10.0.0.1", 2380, "10.0.0.8", 2380, State.OPEN)),
+            null);
 
     assertThat(addresses.ports()).containsExactlyInAnyOrder(2380, 12380);
     assertThat(addresses.unusableReason()).isEmpty();
@@ -81,7 +82,9 @@ class PeerAddressesTest {
         of(member("1", "http://10.0.0.1:2380"), member("2", "http://10.0.0.2:2380"));
 
     assertThat(
-            addresses.reading(List.of(tcp("0.0.0.0", 2379, "0.0.0.0", 0, State.LISTENING))).here())
+            addresses
+                .reading(List.of(tcp("0.0.0.0", 2379, "0.0.0.0", 0, State.LISTENING)), null)
+                .here())
         .isFalse();
   }
 
@@ -118,7 +121,8 @@ class PeerAddressesTest {
                 .reading(
                     List.of(
                         tcp("10.0.0.1", 2380, "10.0.0.9", 40_000, State.OPEN),
-                        tcp("10.0.0.1", 40_000, "10.0.0.4", 2380, State.OPEN)))
+                        tcp("10.0.0.1", 40_000, "10.0.0.4", 2380, State.OPEN)),
+                    null)
                 .connections())
         .extracting(PeerConnection::peer)
         .containsExactly("4");
@@ -134,7 +138,7 @@ class PeerAddressesTest {
 
     assertThat(
             addresses
-                .reading(List.of(tcp("10.0.0.1", 1, "10.0.0.2", 2380, State.OPEN)))
+                .reading(List.of(tcp("10.0.0.1", 1, "10.0.0.2", 2380, State.OPEN)), null)
                 .connections())
         .hasSize(1);
     assertThat(of(member("2", "http://10.0.0.2:2380")).unusableReason()).contains("are unknown");

@@ -3,9 +3,12 @@ package io.etcdprobe.watch.live.loop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.finding.PeersReport;
+import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.sidecar.PeerConnection;
 import io.etcdprobe.core.watch.sidecar.PeerReading;
 import io.etcdprobe.core.watch.sidecar.TcpConnection;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -18,13 +21,16 @@ class PeerCountersTest {
   private static final long ELECTION_TIMEOUT = 1000 * MS;
 
   private final PeerCounters tally = new PeerCounters();
+  private final List<ReadResult<PeerReading>> readings = new ArrayList<>();
 
   private static PeerReading reading(TcpConnection... connections) {
     return new PeerReading(
         true,
         java.util.Arrays.stream(connections)
             .map(tcp -> new PeerConnection("2", false, tcp))
-            .toList());
+            .toList(),
+        List.of(),
+        null);
   }
 
   private static TcpConnection tcp(int port, long sent, long resent, long silent) {
@@ -41,13 +47,14 @@ class PeerCountersTest {
         TcpConnection.State.OPEN,
         new TcpConnection.Sending(100, 1, 0, sent, resent, duplicates, 0),
         new TcpConnection.Path(port * MS, MS, 200_000_000, 1448, 1500 - port),
-        new TcpConnection.Receiving(10, silent));
+        new TcpConnection.Receiving(10, silent, 0, 0));
   }
 
   private PeersReport.Peer see(long now, Set<String> talkative, TcpConnection... connections) {
     PeerReading reading = reading(connections);
     tally.see(reading, now, talkative, HEARTBEAT, ELECTION_TIMEOUT);
-    return tally.report("2", "m2", reading);
+    readings.add(ReadResult.answered(now, now, reading));
+    return tally.report("2", "m2", readings);
   }
 
   @Test
@@ -60,7 +67,7 @@ class PeerCountersTest {
     assertThat(peer.sentSegments()).isEqualTo(50 + 20);
     assertThat(peer.retransmittedSegments()).isEqualTo(1 + 2);
     assertThat(peer.connections()).isEqualTo(2);
-    assertThat(peer.roundTripNanos()).isEqualTo(3 * MS);
+    assertThat(peer.roundTripNanos()).as("the median of 1, 1, 1 and 3").isEqualTo(MS);
     assertThat(peer.mtuBytes()).isEqualTo(1496);
     assertThat(peer.queuedBytes()).isEqualTo(200);
   }

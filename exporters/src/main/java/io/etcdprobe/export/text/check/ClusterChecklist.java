@@ -15,7 +15,6 @@ import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.text.Plural;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.WordList;
-import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.CertificateExpiry;
@@ -24,7 +23,6 @@ import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.finding.MachineReading;
 import io.etcdprobe.core.finding.MemberReport;
-import io.etcdprobe.core.finding.PeersReport;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.ApiServer;
@@ -38,7 +36,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -51,9 +48,6 @@ import java.util.stream.Stream;
  * @param watch the last report of the watch
  */
 public record ClusterChecklist(WatchReport watch) {
-
-  /** A round trip within one region is shorter than this. */
-  private static final long FAR_NANOS = 5_000_000;
 
   private static final List<Topic> TOPICS =
       List.of(
@@ -245,7 +239,7 @@ public record ClusterChecklist(WatchReport watch) {
       case QUORUM -> quorum();
       case DISK -> disk();
       case CPU -> cpu();
-      case NETWORK -> network();
+      case NETWORK -> new NetworkRow(watch).item();
       case DATABASE -> database();
       case CERTIFICATES -> certificates();
       case SETTINGS -> settings();
@@ -264,10 +258,16 @@ public record ClusterChecklist(WatchReport watch) {
 
   private Item quorum() {
     String leader = watch.cluster().leader();
+    boolean behindLink =
+        watch.respondingCount() < watch.known()
+            && Finding.worst(Topic.NETWORK.select(watch.findings())) != OK;
     String text =
         (sizeUnknown()
                 ? "1 member up (no member list)"
-                : watch.respondingCount() + " of " + Plural.of(watch.known(), "member") + " up")
+                : watch.respondingCount()
+                    + " of "
+                    + Plural.of(watch.known(), "member")
+                    + (behindLink ? " reached" : " up"))
             + (leader.isEmpty() ? ", no leader is known" : ", " + leader + " leads");
     String unwatched =
         watch.unwatched().stream()
@@ -358,78 +358,6 @@ public record ClusterChecklist(WatchReport watch) {
             + (steal == null
                 ? "; steal not visible from here"
                 : ", " + ValueText.percent(steal) + " steal on this node"));
-  }
-
-  private Item network() {
-    if (watch.known() == 1 && watch.cluster().size() == 1) {
-      return row(Topic.NETWORK, "a single member has no peers");
-    }
-    ClusterAvailability availability = watch.availability();
-    if (availability != null && availability.countingLinks() && watch.status() == OK) {
-      return new Item(Topic.NETWORK, null, "the links between followers were not verified in time");
-    }
-    PeersReport peers = watch.peers();
-    List<PeersReport.Peer> paths = peers == null ? List.of() : peers.paths();
-    OptionalLong roundTrip =
-        paths.stream()
-            .map(PeersReport.Peer::roundTripNanos)
-            .filter(Objects::nonNull)
-            .mapToLong(Long::longValue)
-            .max();
-    if (roundTrip.isPresent()) {
-      long lost = paths.stream().mapToLong(PeersReport.Peer::retransmittedSegments).sum();
-      long sent = paths.stream().mapToLong(PeersReport.Peer::sentSegments).sum();
-      return row(
-          Topic.NETWORK,
-          "round trip up to %s, %s%s"
-              .formatted(
-                  ValueText.nanos((double) roundTrip.getAsLong()),
-                  lost == 0 ? "no packet loss" : lost + " of " + sent + " packets lost",
-                  distance(paths)));
-    }
-    // A linearizable read includes one round trip from the leader to a quorum. So the round trip
-    // cannot take longer than the read.
-    OptionalLong read =
-        responding()
-            .map(member -> member.latency().get("linearizable-read"))
-            .filter(Objects::nonNull)
-            .mapToLong(Long::longValue)
-            .max();
-    // A slow read may be caused by a disk or a CPU, so it says nothing about the network.
-    return read.isPresent() && read.getAsLong() < ElectionTiming.DEFAULT.heartbeatNanos()
-        ? row(
-            Topic.NETWORK,
-            "round trip under "
-                + ValueText.nanos((double) read.getAsLong())
-                + (availability != null && availability.linksProven()
-                    ? "; loss"
-                    : "; loss and links between followers")
-                + " not visible from here")
-        : new Item(
-            Topic.NETWORK,
-            null,
-            "not visible from here" + (read.isPresent() ? " while requests are slow" : ""));
-  }
-
-  /** Says so if even the nearest peer is so far away that it explains most of a write's time. */
-  private String distance(List<PeersReport.Peer> paths) {
-    long nearest =
-        paths.stream()
-            .mapToLong(path -> Objects.requireNonNullElse(path.roundTripNanos(), 0L))
-            .min()
-            .orElse(0);
-    List<String> peers = paths.stream().map(PeersReport.Peer::name).toList();
-    return responding()
-        .filter(member -> !peers.contains(member.name()))
-        .flatMap(member -> {
-          // A follower first forwards the write, and then waits for the leader's commit.
-          long trips = member.name().equals(watch.cluster().leader()) ? 1 : 2;
-          return Stream.ofNullable(member.latency().get("put"))
-              .filter(put -> nearest >= FAR_NANOS && 2 * trips * nearest > put);
-        })
-        .findFirst()
-        .map(put -> "; distance causes most of a write's " + ValueText.nanos((double) put))
-        .orElse("");
   }
 
   private Item database() {

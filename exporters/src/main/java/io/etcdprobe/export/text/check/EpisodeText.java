@@ -3,6 +3,7 @@ package io.etcdprobe.export.text.check;
 import io.etcdprobe.core.check.Episode;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Plural;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.WordList;
@@ -11,6 +12,7 @@ import io.etcdprobe.core.explain.Incident.Culprit;
 import io.etcdprobe.core.explain.Suspect;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
+import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.core.watch.history.RecordedFinding;
@@ -207,6 +209,17 @@ record EpisodeText(Episode episode, Instant now) {
       steps.add(Step.readLog("See why they were missing", WordList.of(harm.members())));
     } else if (main != null) {
       steps.addAll(HistoryText.next(main.finding(), episode.member().equals(local)));
+    } else if (episode.cause() == Cause.NETWORK_PARTITION && episode.member().equals(local)) {
+      steps.add(
+          Step.run(
+              "Check the cable and the switch port. To see each change of the link",
+              HostCommand.LINK_CHANGES));
+    } else if (episode.member().equals(Finding.CLUSTER)
+        && !local.isEmpty()
+        && !read.test(Finding.CLUSTER)) {
+      steps.add(
+          Step.check("This node's log does not show the reason. Look for it", "the other members"));
+      steps.add(Step.of("If they show none either, pass the logs of all members to explain."));
     } else if (!read.test(episode.member())) {
       String where =
           episode.member().equals(Finding.CLUSTER) ? "the other members" : episode.member();

@@ -11,13 +11,16 @@ import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.explain.MemberLog;
+import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.history.Risk;
+import io.etcdprobe.export.text.explain.CounterText;
 import io.etcdprobe.export.text.watch.HistoryText;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -79,6 +82,20 @@ public record PastText(CheckReport present) {
               Risk.STATUS,
               (leads ? risk.member() : HistoryText.title(risk)) + ": " + facts));
     }
+    Optional.ofNullable(present.watch())
+        .flatMap(WatchReport::flappedInterface)
+        .filter(_ ->
+            warns
+                && past.episodes().stream()
+                    .anyMatch(each ->
+                        each.cause() == Cause.NETWORK_PARTITION && each.member().equals(local)))
+        .ifPresent(device ->
+            rows.add(
+                new Item(
+                    Topic.EARLIER,
+                    Status.WARNING,
+                    "%s has lost its carrier %s since boot"
+                        .formatted(device.name(), CounterText.times(device.carrierLosses())))));
     Instant future = present.time().plusSeconds(60);
     if (past.episodes().stream().anyMatch(each -> each.endsAfter(future))) {
       rows.add(
@@ -104,14 +121,17 @@ public record PastText(CheckReport present) {
           Step.concat(next, List.of(EpisodeText.CONFIRM)));
     }
     EpisodeText main = text(past.episodes().getFirst());
+    // Harm without a cause still leads, but a cause from the same minutes is where to look.
+    Optional<EpisodeText> related = past.relatedCause().map(this::text);
     String now = past.over() && unknown.isEmpty() ? ". It is fine now" : ". It may not be over";
     return report.withLead(
         main.title()
             + (past.times() > 1 ? ". It happened " + past.times() + " times" : "")
+            + related.map(each -> ". " + each.title()).orElse("")
             + now
             + unknown,
         main.impact(),
-        main.next(local, member -> wasRead(member, log)));
+        related.orElse(main).next(local, member -> wasRead(member, log)));
   }
 
   private boolean wasRead(String member, @Nullable MemberLog log) {

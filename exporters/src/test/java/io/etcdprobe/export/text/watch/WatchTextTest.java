@@ -177,8 +177,22 @@ class WatchTextTest {
   void showsRoundTripAndRetransmissionsFromTheLocalMemberToItsPeers() {
     PeersReport.Peer path =
         new PeersReport.Peer(
-            "m3", 5, 12_300_000L, 0, 9_000, 120, 204_000_000L, 1_000_000L, 3, 1, 1500, 1448);
-    WatchReport report = WatchReports.healthy().with(new PeersReport("", List.of(path)));
+            "m3",
+            5,
+            12_300_000L,
+            0,
+            9_000,
+            120,
+            400,
+            0,
+            0,
+            204_000_000L,
+            1_000_000L,
+            3,
+            1,
+            1500,
+            1448);
+    WatchReport report = WatchReports.healthy().with(new PeersReport("", List.of(path), null));
 
     assertThat(text(report, new Style(false, true, 100))).contains("PEER RTT", " 12.3ms\n");
     assertThat(text(report, VERBOSE).replaceAll("\\s+", " "))

@@ -31,6 +31,7 @@ public enum HostCommand {
   MTU_PROBING("sudo sysctl -w net.ipv4.tcp_mtu_probing=1"),
   CONNTRACK("sysctl net.netfilter.nf_conntrack_count net.netfilter.nf_conntrack_max"),
   HOST_DROPS("cat /proc/net/softnet_stat"),
+  CONNECTION_RATES("sudo ss -tinp"),
   CONNECTIONS("sudo ss -tnp"),
   CONNECTION_DETAILS("ss -ti"),
   LISTENERS("sudo ss -ltnp"),

@@ -22,6 +22,9 @@ record PathCauses(IncidentEvidence incident, EvidenceSink taker) {
   private static final double MEDIUM = 2;
   private static final double WEAK = 1;
 
+  /** A member that starts or wakes up asks for votes less often than this. */
+  private static final int REPEATED_VOTES = 5;
+
   /** Adds the network evidence of an incident for every member. */
   static void weigh(IncidentEvidence incident, EvidenceSink taker) {
     PathCauses causes = new PathCauses(incident, taker);
@@ -33,6 +36,7 @@ record PathCauses(IncidentEvidence incident, EvidenceSink taker) {
       cut(member);
       missedByLeader(member);
       repeatedDrops(member);
+      refusedVotes(member);
     }
     taker.add(member, Cause.NETWORK_SLOW, WEAK, incident.about(member, EventType.QUEUE_FULL));
     List<Event> slow =
@@ -193,5 +197,16 @@ record PathCauses(IncidentEvidence incident, EvidenceSink taker) {
                 .anyMatch(other ->
                     !other.equals(member) && (incident.measured(other) || incident.logs(other)));
     taker.add(member, Cause.NETWORK_PARTITION, onlyIt ? STRONG : 0, leaderless);
+  }
+
+  /**
+   * Scores a member without a log that keeps asking for votes while its peer hears the leader. A
+   * member that is paused or waits for its disk does not ask, because its election timer stops too.
+   */
+  private void refusedVotes(String member) {
+    List<Event> refused = incident.about(member, EventType.VOTE_IGNORED);
+    if (!incident.logs(member) && IncidentEvidence.count(refused) >= REPEATED_VOTES) {
+      taker.add(member, Cause.NETWORK_PARTITION, STRONG, refused);
+    }
   }
 }

@@ -10,6 +10,7 @@ import io.etcdprobe.core.watch.window.MemberWindow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -49,7 +50,7 @@ public record Facts(
         ProbeLateness.of(window),
         List.copyOf(members),
         Quorum.of(members, window),
-        CommitStall.nanos(members, window),
+        CommitStall.nanos(seenClearly(members, window), window),
         SharedStalls.of(members, window),
         ApiServers.of(window));
   }
@@ -99,6 +100,78 @@ public record Facts(
     return quorum.known()
         && quorum.voters() > 1
         && Majority.lost(refusing().size(), quorum.voters());
+  }
+
+  /**
+   * Returns the local member if the network hides so many of its peers that they could have a
+   * quorum of their own. This node then knows nothing about the cluster as a whole.
+   */
+  public Optional<MemberWindow> isolated() {
+    return isolated(members, window);
+  }
+
+  private static Optional<MemberWindow> isolated(List<MemberFacts> members, ClusterWindow window) {
+    return members.stream()
+        .filter(local -> !local.member().local().connections().isEmpty())
+        .filter(local -> Lookback.fresh(local.member().raft(), window.nowNanos()) != null)
+        .filter(local ->
+            members.stream().filter(peer -> hidden(peer, local)).count() >= window.quorum())
+        .map(MemberFacts::member)
+        .findFirst();
+  }
+
+  private static boolean hidden(MemberFacts peer, MemberFacts local) {
+    MemberWindow member = peer.member();
+    ReadError error = member.raft().isEmpty() ? null : member.raft().getLast().error();
+    if (member.learner() || error == null || Liveness.stopped(member)) {
+      return false;
+    }
+    // After minutes, etcd has no connection left that could show the fault.
+    return local.paths().stream()
+        .filter(state -> leadsTo(state, member) && !state.path().open().isEmpty())
+        .map(state -> state.cutPending() || state.explains(Long.MAX_VALUE))
+        .findFirst()
+        .orElse(
+            error.kind() == ReadError.Kind.NO_ROUTE
+                || error.kind() == ReadError.Kind.NO_CONNECTION);
+  }
+
+  /** Returns whether a fault of the link to a member can make our requests to it wait that long. */
+  public boolean behindBadLink(MemberWindow member, long waitNanos) {
+    return !refusing().contains(member.name())
+        && (members.stream()
+                .flatMap(each -> each.paths().stream())
+                .anyMatch(state -> leadsTo(state, member) && state.explains(waitNanos))
+            || isolated().filter(local -> hidden(of(member), of(local))).isPresent());
+  }
+
+  /** Returns whether it is too early to say if the link to a member is why it responds late. */
+  public boolean linkInDoubt(String member) {
+    return !refusing().contains(member)
+        && members.stream()
+            .flatMap(each -> each.paths().stream())
+            .anyMatch(state ->
+                state.doubtful() && window.displayName(state.path().peer()).equals(member));
+  }
+
+  /**
+   * Returns the members whose waiting requests say something about the cluster, not about our
+   * links.
+   */
+  private static List<MemberFacts> seenClearly(List<MemberFacts> members, ClusterWindow window) {
+    List<PathState> bad =
+        members.stream()
+            .flatMap(each -> each.paths().stream())
+            .filter(state -> state.doubtful() || state.explains(Long.MAX_VALUE))
+            .toList();
+    if (isolated(members, window).isPresent()) {
+      return List.of();
+    }
+    return bad.size() < window.quorum()
+        ? members
+        : members.stream()
+            .filter(each -> bad.stream().noneMatch(state -> leadsTo(state, each.member())))
+            .toList();
   }
 
   /** Returns the facts of one of the watched members. */

@@ -36,6 +36,13 @@ final class Liveness {
     return gone && lasting(member, cluster) ? raft : null;
   }
 
+  /** Returns whether a member has refused a connection, and has not responded since. */
+  static boolean stopped(MemberWindow member) {
+    return member.raft().reversed().stream()
+        .takeWhile(each -> !each.ok())
+        .anyMatch(each -> Objects.requireNonNull(each.error()).kind() == ReadError.Kind.REFUSED);
+  }
+
   private static boolean lasting(MemberWindow member, ClusterWindow cluster) {
     return Lookback.failures(member.raft()) > 1
         && Lookback.failing(member.raft(), cluster.nowNanos()) >= Thresholds.OUTAGE_NANOS;

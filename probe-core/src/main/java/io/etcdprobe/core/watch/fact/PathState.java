@@ -1,11 +1,16 @@
 package io.etcdprobe.core.watch.fact;
 
+import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.sidecar.TcpConnection;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The state of the network link from the local member to a peer, according to the kernel.
@@ -27,19 +32,36 @@ public record PathState(PeerPath path, Fault fault) {
     REFUSES_NEW,
     /** The link has packet loss. */
     LOSES,
+    /** The link keeps losing packets, but not provably more than 1%. */
+    LOSES_FEW,
+    /** The link was dead for some seconds, and works again. */
+    INTERRUPTED,
     /** The link carries less than the member sends. */
     NARROW,
-    /** A round trip takes at least one heartbeat interval. */
+    /** A round trip takes at least half a heartbeat interval. */
     FAR,
+    /** Round trips are long for a moment, again and again. */
+    SPIKES,
     /** The link has no problem. */
     NONE
   }
 
+  /** From this fraction of lost packets, the p99 of requests includes a retransmission. */
+  public static final double HARMFUL_LOSS = 0.01;
+
+  /** From this fraction, loss delays many requests, and can silence a connection for seconds. */
+  public static final double HEAVY_LOSS = 0.15;
+
+  /** A busy peer also gets some segments twice, because it acknowledges late (RFC 8985). */
+  private static final double USUAL_DUPLICATES = 0.08;
+
+  /** The host of a paused or busy process delays its acknowledgments by 40ms and one clock tick. */
+  private static final long DELAYED_ACK_NANOS = 52_000_000;
+
   /**
-   * A connection is stuck after this many consecutive retransmissions. Even at 10% packet loss,
-   * this happens by chance only once in 10,000 segments.
+   * A request on a new TLS connection takes up to this many round trips if its response is large.
    */
-  private static final int STUCK = 3;
+  private static final int TRIPS_PER_REQUEST = 8;
 
   /**
    * A link counts as dead after this many consecutive retransmissions if nothing at all is received
@@ -63,7 +85,7 @@ public record PathState(PeerPath path, Fault fault) {
    * A peer counts as silent when its keepalive message is 500ms overdue. etcd sends these messages
    * on each peer stream.
    */
-  private static final long SILENT_NANOS = LINK_HEARTBEAT_NANOS + Lookback.SECOND / 2;
+  public static final long SILENT_NANOS = LINK_HEARTBEAT_NANOS + Lookback.SECOND / 2;
 
   /**
    * The packet size that every host must accept (RFC 791). A smaller segment cannot be stuck
@@ -88,9 +110,59 @@ public record PathState(PeerPath path, Fault fault) {
         .toList();
   }
 
-  /** Returns the packet loss on the connections that are not stuck. */
-  public PeerPath.Loss loss() {
-    return path.loss(STUCK);
+  /** Returns the loss in the direction that has more of it. */
+  public PathTraffic.Loss loss() {
+    return losses(path)
+        .max(Comparator.comparing(PathState::harmful).thenComparingDouble(PathTraffic.Loss::share))
+        .orElseThrow();
+  }
+
+  /** Returns the counts that suggest loss. Duplicates alone may only mean a busy peer. */
+  private static Stream<PathTraffic.Loss> losses(PeerPath path) {
+    PathTraffic traffic = path.traffic();
+    List<PathTraffic.Loss> all = new ArrayList<>(List.of(traffic.outgoing(), traffic.incoming()));
+    if ((path.timedOut() || traffic.incoming().lost() > 0)
+        && traffic.acknowledgments().share() > USUAL_DUPLICATES) {
+      all.add(traffic.acknowledgments());
+    }
+    return all.stream();
+  }
+
+  /** Returns whether lost acknowledgments hide in which direction the packets are lost. */
+  public boolean losesAcknowledgments() {
+    return path.traffic().acknowledgments().share() > USUAL_DUPLICATES;
+  }
+
+  /** Returns whether the link has a sign of trouble that is no proven fault yet. */
+  public boolean doubtful() {
+    return (fault == Fault.NONE || fault == Fault.LOSES_FEW)
+        && (loss().surelyOver(HARMFUL_LOSS)
+            || path.hasUnansweredDial()
+            || path.traffic().spikeNanos() > 0
+            || path.samples().reversed().stream()
+                .limit(Thresholds.ENOUGH_SAMPLES)
+                .flatMap(each -> each.open().stream())
+                .anyMatch(tcp -> tcp.sending().timeouts() > 0)
+            || (path.traffic().roundTrips().size() < 2
+                && path.open().stream()
+                    .anyMatch(
+                        tcp -> tcp.path().roundTripNanos() > Retransmissions.RETRANSMIT_NANOS)));
+  }
+
+  /**
+   * Returns whether the link's fault can make one of our own requests to the peer wait that long.
+   */
+  public boolean explains(long waitNanos) {
+    return switch (fault) {
+      case CUT, HOLE, LOSES, INTERRUPTED, REFUSES_NEW -> true;
+      // After its timeout, a request starts again on a new connection.
+      case FAR, NARROW ->
+          harmful(loss())
+              || TRIPS_PER_REQUEST * path.roundTripNanos()
+                  >= Math.min(waitNanos, 2 * Lookback.SECOND);
+      case SPIKES -> TRIPS_PER_REQUEST * path.traffic().spikeNanos() >= waitNanos;
+      case LOSES_FEW, MUTE, NONE -> false;
+    };
   }
 
   /**
@@ -114,10 +186,11 @@ public record PathState(PeerPath path, Fault fault) {
    */
   public boolean clear(long heartbeatNanos) {
     return path.watchedNanos() >= Thresholds.SHORT_WINDOW_NANOS
-        && !path.open().isEmpty()
+        && path.roundTripNanos() > 0
         && path.stuck(1).isEmpty()
         && path.backlog() == null
-        && loss().lost() <= Thresholds.MANY_EVENTS
+        && (loss().lost() <= Thresholds.MANY_EVENTS
+            || loss().share() < Thresholds.RETRANSMITTED_SHARE)
         && path.roundTripNanos() < heartbeatNanos / 2;
   }
 
@@ -125,48 +198,126 @@ public record PathState(PeerPath path, Fault fault) {
    * Returns whether the peer's host has stopped acknowledging packets, but not yet for long enough
    * to count as a partition.
    */
-  boolean cutPending() {
+  public boolean cutPending() {
     return fault != Fault.CUT
         && !path.stuck(UNANSWERED).isEmpty()
         && path.unacknowledgedNanos() >= UNANSWERED_NANOS;
   }
 
   private static Fault fault(PeerPath path, MemberWindow member, ClusterWindow cluster) {
+    // A host that goes silent after its etcd has exited is rebooting.
+    if (path.open().isEmpty()
+        && cluster.members().stream()
+            .anyMatch(each -> each.id().equals(path.peer()) && Liveness.stopped(each))) {
+      return Fault.NONE;
+    }
+    long heartbeat = cluster.timing(member).heartbeatNanos();
     boolean silent = path.silentNanos() >= SILENT_NANOS;
-    if (silent && path.unacknowledgedNanos() >= LINK_HEARTBEAT_NANOS && unanswered(path)) {
+    boolean loses = loses(path, cluster);
+    // Heavy loss silences a connection for seconds, but the others still get packets through.
+    if (((silent && path.unacknowledgedNanos() >= LINK_HEARTBEAT_NANOS) || oneWay(path))
+        && (unanswered(path) || noRoute(path, cluster))
+        && (!loses || path.dead())) {
       return Fault.CUT;
     }
-    int refused = path.unansweredDialsWhileHostIsUp(SILENT_NANOS);
-    if (silent && refused == 0 && processSilent(path)) {
-      return Fault.MUTE;
-    }
-    boolean loses = loses(path.loss(STUCK));
-    if (!silent && !loses && !stuckByLarge(path).isEmpty()) {
+    if (!silent
+        && stuckByLarge(path).stream().anyMatch(path::deliversBeside)
+        && smallPacketsPass(path.traffic())) {
       return Fault.HOLE;
     }
-    // Check this even if the peer is silent. A member receives data from a peer over connections
-    // that the member opens itself. So a peer that accepts no connections may also appear silent.
-    if (refused >= ENOUGH_DIALS) {
-      return Fault.REFUSES_NEW;
-    }
-    if (loses) {
-      return Fault.LOSES;
+    int refused = path.unansweredDialsWhileHostIsUp(SILENT_NANOS);
+    boolean interrupted = !path.interruptions().isEmpty();
+    boolean explained =
+        interrupted
+            || losses(path).anyMatch(each -> each.lost() > 1 && each.share() >= HEAVY_LOSS)
+            || (loses && path.silentNanos() < Thresholds.SUSTAINED_NANOS);
+    if (silent && refused == 0 && !explained && processSilent(path)) {
+      return Fault.MUTE;
     }
     PeerPath.Backlog backlog = path.backlog();
     // Data stays in the queue until it is acknowledged, so a long link has a long queue too.
-    if (backlog != null
-        && backlog.nanos() >= cluster.timing(member).heartbeatNanos() + 2 * path.roundTripNanos()) {
+    if (!loses && backlog != null && backlog.nanos() >= heartbeat + 2 * path.roundTripNanos()) {
       return Fault.NARROW;
     }
-    return path.roundTripNanos() >= cluster.timing(member).heartbeatNanos()
-        ? Fault.FAR
+    if (far(path, Math.max(heartbeat / 2, DELAYED_ACK_NANOS), loses || interrupted)) {
+      return Fault.FAR;
+    }
+    if (!interrupted && spikes(path.traffic())) {
+      return Fault.SPIKES;
+    }
+    if (loses || interrupted) {
+      return loses ? Fault.LOSES : Fault.INTERRUPTED;
+    }
+    // Check this even if the peer is silent. A member receives data from a peer over connections
+    // that the member opens itself. So a peer that accepts no connections may also appear silent.
+    if (refused >= ENOUGH_DIALS
+        && path.samples().stream().allMatch(each -> each.deadNanos() < SILENT_NANOS)
+        && smallPacketsPass(path.traffic())) {
+      return Fault.REFUSES_NEW;
+    }
+    PathTraffic.Loss sent = path.traffic().outgoing();
+    return sent.recurs() && sent.share() >= Thresholds.RETRANSMITTED_SHARE
+        ? Fault.LOSES_FEW
         : Fault.NONE;
   }
 
-  private static boolean loses(PeerPath.Loss loss) {
-    return loss.lost() > Thresholds.MANY_EVENTS
-        && loss.moments() >= Thresholds.MANY_EVENTS
-        && loss.share() >= Thresholds.RETRANSMITTED_SHARE;
+  /** TCP does not retransmit what it cannot send, as when the interface is set down. */
+  private static boolean noRoute(PeerPath path, ClusterWindow cluster) {
+    return cluster.members().stream()
+        .filter(each -> each.id().equals(path.peer()) && !each.raft().isEmpty())
+        .map(each -> each.raft().getLast().error())
+        .anyMatch(error -> error != null && error.kind() == ReadError.Kind.NO_ROUTE);
+  }
+
+  /** A peer that gets nothing from us is not silent, because it retransmits. */
+  private static boolean oneWay(PeerPath path) {
+    return path.roundTripNanos() == 0
+        && path.watchedNanos() >= Thresholds.FRESH_NANOS
+        && path.stuck(PathTraffic.STUCK).size() > 1
+        && path.stuck(1).stream().noneMatch(path::deliversBeside);
+  }
+
+  /**
+   * Lost acknowledgments make many round trips look long, but not all. A full queue explains loss,
+   * while distance does not.
+   */
+  private static boolean far(PeerPath path, long limitNanos, boolean loses) {
+    List<Long> trips = path.traffic().roundTrips();
+    return trips.size() > 1
+        && (loses
+            ? path.queues() && Collections.min(trips) >= limitNanos
+            : path.roundTripNanos() >= limitNanos);
+  }
+
+  /** TCP retransmits after a sudden delay too, but then the peer gets everything, and in order. */
+  private static boolean spikes(PathTraffic traffic) {
+    return traffic.spikeNanos() > 0
+        && traffic.spikes().size() >= Thresholds.LOSS_MOMENTS
+        && traffic.incoming().lost() == 0
+        && !harmful(traffic.outgoing());
+  }
+
+  private static boolean smallPacketsPass(PathTraffic traffic) {
+    return traffic.outgoing().sent() >= Thresholds.ENOUGH_SAMPLES
+        && !harmful(traffic.outgoing())
+        && traffic.outgoing().share() + traffic.acknowledgments().share() < USUAL_DUPLICATES;
+  }
+
+  private static boolean harmful(PathTraffic.Loss loss) {
+    return loss.recurs() && loss.surelyOver(HARMFUL_LOSS);
+  }
+
+  /** Reordering leaves gaps too, but only loss makes a request wait for a retransmission. */
+  private static boolean loses(PeerPath path, ClusterWindow cluster) {
+    return harmful(path.traffic().outgoing())
+        || (losses(path).anyMatch(PathState::harmful)
+            && cluster.members().stream()
+                .filter(each -> each.id().equals(path.peer()))
+                .flatMap(peer -> Stream.of(peer.raft(), peer.metrics()))
+                .flatMap(List::stream)
+                .filter(
+                    each -> cluster.nowNanos() - each.endNanos() <= Thresholds.EVENT_WINDOW_NANOS)
+                .anyMatch(each -> each.nanos() >= Retransmissions.RETRANSMIT_NANOS));
   }
 
   /** Returns whether data or a connection attempt is being retransmitted without any response. */
@@ -179,7 +330,7 @@ public record PathState(PeerPath path, Fault fault) {
    * segment, possibly because it is too large for the link.
    */
   private static List<TcpConnection> stuckByLarge(PeerPath path) {
-    return path.stuck(STUCK).stream()
+    return path.stuck(PathTraffic.STUCK).stream()
         .filter(tcp -> {
           TcpConnection.Sending first = path.atFirst(tcp).sending();
           return first.queuedBytes() / Math.max(1, first.unackedSegments()) >= LARGE_BYTES;

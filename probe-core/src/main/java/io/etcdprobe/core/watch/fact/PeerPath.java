@@ -5,14 +5,12 @@ import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.sidecar.PeerConnection;
 import io.etcdprobe.core.watch.sidecar.PeerReading;
 import io.etcdprobe.core.watch.sidecar.TcpConnection;
-import io.etcdprobe.core.watch.sidecar.TcpConnection.Sending;
 import io.etcdprobe.core.watch.sidecar.TcpConnection.State;
 import io.etcdprobe.core.watch.window.Lookback;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -24,18 +22,11 @@ import org.jspecify.annotations.Nullable;
  * these statistics can tell packet loss from an unresponsive peer.
  *
  * @param peer the peer's ID
- * @param now the latest statistics of the connections to the peer
- * @param before earlier statistics of the connections, one list for each time they were read,
- *     newest first
- * @param watchedNanos the time between the oldest and the latest statistics
+ * @param samples the readings of the last 20s, oldest first. There is at least one
  * @param backlog the entries that wait for the link; null if it keeps up
  */
 public record PeerPath(
-    String peer,
-    List<TcpConnection> now,
-    List<List<TcpConnection>> before,
-    long watchedNanos,
-    @Nullable Backlog backlog) {
+    String peer, List<Sample> samples, PathTraffic traffic, @Nullable Backlog backlog) {
 
   /**
    * The connection statistics count as out of date after this time. They are read at least every
@@ -90,26 +81,138 @@ public record PeerPath(
     }
   }
 
-  /** Copies the lists. */
-  public PeerPath {
-    now = List.copyOf(now);
-    before = List.copyOf(before);
+  /**
+   * The connections to the peer at one time on the monotonic clock.
+   *
+   * @param member those of the local member
+   * @param open all that are established, including those of clients
+   */
+  public record Sample(long atNanos, List<TcpConnection> member, List<TcpConnection> open) {
+    private static Sample of(ReadResult<PeerReading> result, String peer) {
+      PeerReading reading = Objects.requireNonNull(result.answer());
+      List<TcpConnection> member = reading.to(peer);
+      return new Sample(
+          result.endNanos(),
+          member,
+          Stream.concat(
+                  member.stream().filter(TcpConnection::open), reading.clientsOf(peer).stream())
+              .toList());
+    }
+
+    @Nullable TcpConnection find(TcpConnection same) {
+      for (TcpConnection tcp : open) {
+        if (tcp.id() == same.id()) {
+          return tcp;
+        }
+      }
+      return null;
+    }
+
+    private boolean deliveredSince(Sample before) {
+      return open.stream()
+          .anyMatch(tcp -> {
+            TcpConnection then = before.find(tcp);
+            return then != null
+                && tcp.sending().timeouts() == 0
+                && PathTraffic.acknowledged(tcp.sending())
+                    > PathTraffic.acknowledged(then.sending());
+          });
+    }
+
+    /** Returns for how long nothing has come back although TCP retransmits, or else 0. */
+    long deadNanos() {
+      return open.stream().anyMatch(tcp -> tcp.sending().timeouts() > 1)
+          ? Math.min(silentNanos(open), unacknowledgedNanos(open))
+          : 0;
+    }
+  }
+
+  /** Returns the member's connections in the latest reading. */
+  public List<TcpConnection> now() {
+    return samples.getLast().member();
+  }
+
+  /** Returns the member's connections in the earlier readings, newest first. */
+  private List<List<TcpConnection>> before() {
+    return samples.reversed().stream().skip(1).map(Sample::member).toList();
+  }
+
+  /** Returns the time between the oldest and the latest reading. */
+  long watchedNanos() {
+    return samples.getLast().atNanos() - samples.getFirst().atNanos();
+  }
+
+  /** Returns the current round trip in nanoseconds, or 0 if nothing was acknowledged in 5s. */
+  public long roundTripNanos() {
+    return traffic.roundTripNanos();
   }
 
   /**
-   * The TCP segments that were recently sent and lost.
-   *
-   * @param sent the number of segments sent, including retransmissions
-   * @param lost the number of retransmissions. A retransmission does not count if the original
-   *     segment also arrived
-   * @param moments the number of polling intervals in which at least one segment was lost
+   * Returns whether packets wait somewhere, because the round trip is far above the shortest one.
    */
-  public record Loss(long sent, long lost, int moments) {
+  public boolean queues() {
+    return roundTripNanos() > 2 * leastRoundTripNanos();
+  }
 
-    /** Returns the fraction of segments that were lost, 0 to 1. */
-    public double share() {
-      return sent == 0 ? 0 : Math.min(1, (double) lost / sent);
+  /**
+   * Returns whether nothing has come back on any connection for 5s, which even heavy loss rarely
+   * causes.
+   */
+  public boolean dead() {
+    return samples.getLast().deadNanos() >= Thresholds.SUSTAINED_NANOS;
+  }
+
+  /**
+   * Returns whether other connections have delivered data all the while that one was stuck. They
+   * have not if the link is cut in one direction, or was cut until just now.
+   */
+  boolean deliversBeside(TcpConnection stuck) {
+    long last = samples.getFirst().atNanos();
+    boolean meanwhile = false;
+    for (int i = 1; i < samples.size(); i++) {
+      Sample sample = samples.get(i);
+      if (sample.deliveredSince(samples.get(i - 1))) {
+        TcpConnection then = samples.get(i - 1).find(stuck);
+        meanwhile |= then != null && then.sending().timeouts() > 0;
+        last = sample.atNanos();
+      } else if (sample.atNanos() - last > Thresholds.SUSTAINED_NANOS) {
+        return false;
+      }
     }
+    return meanwhile;
+  }
+
+  /** Returns whether any reading shows a retransmission timeout. */
+  public boolean timedOut() {
+    return samples.stream()
+        .flatMap(each -> each.open.stream())
+        .anyMatch(tcp -> tcp.sending().timeouts() > 0);
+  }
+
+  /** Returns the shortest round trip that a connection remembers, or 0 if it is unknown. */
+  public long leastRoundTripNanos() {
+    return open().stream()
+        .mapToLong(tcp -> tcp.path().leastRoundTripNanos())
+        .filter(nanos -> nanos > 0)
+        .min()
+        .orElse(0);
+  }
+
+  /**
+   * Returns the least length of each period in which the link was dead for 2 to 10s, and that is
+   * over. A longer one was reported as a partition while it lasted.
+   */
+  public List<Long> interruptions() {
+    List<Long> all = new ArrayList<>();
+    for (int i = 1; i < samples.size(); i++) {
+      long dead = samples.get(i - 1).deadNanos();
+      if (dead >= Thresholds.LASTING_NANOS
+          && dead < 10 * Lookback.SECOND
+          && samples.get(i).deadNanos() < dead) {
+        all.add(dead);
+      }
+    }
+    return all.isEmpty() || roundTripNanos() == 0 || ended() ? List.of() : all;
   }
 
   /**
@@ -128,29 +231,19 @@ public record PeerPath(
     if (latest == null || !latest.here()) {
       return List.of();
     }
-    List<PeerReading> earlier = new ArrayList<>();
-    long first = readings.getLast().endNanos();
-    for (ReadResult<PeerReading> outcome :
-        Lookback.within(
-            readings.subList(0, readings.size() - 1), now, Thresholds.EVENT_WINDOW_NANOS)) {
-      PeerReading reading = outcome.answer();
-      if (reading != null) {
-        first = earlier.isEmpty() ? outcome.endNanos() : first;
-        earlier.addFirst(reading);
-      }
-    }
-    long watched = readings.getLast().endNanos() - first;
-    Set<String> peers = new TreeSet<>(peers(latest));
-    earlier.forEach(reading -> peers.addAll(peers(reading)));
-    return peers.stream()
-        .map(peer ->
-            new PeerPath(
-                peer,
-                latest.to(peer),
-                earlier.stream().map(reading -> reading.to(peer)).toList(),
-                watched,
-                Backlog.of(readings, peer)))
-        .toList();
+    List<ReadResult<PeerReading>> recent =
+        Lookback.within(readings, now, Thresholds.EVENT_WINDOW_NANOS).stream()
+            .filter(ReadResult::ok)
+            .toList();
+    Set<String> peers = new TreeSet<>();
+    recent.forEach(each -> peers.addAll(peers(Objects.requireNonNull(each.answer()))));
+    return peers.stream().map(peer -> of(peer, recent)).toList();
+  }
+
+  /** Returns the link to one peer, from at least one successful reading, oldest first. */
+  public static PeerPath of(String peer, List<ReadResult<PeerReading>> readings) {
+    List<Sample> samples = readings.stream().map(each -> Sample.of(each, peer)).toList();
+    return new PeerPath(peer, samples, PathTraffic.of(samples), Backlog.of(readings, peer));
   }
 
   private static List<String> peers(PeerReading reading) {
@@ -162,7 +255,8 @@ public record PeerPath(
    * connections are gone. A paused process would keep its connections.
    */
   boolean ended() {
-    Set<Long> left = ids(now);
+    List<List<TcpConnection>> before = before();
+    Set<Long> left = ids(now());
     if (before.isEmpty() || ids(before.getLast()).stream().anyMatch(left::contains)) {
       return false; // At least one connection stayed open during the whole observed period.
     }
@@ -184,7 +278,7 @@ public record PeerPath(
 
   /** Returns the connections that are currently open. */
   public List<TcpConnection> open() {
-    return now.stream().filter(TcpConnection::open).toList();
+    return now().stream().filter(TcpConnection::open).toList();
   }
 
   /**
@@ -192,7 +286,7 @@ public record PeerPath(
    * or {@link Long#MAX_VALUE} if none is open.
    */
   public long silentNanos() {
-    return silentNanos(now);
+    return silentNanos(now());
   }
 
   private static long silentNanos(List<TcpConnection> connections) {
@@ -208,7 +302,7 @@ public record PeerPath(
    * connection is open.
    */
   public long unacknowledgedNanos() {
-    return unacknowledgedNanos(now);
+    return unacknowledgedNanos(now());
   }
 
   private static long unacknowledgedNanos(List<TcpConnection> connections) {
@@ -224,7 +318,7 @@ public record PeerPath(
    * times in a row.
    */
   public List<TcpConnection> stuck(int timeouts) {
-    return now.stream()
+    return now().stream()
         .filter(TcpConnection::open)
         .filter(tcp -> tcp.sending().unackedSegments() > 0 && tcp.sending().timeouts() >= timeouts)
         .toList();
@@ -232,7 +326,7 @@ public record PeerPath(
 
   /** Returns whether the member is opening a connection and had to retransmit the SYN. */
   public boolean hasUnansweredDial() {
-    return hasUnansweredDial(now);
+    return hasUnansweredDial(now());
   }
 
   /**
@@ -243,8 +337,8 @@ public record PeerPath(
    *     this long
    */
   public int unansweredDialsWhileHostIsUp(long silentNanos) {
-    int count = hasUnansweredDial(now) && hostIsUp(now, silentNanos) ? 1 : 0;
-    for (List<TcpConnection> reading : before) {
+    int count = hasUnansweredDial(now()) && hostIsUp(now(), silentNanos) ? 1 : 0;
+    for (List<TcpConnection> reading : before()) {
       count += hasUnansweredDial(reading) && hostIsUp(reading, silentNanos) ? 1 : 0;
     }
     return count;
@@ -261,7 +355,7 @@ public record PeerPath(
    */
   public TcpConnection atFirst(TcpConnection stuck) {
     TcpConnection first = stuck;
-    for (List<TcpConnection> reading : before) {
+    for (List<TcpConnection> reading : before()) {
       TcpConnection earlier =
           reading.stream()
               .filter(tcp -> tcp.id() == stuck.id() && tcp.sending().timeouts() > 0)
@@ -278,55 +372,5 @@ public record PeerPath(
   private static boolean hasUnansweredDial(List<TcpConnection> connections) {
     return connections.stream()
         .anyMatch(tcp -> tcp.state() == State.DIALLING && tcp.sending().timeouts() > 0);
-  }
-
-  /**
-   * Returns the round-trip time of the fastest open connection, in nanoseconds. The value is the
-   * kernel's moving average. Returns 0 if nothing has been acknowledged yet.
-   */
-  public long roundTripNanos() {
-    return now.stream()
-        .filter(TcpConnection::open)
-        .mapToLong(tcp -> tcp.path().roundTripNanos())
-        .filter(nanos -> nanos > 0)
-        .min()
-        .orElse(0);
-  }
-
-  /**
-   * Returns the recent packet loss on this link. Stuck connections are excluded, because they
-   * retransmit the same segment repeatedly.
-   *
-   * @param stuckAt a connection counts as stuck after this many retransmissions in a row
-   */
-  public Loss loss(int stuckAt) {
-    List<List<TcpConnection>> readings = new ArrayList<>(before.reversed());
-    readings.add(now);
-    Set<Long> stuck = new HashSet<>();
-    for (List<TcpConnection> reading : readings) {
-      for (TcpConnection tcp : reading) {
-        if (!tcp.open() || tcp.sending().timeouts() >= stuckAt) {
-          stuck.add(tcp.id());
-        }
-      }
-    }
-    Map<Long, Sending> earlier = new HashMap<>();
-    long sent = 0;
-    long lost = 0;
-    int moments = 0;
-    for (List<TcpConnection> reading : readings) {
-      long lostNow = 0;
-      for (TcpConnection tcp : reading) {
-        Sending sending = tcp.sending();
-        Sending then = earlier.put(tcp.id(), sending);
-        if (then != null && !stuck.contains(tcp.id())) {
-          sent += Math.max(0, sending.sentSegments() - then.sentSegments());
-          lostNow += sending.lostSegments() - then.lostSegments();
-        }
-      }
-      lost += lostNow;
-      moments += lostNow > 0 ? 1 : 0;
-    }
-    return new Loss(sent, Math.max(0, lost), moments);
   }
 }

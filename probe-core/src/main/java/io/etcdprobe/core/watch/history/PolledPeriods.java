@@ -128,7 +128,10 @@ public final class PolledPeriods {
           last.endNanos());
     } else if (listed && (known.unresponsive() || known.unreachable() != null)) {
       // A host that has just been cut off looks like a paused process.
-      boolean hung = known.unresponsive() && !known.cutPending();
+      boolean hung =
+          known.unresponsive()
+              && !known.cutPending()
+              && !facts.behindBadLink(member, Long.MAX_VALUE);
       add(
           member,
           hung ? State.HUNG : State.NOT_SERVING,

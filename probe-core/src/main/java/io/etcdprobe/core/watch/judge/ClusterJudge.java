@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.judge;
 
+import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.watch.Thresholds;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Turns the data that the probe has read from one cluster into findings. It derives the {@link
@@ -30,6 +32,9 @@ public final class ClusterJudge {
    */
   private static final long MEMORY_NANOS =
       Thresholds.EVENT_WINDOW_NANOS + Thresholds.FRESH_NANOS + Thresholds.LINGER_NANOS;
+
+  private static final Set<Cause> LINK_FAULTS =
+      Set.of(Cause.NETWORK_SLOW, Cause.NETWORK_LOSS, Cause.NETWORK_PARTITION);
 
   /** A period in which the cluster committed nothing, as measured by one run of the rules. */
   private record Stall(long atNanos, long nanos) {}
@@ -83,6 +88,7 @@ public final class ClusterJudge {
    */
   private List<Finding> withoutEffects(List<Finding> open, Facts facts) {
     List<Finding> shown = new ArrayList<>(open);
+    shown.removeIf(old -> open.stream().anyMatch(other -> corrects(other, old)));
     for (Finding effect : open.reversed()) {
       if (shown.stream().anyMatch(cause -> explains(cause, effect, facts))) {
         shown.remove(effect);
@@ -91,11 +97,24 @@ public final class ClusterJudge {
     return shown;
   }
 
+  /**
+   * Returns whether more packets have shown a link's fault to be of another kind, or at its other
+   * end.
+   */
+  private boolean corrects(Finding newer, Finding old) {
+    return LINK_FAULTS.containsAll(List.of(newer.cause(), old.cause()))
+        && (newer.cause() == old.cause() || newer.member().equals(old.member()))
+        && newer.severity().compareTo(old.severity()) >= 0
+        && suspicion(newer).measured()
+        && tracker.suspectedNanos(newer) - tracker.suspectedNanos(old) > 0;
+  }
+
   private boolean explains(Finding cause, Finding effect, Facts facts) {
     boolean ofCluster = effect.member().equals(Finding.CLUSTER);
-    return (ofCluster || cause.member().equals(effect.member()))
-        && cause.severity().compareTo(effect.severity()) >= 0
+    boolean near = ofCluster || cause.member().equals(effect.member());
+    return cause.severity().compareTo(effect.severity()) >= 0
         && SuppressionTable.ROWS.stream()
+            .filter(row -> near || row.scope() == Suppression.Scope.BEHIND_LINK)
             .anyMatch(row -> row.applies(suspicion(cause), suspicion(effect), facts));
   }
 
@@ -170,6 +189,7 @@ public final class ClusterJudge {
    */
   static List<Suspicion> remaining(List<Fired> fired, Facts facts) {
     return Suppressor.shown(fired, facts).stream()
+        .map(cause -> awaitingLink(cause, facts))
         .map(cause -> unprovable(cause, facts) ? cause.after(Long.MAX_VALUE) : cause)
         .toList();
   }
@@ -184,5 +204,14 @@ public final class ClusterJudge {
         && !suspicion.measured()
         && !facts.refusing().contains(suspicion.member())
         && facts.probe().starved(now - Thresholds.FRESH_NANOS, now);
+  }
+
+  /** Gives the kernel time to prove a link's fault before the member behind it is blamed. */
+  private static Suspicion awaitingLink(Suspicion suspicion, Facts facts) {
+    return (Evidence.timed(suspicion.evidence()) || suspicion.cause() == Cause.NOT_SERVING)
+            && !suspicion.measured()
+            && facts.linkInDoubt(suspicion.member())
+        ? suspicion.after(Math.max(suspicion.afterNanos(), Thresholds.WINDOW_NANOS))
+        : suspicion;
   }
 }

@@ -62,7 +62,8 @@ final class Doubts {
               || harmlessRoutine(member, findings, evaluation.facts()))) {
         continue;
       }
-      if (starved && waitedLong(member, window)) {
+      if ((starved && waitedLong(member, window))
+          || slowAndExcused(member, findings, evaluation.facts())) {
         doubts.add(new Doubt(Doubt.Kind.PROBE_STARVED, member.name()));
       } else if (!MemberReports.reachable(member, window.nowNanos()) || refuses(member)) {
         boolean failed = !member.raft().isEmpty() && !member.raft().getLast().ok();
@@ -130,6 +131,24 @@ final class Doubts {
         .flatMap(List::stream)
         .filter(each -> window.nowNanos() - each.endNanos() <= Thresholds.RESPONSE_WINDOW_NANOS)
         .anyMatch(each -> each.nanos() >= window.timing(member).leadershipAtRiskNanos());
+  }
+
+  /**
+   * Returns whether all recent reads were slow, and the rules excuse that with the probe's own
+   * delays.
+   */
+  private static boolean slowAndExcused(MemberWindow member, List<Finding> findings, Facts facts) {
+    ClusterWindow window = facts.window();
+    List<ReadResult<Long>> reads =
+        Lookback.within(
+            member.canary().linearizable(), window.nowNanos(), Thresholds.SHORT_WINDOW_NANOS);
+    long extra =
+        Lookback.fastest(reads).orElse(0)
+            - Lookback.fastest(member.canary().serializable()).orElse(member.distanceNanos());
+    return reads.size() >= Thresholds.ENOUGH_SAMPLES
+        && 4 * extra >= 3 * window.timing(member).heartbeatNanos()
+        && facts.probe().recentlyExplains(extra)
+        && findings.stream().noneMatch(each -> each.cause() == Cause.NETWORK_SLOW);
   }
 
   private static boolean growsFast(MemberWindow member) {

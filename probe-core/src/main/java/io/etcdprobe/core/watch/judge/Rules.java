@@ -14,10 +14,7 @@ import io.etcdprobe.core.watch.rule.disk.DurabilityRule;
 import io.etcdprobe.core.watch.rule.disk.FileSystemRule;
 import io.etcdprobe.core.watch.rule.disk.SharedStallRule;
 import io.etcdprobe.core.watch.rule.disk.VolumeRule;
-import io.etcdprobe.core.watch.rule.network.NetworkRule;
-import io.etcdprobe.core.watch.rule.network.PathRule;
-import io.etcdprobe.core.watch.rule.network.PeerLinkRule;
-import io.etcdprobe.core.watch.rule.network.RoundTripRule;
+import io.etcdprobe.core.watch.rule.network.LinkRule;
 import io.etcdprobe.core.watch.rule.process.BlockageRule;
 import io.etcdprobe.core.watch.rule.process.ClientLoadRule;
 import io.etcdprobe.core.watch.rule.process.ClockRule;
@@ -26,6 +23,7 @@ import io.etcdprobe.core.watch.rule.process.LoadRule;
 import io.etcdprobe.core.watch.rule.process.OpenFilesRule;
 import io.etcdprobe.core.watch.rule.process.PauseRule;
 import io.etcdprobe.core.watch.rule.process.ResponseRule;
+import io.etcdprobe.core.watch.rule.process.SilentPeerRule;
 import io.etcdprobe.core.watch.rule.process.SlowWatcherRule;
 import io.etcdprobe.core.watch.rule.process.VersionRule;
 import io.etcdprobe.core.watch.rule.raft.ApplyBacklogRule;
@@ -70,10 +68,8 @@ public final class Rules {
           new DiskStallRule(),
           new DiskHangRule(),
           new DiskSlowRule(),
-          new PathRule(),
-          new PeerLinkRule(),
-          new RoundTripRule(),
-          new NetworkRule(),
+          new LinkRule(),
+          new SilentPeerRule(),
           new RaftRule(),
           new QuotaRule(),
           new CompactionRule(),

@@ -1,10 +1,13 @@
 package io.etcdprobe.core.watch.judge;
 
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.core.watch.window.MemberWindow;
 import java.util.List;
 import java.util.Set;
 
@@ -37,7 +40,9 @@ public record Suppression(
     /** The cause concerns the whole cluster, while the effect is on a member. */
     CLUSTER,
     /** The cause is on any member, while the effect concerns the whole cluster. */
-    ANY_MEMBER
+    ANY_MEMBER,
+    /** The effect is on a member that we see through a bad link, and the cause is that link's. */
+    BEHIND_LINK
   }
 
   /** An additional condition that must hold before a cause may suppress its effect. */
@@ -105,18 +110,21 @@ public record Suppression(
   boolean applies(Suspicion cause, Suspicion effect, Facts facts) {
     return causes.contains(cause.cause())
         && effects.contains(effect.cause())
-        && inScope(cause.member(), effect.member(), facts)
+        && inScope(cause.member(), effect, facts)
+        && outweighsKernel(cause, effect)
         && severeEnough(cause, effect)
         && conditions.stream().allMatch(condition -> condition.holds(cause, effect));
   }
 
-  private boolean inScope(String cause, String effect, Facts facts) {
+  private boolean inScope(String cause, Suspicion problem, Facts facts) {
+    String effect = problem.member();
     return switch (scope) {
       case SAME_MEMBER -> cause.equals(effect);
       case LEADER ->
           !cause.equals(effect)
               && facts.window().leader().filter(leader -> leader.name().equals(cause)).isPresent();
       case ANY_MEMBER -> !cause.equals(effect) && effect.equals(Finding.CLUSTER);
+      case BEHIND_LINK -> behindLink(cause, problem, facts);
       case CLUSTER -> !cause.equals(effect) && cause.equals(Finding.CLUSTER);
     };
   }
@@ -129,5 +137,42 @@ public record Suppression(
   private static boolean severeEnough(Suspicion cause, Suspicion effect) {
     Severity needed = effect.measured() ? Severity.CRITICAL : Severity.WARNING;
     return effect.severity() != Severity.CRITICAL || cause.severity().compareTo(needed) >= 0;
+  }
+
+  private static boolean behindLink(String cause, Suspicion effect, Facts facts) {
+    List<MemberWindow> members = facts.window().members();
+    boolean ofLink =
+        cause.equals(effect.member())
+            || cause.equals(Finding.CLUSTER)
+            || members.stream()
+                .anyMatch(
+                    each -> each.name().equals(cause) && !each.local().connections().isEmpty());
+    // The member itself counts late heartbeats, so no link explains them.
+    return ofLink
+        && Measure.LATE_HEARTBEATS.of(effect.evidence()) <= 0
+        && members.stream()
+            .filter(each -> each.name().equals(effect.member()))
+            .anyMatch(each ->
+                facts.behindBadLink(
+                    each,
+                    Evidence.timed(effect.evidence())
+                        ? Evidence.waitNanos(effect.evidence())
+                        : Long.MAX_VALUE));
+  }
+
+  /**
+   * A slow process causes no loss or delay that the kernel measures. Only traffic does, or a worse
+   * fault of the link.
+   */
+  private static boolean outweighsKernel(Suspicion cause, Suspicion effect) {
+    if (!effect.measured()
+        || (effect.cause() != Cause.NETWORK_SLOW && effect.cause() != Cause.NETWORK_LOSS)) {
+      return true;
+    }
+    return switch (cause.cause()) {
+      case MAINTENANCE, CLIENT_LOAD -> true;
+      case NETWORK_SLOW, NETWORK_LOSS, NETWORK_MTU, NETWORK_PARTITION -> cause.measured();
+      default -> false;
+    };
   }
 }

@@ -59,6 +59,10 @@ public final class SuppressionTable {
   /** Faults that block the traffic on a network path. */
   private static final Set<Cause> BLOCKED = Set.of(NETWORK_PARTITION, NETWORK_MTU);
 
+  /** What the rules conclude when our own requests to a member are late or fail. */
+  private static final Set<Cause> LATE_OR_ABSENT =
+      Set.of(UNRESPONSIVE, MEMBER_DOWN, NOT_REACHABLE, NOT_SERVING, FOLLOWER_LAGGING);
+
   /** The symptoms of a member whose Raft loop is blocked for any reason. */
   private static final Set<Cause> BACKLOG = Set.of(FOLLOWER_LAGGING, RAFT_STUCK, OVERLOAD);
 
@@ -87,6 +91,17 @@ public final class SuppressionTable {
           row(with(DISK, CPU_STARVED), Set.of(UNRESPONSIVE))
               .when(CAUSE_IS_MEASURED, EFFECT_IS_INFERRED, NO_WARNING_IS_LOST)
               .because("a measurement shows what etcd is waiting for"),
+          row(Set.of(NETWORK_SLOW, NETWORK_LOSS), LATE_OR_ABSENT)
+              .on(Suppression.Scope.BEHIND_LINK)
+              .when(CAUSE_IS_MEASURED, CAUSE_IS_WARNING, EFFECT_IS_INFERRED)
+              .because("a healthy member looks slow or absent through a bad link"),
+          row(with(BLOCKED, Cause.PEER_LINK_DOWN), LATE_OR_ABSENT)
+              .on(Suppression.Scope.BEHIND_LINK)
+              .when(CAUSE_IS_WARNING, EFFECT_IS_INFERRED)
+              .because("a member that is cut off cannot see the state of its peers"),
+          row(Set.of(NETWORK_SLOW, NETWORK_LOSS), Set.of(NETWORK_PARTITION))
+              .when(CAUSE_IS_MEASURED, CAUSE_IS_WARNING, EFFECT_IS_INFERRED)
+              .because("a member loses its leader if the heartbeats are late or lost"),
           row(BLOCKED, Set.of(UNRESPONSIVE))
               .when(EFFECT_IS_INFERRED)
               .lingering()

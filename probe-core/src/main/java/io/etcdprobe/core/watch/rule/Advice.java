@@ -98,4 +98,14 @@ public final class Advice {
   public static Step canStop(String text, String member) {
     return Step.run(text, "sudo etcd-probe can-stop").reported(member);
   }
+
+  /**
+   * Returns the steps for a member that cannot tell its own isolation from the loss of its peers.
+   */
+  public static List<Step> isolated(String member) {
+    return List.of(
+        Step.run("Check the interface, the routes and the firewall", HostCommand.INTERFACE_ERRORS)
+            .on(member),
+        Step.of("If the other nodes are down, the cluster has no quorum until you start them."));
+  }
 }

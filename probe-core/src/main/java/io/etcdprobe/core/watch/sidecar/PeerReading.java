@@ -1,8 +1,8 @@
 package io.etcdprobe.core.watch.sidecar;
 
-import org.jspecify.annotations.Nullable;
-
+import io.etcdprobe.core.finding.InterfaceReading;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The connections of the local member to its peers at one moment.
@@ -11,11 +11,15 @@ import java.util.List;
  *     If not, the member's connections are in another namespace, and {@code connections} is
  *     meaningless
  * @param connections the connections whose other end is known to be a peer
- * @param clients the most active connections from this node to the peers' client ports. They take the
- *     same path, and two followers exchange too few packets to measure loss
+ * @param clients the most active connections from this node to the peers' client ports. They take
+ *     the same path, and two followers exchange too few packets to measure loss
  * @param device the interface that has the member's peer address; null if unknown
  */
-public record PeerReading(boolean here, List<PeerConnection> connections, List<PeerConnection> clients, @Nullable InterfaceReading device) {
+public record PeerReading(
+    boolean here,
+    List<PeerConnection> connections,
+    List<PeerConnection> clients,
+    @Nullable InterfaceReading device) {
 
   public PeerReading {
     connections = List.copyOf(connections);

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Impact;
+import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.member.Alarm;
 import io.etcdprobe.core.member.Buckets;
@@ -749,10 +750,12 @@ class ClusterJudgeTest {
     }
 
     assertThat(judge(members))
-        .extracting(Suspicion::member, Suspicion::cause)
-        .containsExactlyInAnyOrder(
-            org.assertj.core.groups.Tuple.tuple("m2", Cause.NETWORK_SLOW),
-            org.assertj.core.groups.Tuple.tuple("m3", Cause.NETWORK_SLOW));
+        .singleElement()
+        .satisfies(slow -> {
+          assertThat(slow.member()).isIn("m2", "m3");
+          assertThat(slow.cause()).isEqualTo(Cause.NETWORK_SLOW);
+          assertThat(Measure.ONE_LINK.isIn(slow.evidence())).isTrue();
+        });
   }
 
   @Test

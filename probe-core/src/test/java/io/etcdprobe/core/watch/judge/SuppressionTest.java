@@ -7,6 +7,9 @@ import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.core.watch.sidecar.PeerConnection;
+import io.etcdprobe.core.watch.sidecar.PeerReading;
+import io.etcdprobe.core.watch.sidecar.TcpConnection;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,17 +24,34 @@ class SuppressionTest {
   private static final Facts FACTS =
       Facts.of(
           Samples.cluster(
-              Samples.leader().healthy(5),
+              cutFromM2(Samples.leader().healthy(5)),
               Samples.follower("m2").healthy(5),
               Samples.follower("m3").healthy(5)));
 
   private static final Facts HARMED =
       Facts.of(
           Samples.cluster(
-              harmed(Samples.leader()),
+              cutFromM2(harmed(Samples.leader())),
               harmed(Samples.follower("m2")),
               harmed(Samples.follower("m3"))));
   private static final List<Suspicion> ALL = allSuspicions();
+
+  /** Lets the rows about a bad link apply too. */
+  private static Samples cutFromM2(Samples member) {
+    TcpConnection dial =
+        new TcpConnection(
+            1,
+            "10.0.0.1",
+            40_000,
+            "10.0.0.2",
+            2380,
+            TcpConnection.State.DIALLING,
+            new TcpConnection.Sending(0, 1, 1, 0, 1, 0, 0),
+            new TcpConnection.Path(0, 0, 0, 0, 0),
+            new TcpConnection.Receiving(0, 0, 0, 0));
+    return member.peers(
+        new PeerReading(true, List.of(new PeerConnection("m2", true, dial)), List.of(), null));
+  }
 
   private static Samples harmed(Samples member) {
     return member.healthy(20).second(1500 * Samples.MS, 1500 * Samples.MS, Samples.MS, Samples.MS);

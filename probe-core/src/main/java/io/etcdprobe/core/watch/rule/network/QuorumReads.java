@@ -68,4 +68,18 @@ final class QuorumReads {
     }
     return slowest;
   }
+
+  /**
+   * Returns whether enough recent reads through a follower show that its link to the leader is
+   * fast.
+   */
+  static boolean fast(MemberWindow follower, ClusterWindow cluster) {
+    List<ReadResult<Long>> reads = within(follower, cluster, Thresholds.WINDOW_NANOS);
+    if (reads.size() < Thresholds.ENOUGH_SAMPLES) {
+      // This member is rarely polled, so use a longer window.
+      reads = within(follower, cluster, Thresholds.EVENT_WINDOW_NANOS + Thresholds.FRESH_NANOS);
+    }
+    return reads.size() >= Thresholds.ENOUGH_SAMPLES
+        && Lookback.median(reads) < cluster.timing(follower).heartbeatNanos() / 2;
+  }
 }

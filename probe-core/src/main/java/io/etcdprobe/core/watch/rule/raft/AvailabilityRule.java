@@ -15,6 +15,7 @@ import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.fact.PeerReachability;
 import io.etcdprobe.core.watch.fact.Quorum;
 import io.etcdprobe.core.watch.rule.Absence;
+import io.etcdprobe.core.watch.rule.Advice;
 import io.etcdprobe.core.watch.rule.Rule;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.ClusterWindow;
@@ -57,7 +58,9 @@ public final class AvailabilityRule implements Rule {
       // network works.
       led |= raft != null && raft.hasLeader();
     }
-    boolean noLeader = answered && !led && noneLed(facts);
+    boolean ledElsewhere =
+        !led && cluster.members().stream().anyMatch(each -> servesReads(each, cluster));
+    boolean noLeader = answered && !led && !ledElsewhere && noneLed(facts);
     if (!answered && facts.majorityRefuses()) {
       quorum =
           new Quorum(
@@ -83,7 +86,7 @@ public final class AvailabilityRule implements Rule {
                 facts));
       } else if (facts.of(member).misconfigured()) {
         suspicions.add(refusesUs(member, cluster));
-      } else if (facts.of(member).cutOff()) {
+      } else if (facts.of(member).cutOff() || (ledElsewhere && facts.of(member).leaderless())) {
         suspicions.add(cutOff(member, facts));
       }
     }
@@ -93,7 +96,12 @@ public final class AvailabilityRule implements Rule {
       }
     }
     if (noLeader) {
-      suspicions.add(noLeader(quorum));
+      suspicions.add(
+          facts
+              .isolated()
+              .map(AvailabilityRule::isolated)
+              .orElse(
+                  noLeader(quorum).after(mayBeIsolated(facts) ? Thresholds.SUSTAINED_NANOS : 0)));
     }
     return suspicions;
   }
@@ -213,6 +221,42 @@ public final class AvailabilityRule implements Rule {
             Lookback.within(member.metrics(), cluster.nowNanos(), Thresholds.STARTING_NANOS)
                 .stream())
         .anyMatch(outcome -> !outcome.ok());
+  }
+
+  /** Returns whether most links look bad, while our requests over them have not timed out yet. */
+  private static boolean mayBeIsolated(Facts facts) {
+    List<MemberWindow> members = facts.window().members();
+    return members.stream()
+            .filter(each ->
+                each.raft().isEmpty()
+                    || noRoute(each)
+                    || facts.linkInDoubt(each.name())
+                    || facts.behindBadLink(each, Long.MAX_VALUE))
+            .count()
+        >= facts.window().quorum();
+  }
+
+  private static boolean noRoute(MemberWindow member) {
+    ReadError error = member.raft().getLast().error();
+    return error != null && error.kind() == ReadError.Kind.NO_ROUTE;
+  }
+
+  /** A read proves a leader even if the member's larger Raft state does not get through to us. */
+  private static boolean servesReads(MemberWindow member, ClusterWindow cluster) {
+    return Lookback.fresh(member.raft(), cluster.nowNanos()) == null
+        && Lookback.within(
+                member.canary().linearizable(), cluster.nowNanos(), Thresholds.LASTING_NANOS)
+            .reversed()
+            .stream()
+            .limit(1)
+            .anyMatch(Lookback::reachedQuorum);
+  }
+
+  private static Suspicion isolated(MemberWindow local) {
+    return Suspicion.of(local, Cause.NETWORK_PARTITION, Severity.CRITICAL)
+        .text("it has no leader, and reaches too few members to tell whether they have one")
+        .evidence(Measure.QUORUM_UNSEEN, 1, "/debug/vars")
+        .advice(Advice.isolated(local.name()));
   }
 
   private static Suspicion noLeader(Quorum quorum) {

@@ -3,7 +3,8 @@ package io.etcdprobe.core.watch.rule.network;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
-import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Evidence;
+import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.member.Buckets;
 import io.etcdprobe.core.member.EtcdMetric;
@@ -12,24 +13,23 @@ import io.etcdprobe.core.member.RaftReading;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.fact.PathState;
 import io.etcdprobe.core.watch.fact.PeerReachability;
 import io.etcdprobe.core.watch.fact.TimingText;
-import io.etcdprobe.core.watch.rule.Rule;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects slow links from the round-trip times that members measure to each other. etcd records a
- * smoothed value (a moving average) only twice in 30s (rafthttp/probing_status.go). So this rule
- * finds only links that are slow for minutes. etcd's own alert (etcdMemberCommunicationSlow) fires
- * at 150ms over five minutes. The member with the most slow links is blamed.
+ * A slow link, according to the round-trip times that members measure to each other. etcd records a
+ * smoothed value (a moving average) only twice in 30s (rafthttp/probing_status.go). So this finds
+ * only links that are slow for minutes. etcd's own alert (etcdMemberCommunicationSlow) fires at
+ * 150ms over five minutes.
  *
  * <p>etcd measures a round trip every 4s. Each measurement has a weight of 1/8 in the smoothed
  * value. So the value stays high for a minute after a link has recovered. A high value therefore
@@ -43,7 +43,8 @@ import org.jspecify.annotations.Nullable;
  * intervals therefore has only INFO severity. If the kernel's TCP statistics are available, they
  * are used instead ({@link PathState}).
  */
-public final class RoundTripRule implements Rule {
+record ReportedLink(MemberWindow from, MemberWindow to, double seconds, ClusterWindow cluster)
+    implements Link {
 
   /**
    * How far back to look for round-trip times. etcd records these values every 30s, so this period
@@ -76,67 +77,80 @@ public final class RoundTripRule implements Rule {
    */
   private static final long FALLEN_NANOS = 60 * Lookback.SECOND;
 
-  @Override
-  public List<Suspicion> suspect(Facts facts) {
+  /** Returns the slow links, the slowest first. A low average may be old, so it proves nothing. */
+  static List<ReportedLink> all(Facts facts) {
     ClusterWindow cluster = facts.window();
-    if (cluster.leader().isEmpty() || cluster.members().size() < 2) {
-      return List.of();
-    }
-    List<Suspicion> suspicions = new ArrayList<>();
-    Map<String, Double> slowest = new HashMap<>();
-    Map<String, Integer> slowLinks = new HashMap<>();
+    List<ReportedLink> links = new ArrayList<>();
     for (MemberWindow member : cluster.members()) {
       double limit = cluster.timing(member).heartbeatNanos() / 1e9;
       for (MemberWindow other : cluster.members()) {
         Buckets trips = trips(member, other.id(), cluster.nowNanos());
-        if (trips == null || trips.count() <= 1 || trips.mean() < limit) {
-          continue;
-        }
-        if (!connected(member, other, cluster)
-            || facts.pathsBetween(member, other).stream()
-                .anyMatch(state -> state.path().roundTripNanos() > 0)
-            || !staySlow(member, other.id(), limit, cluster)
-            || recovered(member, other, cluster)
-            || paused(member, cluster)
-            || paused(other, cluster)) {
-          continue;
-        }
-        for (String end : List.of(member.name(), other.name())) {
-          slowest.merge(end, trips.mean(), Math::max);
-          slowLinks.merge(end, 1, Integer::sum);
+        if (trips != null
+            && trips.count() > 1
+            && trips.mean() >= limit
+            && staySlow(member, other.id(), limit, cluster)
+            && ofTheLink(member, other, cluster)) {
+          links.add(new ReportedLink(member, other, trips.mean(), cluster));
         }
       }
     }
-    int most = slowLinks.values().stream().mapToInt(Integer::intValue).max().orElse(0);
-    List<String> worst =
-        slowLinks.entrySet().stream()
-            .filter(end -> end.getValue() == most)
-            .map(Map.Entry::getKey)
-            .sorted()
-            .toList();
-    boolean everybody = worst.size() > 1 && worst.size() == cluster.members().size();
-    for (String name : everybody ? List.of(Finding.CLUSTER) : worst) {
-      double seconds = slowest.getOrDefault(name, slowest.getOrDefault(worst.getFirst(), 0.0));
-      suspicions.add(
-          Suspicion.of(
-                  name,
-                  Cause.NETWORK_SLOW,
-                  seconds >= HANDSHAKES * heartbeatSeconds(name, cluster)
-                      ? Severity.WARNING
-                      : Severity.INFO)
-              .text(
-                  ("etcd reports a peer round trip of %s including handshakes, at least one"
-                          + " heartbeat interval%s")
-                      .formatted(ValueText.seconds(seconds), assumed(name, cluster)))
-              .evidence("peer_round_trip_seconds", seconds, EtcdMetric.PEER_RTT)
-              .advice(
-                  Step.check("Measure the real round trip", Step.EACH_MEMBER),
-                  Step.of(
-                      "If the link cannot be faster, raise --heartbeat-interval and"
-                          + " --election-timeout on all members."))
-              .after(Thresholds.LASTING_NANOS));
-    }
-    return suspicions;
+    links.sort(Comparator.comparingDouble(each -> -each.seconds));
+    return links;
+  }
+
+  private static boolean ofTheLink(MemberWindow one, MemberWindow other, ClusterWindow cluster) {
+    return cluster.leader().isPresent()
+        && connected(one, other, cluster)
+        && !recovered(one, other, cluster)
+        && !paused(one, cluster)
+        && !paused(other, cluster);
+  }
+
+  @Override
+  public List<String> ends() {
+    return List.of(from.name(), to.name());
+  }
+
+  @Override
+  public boolean faulty() {
+    return true;
+  }
+
+  @Override
+  public boolean healthy() {
+    return false;
+  }
+
+  @Override
+  public Match compare(Link faulty) {
+    return faulty instanceof KernelLink measured && measured.is(PathState.Fault.CUT)
+        ? Match.UNKNOWN
+        : Match.SAME;
+  }
+
+  @Override
+  public Suspicion describe(Blame blame) {
+    boolean surely = seconds >= HANDSHAKES * cluster.timing(from).heartbeatNanos() / 1e9;
+    return Suspicion.of(
+            blame.member(), Cause.NETWORK_SLOW, surely ? Severity.WARNING : Severity.INFO)
+        .text(
+            "etcd reports a round trip of %s from %s to %s including handshakes, at least one heartbeat interval%s"
+                .formatted(
+                    ValueText.seconds(seconds),
+                    from.name(),
+                    to.name(),
+                    TimingText.assumed(from, cluster)))
+        .evidence("peer_round_trip_seconds", seconds, EtcdMetric.PEER_RTT)
+        .evidence(
+            blame.same().size() == 1
+                ? List.of(new Evidence(Measure.ONE_LINK, 1, EtcdMetric.PEER_RTT))
+                : List.of())
+        .advice(
+            Step.check("Measure the real round trip", to.name()),
+            Step.of(
+                "If the link cannot be faster, raise --heartbeat-interval and --election-timeout on"
+                    + " all members."))
+        .after(Thresholds.LASTING_NANOS);
   }
 
   /** Returns whether both members are running and the first has a connection to the second. */
@@ -152,40 +166,14 @@ public final class RoundTripRule implements Rule {
         || PeerReachability.of(member, cluster) == PeerReachability.REACHED;
   }
 
-  private static double heartbeatSeconds(String name, ClusterWindow cluster) {
-    return cluster.members().stream()
-            .filter(member -> name.equals(Finding.CLUSTER) || name.equals(member.name()))
-            .mapToLong(member -> cluster.timing(member).heartbeatNanos())
-            .min()
-            .orElse(0)
-        / 1e9;
-  }
-
-  private static String assumed(String name, ClusterWindow cluster) {
-    for (MemberWindow member : cluster.members()) {
-      if (name.equals(Finding.CLUSTER) || name.equals(member.name())) {
-        return TimingText.assumed(member, cluster);
-      }
-    }
-    return "";
-  }
-
   /**
-   * Returns whether the probe's reads show that a link is fast again, although etcd still reports a
-   * high round-trip time. etcd's value needs a minute to fall.
-   *
-   * <p>Reads never use a link between two followers. Such a link counts as fast again if two
-   * conditions hold. First, both followers respond quickly now. Second, one of them was paused or
-   * had a slow link to the leader in the last minute.
+   * Returns whether the average between two followers is left from a fault that is over. No read
+   * uses their link, so this looks at their links to the leader.
    */
   private static boolean recovered(MemberWindow one, MemberWindow other, ClusterWindow cluster) {
-    MemberWindow leader = cluster.leader().orElse(null);
-    if (leader == null || one.is(leader) || other.is(leader)) {
-      return fastNow(one, other, cluster);
-    }
     return (recentlySlow(one, cluster) || recentlySlow(other, cluster))
-        && fastNow(one, leader, cluster)
-        && fastNow(other, leader, cluster);
+        && QuorumReads.fast(one, cluster)
+        && QuorumReads.fast(other, cluster);
   }
 
   /**
@@ -213,27 +201,6 @@ public final class RoundTripRule implements Rule {
                 .filter(read -> read.nanos() - alone >= limit)
                 .count()
             >= Thresholds.ENOUGH_SAMPLES;
-  }
-
-  /**
-   * Returns whether the link between two members is fast, judging by the reads through the
-   * follower. Returns false if neither member is the leader.
-   */
-  private static boolean fastNow(MemberWindow one, MemberWindow other, ClusterWindow cluster) {
-    MemberWindow leader = cluster.leader().orElse(null);
-    if (leader == null || (!one.is(leader) && !other.is(leader))) {
-      return false;
-    }
-    MemberWindow follower = one.is(leader) ? other : one;
-    List<ReadResult<Long>> reads = QuorumReads.within(follower, cluster, Thresholds.WINDOW_NANOS);
-    if (reads.size() < Thresholds.ENOUGH_SAMPLES) {
-      // This member is rarely polled, so use a longer window.
-      reads =
-          QuorumReads.within(
-              follower, cluster, Thresholds.EVENT_WINDOW_NANOS + Thresholds.FRESH_NANOS);
-    }
-    return reads.size() >= Thresholds.ENOUGH_SAMPLES
-        && Lookback.median(reads) < cluster.timing(follower).heartbeatNanos() / 2;
   }
 
   private static @Nullable Buckets trips(MemberWindow member, String peer, long now) {

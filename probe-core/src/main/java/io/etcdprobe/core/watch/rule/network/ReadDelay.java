@@ -11,7 +11,6 @@ import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.fact.Retransmissions;
 import io.etcdprobe.core.watch.fact.TimingText;
-import io.etcdprobe.core.watch.rule.Rule;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
@@ -29,83 +28,30 @@ import java.util.stream.LongStream;
  *
  * <p>Without disk metrics, the cause stays unknown ({@link Cause#SLOW_REQUESTS}).
  *
- * <p>A follower's bad links slow down only its own reads. A leader's bad links slow down all reads,
- * so the leader is blamed if all followers are affected.
- *
  * <p>Links count as slow if their median delay is half a heartbeat interval or more. etcd's tuning
  * guide recommends a heartbeat interval of about the round-trip time. A constant delay that comes
  * from the distance between members is not a fault. With packet loss, some requests are slow while
  * others are fast ({@link Retransmissions}).
  */
-public final class NetworkRule implements Rule {
-
-  private enum Links {
+final class ReadDelay {
+  /** What the reads through a member say about the links that they use. */
+  enum Links {
     GOOD,
     SLOW,
     LOSING
   }
 
-  @Override
-  public List<Suspicion> suspect(Facts facts) {
-    ClusterWindow cluster = facts.window();
-    MemberWindow leader = cluster.leader().orElse(null);
-    if (leader == null || cluster.members().size() < 2) {
-      return List.of();
-    }
-    List<MemberWindow> slow = new ArrayList<>();
-    List<MemberWindow> losing = new ArrayList<>();
-    int followers = 0;
-    for (MemberWindow member : cluster.members()) {
-      boolean follows = !member.is(leader);
-      followers += follows && !member.raft().isEmpty() ? 1 : 0;
-      boolean healthy = disksSeen(member, leader, cluster) && linksHealthy(member, leader, facts);
-      switch (healthy ? Links.GOOD : links(member, leader, facts)) {
-        case SLOW -> slow.add(member);
-        case LOSING -> losing.add(member);
-        case GOOD -> {}
-      }
-    }
-    List<Suspicion> suspicions = new ArrayList<>();
-    blame(slow, leader, followers, Cause.NETWORK_SLOW, facts, suspicions);
-    blame(losing, leader, followers, Cause.NETWORK_LOSS, facts, suspicions);
-    return suspicions;
-  }
+  private ReadDelay() {}
 
   /**
    * Returns whether the probe has metrics for all disks that can delay a request through this
    * member. These are the member's own disk, the leader's disk, and the disks of enough voters for
    * a quorum.
    */
-  private static boolean disksSeen(
-      MemberWindow member, MemberWindow leader, ClusterWindow cluster) {
+  static boolean disksSeen(MemberWindow member, MemberWindow leader, ClusterWindow cluster) {
     long seen =
         cluster.members().stream().filter(each -> !each.learner() && each.diskSeen()).count();
     return member.diskSeen() && leader.diskSeen() && seen >= cluster.quorum();
-  }
-
-  private static void blame(
-      List<MemberWindow> bad,
-      MemberWindow leader,
-      int followers,
-      Cause cause,
-      Facts facts,
-      List<Suspicion> suspicions) {
-    ClusterWindow cluster = facts.window();
-    if (bad.isEmpty()) {
-      return;
-    }
-    long badFollowers =
-        cluster.members().stream()
-            .filter(member -> !member.is(leader))
-            .filter(member -> bad.contains(member) || lastReadSlow(member, leader, cluster))
-            .count();
-    if ((followers > 1 && badFollowers == followers) || bad.stream().anyMatch(leader::is)) {
-      suspicions.add(suspicion(leader, bad.getFirst(), leader, cause, facts));
-      return;
-    }
-    for (MemberWindow member : bad) {
-      suspicions.add(suspicion(member, member, leader, cause, facts));
-    }
   }
 
   /**
@@ -113,8 +59,7 @@ public final class NetworkRule implements Rule {
    * remote members, so it has too few reads to blame such a member for a slow link. But one slow
    * read helps to show that all followers are slow. In that case, the leader is the cause.
    */
-  private static boolean lastReadSlow(
-      MemberWindow member, MemberWindow leader, ClusterWindow cluster) {
+  static boolean lastReadSlow(MemberWindow member, MemberWindow leader, ClusterWindow cluster) {
     List<ReadResult<Long>> reads = reads(member, cluster);
     if (reads.isEmpty()
         || reads.size() >= Thresholds.ENOUGH_SAMPLES
@@ -147,7 +92,7 @@ public final class NetworkRule implements Rule {
     return reads.isEmpty() ? 0 : Math.max(0, Lookback.median(reads) - alone(leader, cluster));
   }
 
-  private static Links links(MemberWindow member, MemberWindow leader, Facts facts) {
+  static Links links(MemberWindow member, MemberWindow leader, Facts facts) {
     ClusterWindow cluster = facts.window();
     long cpuWait = Math.max(0, alone(member, cluster) - member.distanceNanos());
     long limit = cluster.timing(member).heartbeatNanos() / 2;
@@ -257,20 +202,6 @@ public final class NetworkRule implements Rule {
   }
 
   /**
-   * Returns whether the kernel's TCP statistics look healthy for the links that a member's reads
-   * use. A read through a follower uses the link to the leader. A read through the leader uses the
-   * links to all followers.
-   */
-  private static boolean linksHealthy(MemberWindow member, MemberWindow leader, Facts facts) {
-    long heartbeat = facts.window().timing(member).heartbeatNanos();
-    return facts.window().members().stream()
-        .filter(follower -> !follower.is(leader) && (member.is(leader) || member.is(follower)))
-        .map(follower -> facts.pathsBetween(follower, leader))
-        .allMatch(
-            paths -> !paths.isEmpty() && paths.stream().allMatch(path -> path.clear(heartbeat)));
-  }
-
-  /**
    * Returns whether the member was also slow on a request that it handles without other members.
    * The cause is then a busy CPU, or packet loss between the member and the probe.
    */
@@ -283,7 +214,7 @@ public final class NetworkRule implements Rule {
             .anyMatch(answer -> Retransmissions.late(answer, distance + RETRANSMIT_NANOS));
   }
 
-  private static Suspicion suspicion(
+  static Suspicion suspicion(
       MemberWindow suspect, MemberWindow seen, MemberWindow leader, Cause cause, Facts facts) {
     ClusterWindow cluster = facts.window();
     List<ReadResult<Long>> reads =

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Tests healthy networks that only seem to be slow or to lose packets. Also tests slow networks
  * when the probe is far from the cluster.
  */
-class NetworkRuleTest {
+class RequestLinkTest {
 
   /**
    * Simulates three sites with the given round-trip time in milliseconds. etcd's guide sets a

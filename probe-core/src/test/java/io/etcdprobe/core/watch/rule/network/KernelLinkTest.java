@@ -10,6 +10,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.InterfaceReading;
+import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.ReadError;
@@ -37,8 +39,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the path rule with simulated connections that change every second like real ones. */
-class PathRuleTest {
+/**
+ * Tests the judgment of links with simulated connections that change every second like real ones.
+ */
+class KernelLinkTest {
 
   /** One connection of the leader, with the statistics that tests change. */
   private static final class Stream {
@@ -56,6 +60,8 @@ class PathRuleTest {
     private long receivedAgo = 30 * MS;
     private long received = 1000;
     private long roundTrip = 300_000;
+    private long least = 200_000;
+    private long outOfOrder;
 
     Stream(String peer, boolean dialled, int port) {
       this.peer = peer;
@@ -95,8 +101,8 @@ class PathRuleTest {
               dialled ? 2380 : port,
               state,
               new Sending(queued, unacked, timeouts, sent, resent, duplicates, acknowledgedAgo),
-              new Path(roundTrip, 200_000, 200_000_000, 1448, 1500),
-              new Receiving(received, receivedAgo)));
+              new Path(roundTrip, least, 200_000_000, 1448, 1500),
+              new Receiving(received, receivedAgo, sent, outOfOrder)));
     }
   }
 
@@ -139,6 +145,8 @@ class PathRuleTest {
   private final Samples third = follower("m3");
   private boolean here = true;
   private long silence;
+  private long carrierLosses = 1;
+  private long interfaceBytes;
 
   private void seconds(int count, Consumer<Wire> m2, Consumer<Wire> m3) {
     for (int i = 0; i < count; i++) {
@@ -150,7 +158,12 @@ class PathRuleTest {
       for (Samples member : List.of(leader, second, third)) {
         member.healthy(1);
       }
-      leader.peers(new PeerReading(here, connections));
+      leader.peers(
+          new PeerReading(
+              here,
+              connections,
+              List.of(),
+              new InterfaceReading("eth0", true, carrierLosses, interfaceBytes, 0, 0)));
     }
   }
 
@@ -320,7 +333,7 @@ class PathRuleTest {
   @Test
   void reportsMtuBlackHoleWithDirectionPacketSizeAndSuggestedFix() {
     seconds(20, Wire::healthy, Wire::healthy);
-    seconds(3, PathRuleTest::hole, Wire::healthy);
+    seconds(3, KernelLinkTest::hole, Wire::healthy);
 
     assertThat(found())
         .singleElement()
@@ -338,7 +351,7 @@ class PathRuleTest {
   @Test
   void blamesLeaderWhoseLargePacketsReachNoFollower() {
     seconds(20, Wire::healthy, Wire::healthy);
-    seconds(4, PathRuleTest::hole, PathRuleTest::hole);
+    seconds(4, KernelLinkTest::hole, KernelLinkTest::hole);
 
     assertThat(found())
         .singleElement()
@@ -356,7 +369,7 @@ class PathRuleTest {
   @Test
   void doesNotBlameFollowerIfLeaderRecentlyLostLargePacketsOnAllPaths() {
     seconds(20, Wire::healthy, Wire::healthy);
-    seconds(4, PathRuleTest::hole, Wire::healthy);
+    seconds(4, KernelLinkTest::hole, Wire::healthy);
     Finding leaders =
         new Finding(
             "m1", Cause.NETWORK_MTU, Severity.CRITICAL, Instant.EPOCH, "", List.of(), List.of());
@@ -367,7 +380,7 @@ class PathRuleTest {
   @Test
   void reportsMtuBlackHoleWhenLargeMessagesAlsoBlockHeartbeats() {
     seconds(20, Wire::healthy, Wire::healthy);
-    seconds(3, PathRuleTest::hole, Wire::healthy);
+    seconds(3, KernelLinkTest::hole, Wire::healthy);
     seconds(
         4,
         wire -> {
@@ -447,7 +460,7 @@ class PathRuleTest {
         .satisfies(loss -> {
           assertThat(loss.member()).isEqualTo("m2");
           assertThat(loss.cause()).isEqualTo(Cause.NETWORK_LOSS);
-          assertThat(loss.text()).contains("19 of 760 TCP segments from m1 to m2 were lost");
+          assertThat(loss.text()).contains("19 of 760 packets from m1 to m2 were lost");
         });
   }
 
@@ -608,7 +621,7 @@ class PathRuleTest {
       List<PeerConnection> connections = new ArrayList<>();
       toM2.all.forEach(stream -> connections.add(stream.connection()));
       toM3.all.forEach(stream -> connections.add(stream.connection()));
-      leader.healthy(1).peers(new PeerReading(true, connections));
+      leader.healthy(1).peers(new PeerReading(true, connections, List.of(), null));
       second.fsync(0.001).second(2 * MS, 162 * MS, 160 * MS, MS);
       third.healthy(1);
     }
@@ -649,7 +662,7 @@ class PathRuleTest {
       List<PeerConnection> connections = new ArrayList<>();
       toM2.all.forEach(stream -> connections.add(stream.connection()));
       toM3.all.forEach(stream -> connections.add(stream.connection()));
-      leader.healthy(1).peers(new PeerReading(true, connections));
+      leader.healthy(1).peers(new PeerReading(true, connections, List.of(), null));
       second.silent(ReadError.Kind.TIMEOUT, 1);
       third.healthy(1);
     }
@@ -714,6 +727,171 @@ class PathRuleTest {
     assertThat(found()).isEmpty();
   }
 
+  private List<String> verdicts() {
+    return found().stream()
+        .map(each -> each.member() + " " + each.cause() + " " + each.severity())
+        .toList();
+  }
+
+  private static void lossy(Wire wire) {
+    wire.healthy();
+    wire.messages.resent += 2;
+  }
+
+  private static void delay(Wire wire, long leastMillis, long millis) {
+    for (Stream stream : wire.all) {
+      stream.least = leastMillis * MS;
+      stream.roundTrip = millis * MS;
+    }
+  }
+
+  @Test
+  void findsTheCurrentRoundTripBehindTheKernelsAverageAndIdleConnections() {
+    seconds(10, Wire::healthy, Wire::healthy);
+    seconds(
+        5,
+        wire -> {
+          wire.messages.sent++;
+          wire.messages.roundTrip += (200 * MS - wire.messages.roundTrip) / 8;
+        },
+        Wire::healthy);
+
+    assertThat(toM2.messages.roundTrip).isLessThan(100 * MS);
+    assertThat(Facts.of(window()).of(leader.window()).paths().getFirst().path().roundTripNanos())
+        .isBetween(199 * MS, 201 * MS);
+    assertThat(verdicts()).containsExactly("m2 NETWORK_SLOW WARNING");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, m2 NETWORK_SLOW INFO", "true, m2 NETWORK_LOSS WARNING"})
+  void distanceIsANoteAndHidesNoLoss(boolean loses, String expected) {
+    delay(toM2, 70, 71);
+    seconds(20, loses ? KernelLinkTest::lossy : Wire::healthy, Wire::healthy);
+
+    assertThat(verdicts()).containsExactly(expected);
+  }
+
+  @Test
+  void distanceHidesNoMtuBlackHole() {
+    delay(toM2, 110, 110);
+    delay(toM3, 120, 120);
+    seconds(20, Wire::healthy, Wire::healthy);
+    seconds(4, KernelLinkTest::hole, Wire::healthy);
+
+    assertThat(found()).extracting(Suspicion::cause).contains(Cause.NETWORK_MTU);
+  }
+
+  @Test
+  void blamesThisNodeBeforeItsSecondLinkHasLostEnoughForProof() {
+    seconds(8, KernelLinkTest::lossy, Wire::healthy);
+    seconds(3, KernelLinkTest::lossy, KernelLinkTest::lossy);
+
+    assertThat(verdicts()).containsExactly("m1 NETWORK_LOSS WARNING");
+  }
+
+  @Test
+  void doesNotBlameThisNodeForDifferentFaultsOfTwoPeers() {
+    delay(toM3, 1, 150);
+    seconds(20, Wire::healthy, Wire::healthy);
+    seconds(6, Wire::cut, Wire::healthy);
+
+    assertThat(found()).extracting(Suspicion::member).containsExactlyInAnyOrder("m2", "m3");
+  }
+
+  @Test
+  void mildLossHidesNoHungPeer() {
+    seconds(20, KernelLinkTest::lossy, KernelLinkTest::lossy);
+    seconds(
+        6,
+        wire -> {
+          lossy(wire);
+          silence += SECOND;
+          wire.all.forEach(stream -> stream.receivedAgo = silence);
+        },
+        KernelLinkTest::lossy);
+
+    assertThat(verdicts())
+        .containsExactlyInAnyOrder("m1 NETWORK_LOSS WARNING", "m2 UNRESPONSIVE WARNING");
+  }
+
+  @Test
+  void reorderingThatDelaysNoRequestIsNoLoss() {
+    seconds(
+        20,
+        wire -> {
+          wire.healthy();
+          wire.all.forEach(stream -> stream.outOfOrder++);
+        },
+        Wire::healthy);
+
+    assertThat(found()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1, 2500000, 0, true",
+    "1, 2500000, 900000, false",
+    "1, 300000, 0, false",
+    "150, 2500000, 0, false"
+  })
+  void callsALinkFullOnlyIfPacketsQueueAtAConstantRate(
+      long leastMillis, long rate, long swing, boolean full) {
+    delay(toM2, leastMillis, 150);
+    delay(toM3, leastMillis, 150);
+    for (int i = 0; i < 10; i++) {
+      interfaceBytes += rate + i % 2 * swing;
+      seconds(1, Wire::healthy, Wire::healthy);
+    }
+
+    assertThat(verdicts()).containsExactly("m1 NETWORK_SLOW WARNING");
+    assertThat(Measure.INTERFACE_BYTES_PER_SECOND.of(found().getFirst().evidence()))
+        .isEqualTo(full ? (double) rate : 0);
+  }
+
+  @Test
+  void remembersThatTheOwnInterfaceWasDown() {
+    seconds(10, Wire::healthy, Wire::healthy);
+    carrierLosses++;
+    seconds(4, Wire::cut, Wire::cut);
+    seconds(6, Wire::healthy, Wire::healthy);
+
+    assertThat(verdicts()).containsExactly("m1 NETWORK_LOSS WARNING");
+    assertThat(Measure.CARRIER_LOSSES.of(found().getFirst().evidence())).isOne();
+  }
+
+  @Test
+  void aCutInOneDirectionIsNoMtuBlackHole() {
+    seconds(20, Wire::healthy, Wire::healthy);
+    for (int i = 0; i < 7; i++) {
+      seconds(
+          1,
+          wire -> {
+            wire.messages.unanswered(8192);
+            wire.appends.unanswered(8192);
+          },
+          Wire::healthy);
+      assertThat(found()).extracting(Suspicion::cause).doesNotContain(Cause.NETWORK_MTU);
+    }
+    assertThat(verdicts()).containsExactly("m2 NETWORK_PARTITION WARNING");
+  }
+
+  @Test
+  void aHostThatGoesSilentAfterEtcdHasExitedIsNotCutOff() {
+    seconds(20, Wire::healthy, Wire::healthy);
+    second.silent(ReadError.Kind.REFUSED, 1);
+    leader.healthy(1);
+    third.healthy(1);
+    toM2.all.retainAll(List.of(toM2.itsMessages));
+    toM2.itsMessages.state = State.DIALLING;
+    toM2.itsMessages.timeouts = 1;
+    silentSecond(4, _ -> {});
+
+    assertThat(found())
+        .isNotEmpty()
+        .extracting(Suspicion::cause)
+        .doesNotContain(Cause.NETWORK_PARTITION);
+  }
+
   /** Whatever happens to the connections to m2, the healthy m3 is never blamed. */
   @Property(tries = 300)
   void neverBlamesPeerWhoseConnectionsAreHealthy(
@@ -721,7 +899,7 @@ class PathRuleTest {
       @ForAll @IntRange(max = 20_000) int bytes,
       @ForAll @IntRange(max = 6) int silent,
       @ForAll boolean dialling) {
-    PathRuleTest test = new PathRuleTest();
+    KernelLinkTest test = new KernelLinkTest();
     test.seconds(15, Wire::healthy, Wire::healthy);
     for (int i = 0; i < 5; i++) {
       boolean hang = i < stuck;

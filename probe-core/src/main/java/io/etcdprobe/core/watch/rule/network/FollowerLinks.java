@@ -14,26 +14,29 @@ import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.fact.LinkHeartbeats;
 import io.etcdprobe.core.watch.fact.PathState;
 import io.etcdprobe.core.watch.rule.Advice;
-import io.etcdprobe.core.watch.rule.Rule;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * Reports a broken link between two followers that can both still reach the leader. Clients notice
+ * Finds a broken link between two followers that can both still reach the leader. Clients notice
  * nothing, but the cluster may not survive the loss of the leader. {@link LinkHeartbeats} explains
  * how the broken link is detected.
  */
-public final class PeerLinkRule implements Rule {
+final class FollowerLinks {
+  private FollowerLinks() {}
 
-  @Override
-  public List<Suspicion> suspect(Facts facts) {
+  /** Returns the followers that count too few keepalive messages, unless the kernel shows why. */
+  static Optional<Suspicion> missing(Facts facts) {
     ClusterWindow cluster = facts.window();
     MemberWindow leader = cluster.leader().orElse(null);
-    if (leader == null || kernelSeesIt(facts)) {
-      return List.of();
+    if (leader == null
+        || kernelSeesIt(facts)
+        || KernelLink.all(facts).stream().anyMatch(each -> each.is(PathState.Fault.LOSES))) {
+      return Optional.empty();
     }
     List<String> names =
         cluster.members().stream()
@@ -41,30 +44,33 @@ public final class PeerLinkRule implements Rule {
             .map(MemberWindow::name)
             .sorted()
             .toList();
-    if (names.isEmpty()) {
-      return List.of();
-    }
+    return names.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            down(names, leader)
+                .evidence("members_lacking_a_link", names.size(), EtcdMetric.PEER_RECEIVED_BYTES));
+  }
+
+  /** Describes that the named followers lack a link. */
+  static Suspicion down(List<String> names, MemberWindow leader) {
     String who =
         names.size() == 2
             ? WordList.of(names) + " cannot reach each other"
             : WordList.of(names) + " cannot reach all other followers";
-    return List.of(
-        Suspicion.of(Finding.CLUSTER, Cause.PEER_LINK_DOWN, Severity.WARNING)
-            .text(
-                "%s, so an election may fail if the leader %s stops".formatted(who, leader.name()))
-            .evidence("members_lacking_a_link", names.size(), EtcdMetric.PEER_RECEIVED_BYTES)
-            .advice(
-                Step.of("Do not stop " + Step.name(leader.name()) + " until the link is back."),
-                Advice.etcdctl(
-                    "Check the firewalls and routes between the followers' peer URLs",
-                    leader,
-                    "member list"))
-            .after(Thresholds.CONFIRM_NANOS));
+    return Suspicion.of(Finding.CLUSTER, Cause.PEER_LINK_DOWN, Severity.WARNING)
+        .text("%s, so an election may fail if the leader %s stops".formatted(who, leader.name()))
+        .advice(
+            Step.of("Do not stop " + Step.name(leader.name()) + " until the link is back."),
+            Advice.etcdctl(
+                "Check the firewalls and routes between the followers' peer URLs",
+                leader,
+                "member list"))
+        .after(Thresholds.CONFIRM_NANOS);
   }
 
   /**
    * Returns whether the kernel's TCP statistics also show the broken link. Those statistics
-   * identify the peer, so they give a more precise finding than this rule.
+   * identify the peer, so they give a more precise finding than a count.
    */
   private static boolean kernelSeesIt(Facts facts) {
     return facts.members().stream()

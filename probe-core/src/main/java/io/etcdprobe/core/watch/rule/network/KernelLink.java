@@ -1,0 +1,177 @@
+package io.etcdprobe.core.watch.rule.network;
+
+import io.etcdprobe.core.common.quorum.Majority;
+import io.etcdprobe.core.common.text.WordList;
+import io.etcdprobe.core.finding.Measure;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.fact.PathState;
+import io.etcdprobe.core.watch.fact.PathTraffic;
+import io.etcdprobe.core.watch.rule.Advice;
+import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A link from the local member to a peer, according to the kernel's TCP statistics. etcd itself
+ * reports few network problems, and reports them late. The reason is that its peer connections have
+ * no timeouts in versions 3.5.0 to 3.7.1. etcd notices a partitioned peer only after minutes. It
+ * never notices a path that drops large packets (see
+ * docs/decisions/0025-kernel-statistics-for-peer-connections.md).
+ */
+record KernelLink(MemberWindow local, PathState state, Facts facts) implements Link {
+  /** Chance and a different mix of traffic make the same loss look up to this many times lower. */
+  private static final int SIMILAR_LOSS = 10;
+
+  /** A link is clear of a loss that would have cost it this many packets. */
+  private static final int EXPECTED_LOSSES = 4;
+
+  /** Returns the links, lossy ones first, because heavy loss can look like any other fault. */
+  static List<KernelLink> all(Facts facts) {
+    return facts.members().stream()
+        .flatMap(local ->
+            local.paths().stream().map(state -> new KernelLink(local.member(), state, facts)))
+        .sorted(
+            Comparator.comparing((KernelLink each) -> !each.is(PathState.Fault.LOSES))
+                .thenComparing(each -> each.is(PathState.Fault.LOSES_FEW))
+                .thenComparingLong(each -> -each.state.path().roundTripNanos()))
+        .toList();
+  }
+
+  boolean is(PathState.Fault fault) {
+    return state.fault() == fault;
+  }
+
+  @Override
+  public List<String> ends() {
+    return List.of(local.name(), facts.window().displayName(state.path().peer()));
+  }
+
+  @Override
+  public boolean faulty() {
+    return !is(PathState.Fault.NONE) && !is(PathState.Fault.MUTE);
+  }
+
+  @Override
+  public boolean healthy() {
+    // Without disk metrics, slow reads are reported without a cause, which a good link does not
+    // refute.
+    return !faulty()
+        && facts.window().disksUnseen().isEmpty()
+        && state.clear(facts.window().timing(local).heartbeatNanos());
+  }
+
+  @Override
+  public Match compare(Link faulty) {
+    if (!(faulty instanceof KernelLink other)) {
+      return healthy() ? Match.CLEAR : Match.UNKNOWN;
+    }
+    if (is(other.state.fault()) && !is(PathState.Fault.FAR)) {
+      return Match.SAME;
+    }
+    return switch (other.state.fault()) {
+      case LOSES, LOSES_FEW ->
+          state.path().dead() ? Match.UNKNOWN : compareLoss(other.state.loss().share());
+      case FAR ->
+          is(PathState.Fault.HOLE) || is(PathState.Fault.CUT)
+              ? Match.UNKNOWN
+              : compareDelay(other.state.path().roundTripNanos());
+      case SPIKES -> state.path().traffic().spikeNanos() > 0 ? Match.SAME : compareOutage();
+      case INTERRUPTED ->
+          state.path().timedOut() && !state.path().dead() ? Match.SAME : compareOutage();
+      default -> compareOutage();
+    };
+  }
+
+  private Match compareLoss(double share) {
+    PathTraffic.Loss own = state.loss();
+    if (own.lost() > 1 && own.share() >= share / SIMILAR_LOSS) {
+      return Match.SAME;
+    }
+    return own.sent() * share >= EXPECTED_LOSSES ? Match.CLEAR : Match.UNKNOWN;
+  }
+
+  private Match compareDelay(long nanos) {
+    List<Long> trips = state.path().traffic().roundTrips();
+    if (trips.isEmpty()) {
+      return Match.UNKNOWN;
+    }
+    // The latest one shows a change before the median does.
+    long usual = Math.max(trips.getLast(), state.path().roundTripNanos());
+    return 2 * Math.max(usual, state.path().traffic().spikeNanos()) >= nanos
+        ? Match.SAME
+        : Match.CLEAR;
+  }
+
+  private Match compareOutage() {
+    if (state.cutPending() || is(PathState.Fault.INTERRUPTED)) {
+      return Match.SAME;
+    }
+    return state.path().roundTripNanos() > 0 && state.path().stuck(1).isEmpty()
+        ? Match.CLEAR
+        : Match.UNKNOWN;
+  }
+
+  @Override
+  public boolean locates(String member) {
+    return member.equals(local.name())
+        && (isolated() || device().filter(OwnInterface::wentDown).isPresent());
+  }
+
+  private boolean isolated() {
+    return is(PathState.Fault.CUT) && facts.isolated().isPresent();
+  }
+
+  private Optional<OwnInterface> device() {
+    return OwnInterface.of(local, facts.window().nowNanos());
+  }
+
+  @Override
+  public Suspicion describe(Blame blame) {
+    boolean own = blame.member().equals(local.name());
+    Suspicion found =
+        new PathText(this, blame, local.name(), own ? WordList.of(blame.same()) : ends().getLast())
+            .describe();
+    if (blame.cleared() && !locates(blame.member())) {
+      return facts
+          .window()
+          .leader()
+          .filter(leader -> is(PathState.Fault.CUT) && !ends().contains(leader.name()))
+          .map(leader ->
+              FollowerLinks.down(ends().stream().sorted().toList(), leader)
+                  .evidence(found.evidence()))
+          .orElse(
+              blame.same().size() == 1 ? found.evidence(Measure.ONE_LINK, 1, "etcd-probe") : found);
+    }
+    if (!own) {
+      boolean open =
+          blame.same().size() == 1 && (is(PathState.Fault.LOSES) || is(PathState.Fault.FAR));
+      return open
+          ? found.text(
+              found.text() + ". The cause is at " + blame.member() + " or on the way to it")
+          : found;
+    }
+    Suspicion rated = withoutQuorum(found, blame);
+    return device()
+        .map(each -> each.addTo(rated, is(PathState.Fault.FAR) && state.path().queues()))
+        .orElse(rated);
+  }
+
+  /** Raises a fault that keeps the local member from a quorum. TCP gets through loss and delay. */
+  private Suspicion withoutQuorum(Suspicion found, Blame blame) {
+    if (!Majority.lost(blame.same().size(), facts.window().voters())) {
+      return found;
+    }
+    if (isolated()) {
+      return found
+          .withSeverity(Severity.CRITICAL)
+          .evidence(Measure.QUORUM_UNSEEN, 1, "/debug/vars")
+          .advice(Advice.isolated(local.name()));
+    }
+    return facts.window().leads(local) && (is(PathState.Fault.CUT) || is(PathState.Fault.HOLE))
+        ? found.withSeverity(Severity.CRITICAL)
+        : found;
+  }
+}
