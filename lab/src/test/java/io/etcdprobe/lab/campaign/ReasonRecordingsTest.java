@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -37,14 +38,45 @@ class ReasonRecordingsTest {
     "unit-memory-max, critical,"
   })
   void findsTheReason(String name, String status, @Nullable String finding) throws IOException {
-    JsonNode result = new ObjectMapper().readTree(replay(name, "json"));
+    JsonNode result = new ObjectMapper().readTree(replay(RECORDINGS, name, "json"));
 
-    Generated.assertFile(RECORDINGS.resolve(name + ".out"), replay(name, "text"));
+    Generated.assertFile(RECORDINGS.resolve(name + ".out"), replay(RECORDINGS, name, "text"));
     assertThat(result.path("status").asText()).isEqualTo(status);
     if (finding != null) {
       assertThat(result.at("/watch/findings").valueStream().map(ReasonRecordingsTest::claim))
           .contains(finding);
     }
+  }
+
+  /** See {@code links/README.md} for the truth. */
+  @ParameterizedTest
+  @CsvSource({
+    "delay-own, node3 network-slow",
+    "delay-peer, node3 network-slow",
+    "loss-own, node3 network-loss",
+    "loss-peer, node3 network-loss",
+    "loss-mild, ''",
+    "one-link, node1 network-slow",
+    "spikes, node1 network-slow",
+    "full, node2 network-slow",
+    "cut-own, node2 network-partition",
+    "interface-down, node2 network-partition"
+  })
+  void namesOnlyTheBadLink(String name, String finding) throws IOException {
+    Path links = Path.of("links");
+    JsonNode result = new ObjectMapper().readTree(replay(links, name, "json"));
+
+    Generated.assertFile(links.resolve(name + ".out"), replay(links, name, "text"));
+    assertThat(result.path("status").asText())
+        .isIn(finding.isEmpty() ? List.of("ok") : List.of("warning", "critical"));
+    assertThat(
+            result
+                .at("/watch/findings")
+                .valueStream()
+                .filter(each -> !each.path("severity").asText().equals("info"))
+                .map(ReasonRecordingsTest::claim)
+                .collect(Collectors.joining(", ")))
+        .isEqualTo(finding);
   }
 
   private static String claim(JsonNode finding) {
@@ -54,11 +86,11 @@ class ReasonRecordingsTest {
         .strip();
   }
 
-  private static String replay(String name, String format) {
+  private static String replay(Path directory, String name, String format) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     PrintStream out = new PrintStream(bytes, true, UTF_8);
     String[] words = {
-      "check", "--replay=" + RECORDINGS.resolve(name + ".trace.xz"), "--format=" + format
+      "check", "--replay=" + directory.resolve(name + ".trace.xz"), "--format=" + format
     };
     Main.run(words, out, new PrintStream(OutputStream.nullOutputStream(), true, UTF_8));
     return bytes.toString(UTF_8);

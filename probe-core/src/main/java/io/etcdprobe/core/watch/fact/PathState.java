@@ -136,7 +136,7 @@ public record PathState(PeerPath path, Fault fault) {
   /** Returns whether the link has a sign of trouble that is no proven fault yet. */
   public boolean doubtful() {
     return (fault == Fault.NONE || fault == Fault.LOSES_FEW)
-        && (loss().surelyOver(HARMFUL_LOSS)
+        && ((loss().lost() > Thresholds.MANY_EVENTS && loss().share() > 2 * HARMFUL_LOSS)
             || path.hasUnansweredDial()
             || path.traffic().spikeNanos() > 0
             || path.samples().reversed().stream()

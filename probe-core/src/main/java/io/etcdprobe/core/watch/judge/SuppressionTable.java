@@ -61,7 +61,8 @@ public final class SuppressionTable {
 
   /** What the rules conclude when our own requests to a member are late or fail. */
   private static final Set<Cause> LATE_OR_ABSENT =
-      Set.of(UNRESPONSIVE, MEMBER_DOWN, NOT_REACHABLE, NOT_SERVING, FOLLOWER_LAGGING);
+      Set.of(
+          UNRESPONSIVE, MEMBER_DOWN, NOT_REACHABLE, NOT_SERVING, FOLLOWER_LAGGING, SLOW_REQUESTS);
 
   /** The symptoms of a member whose Raft loop is blocked for any reason. */
   private static final Set<Cause> BACKLOG = Set.of(FOLLOWER_LAGGING, RAFT_STUCK, OVERLOAD);
