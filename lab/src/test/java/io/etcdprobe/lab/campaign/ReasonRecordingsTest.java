@@ -59,6 +59,7 @@ class ReasonRecordingsTest {
     "one-link, node1 network-slow",
     "spikes, node1 network-slow",
     "full, node2 network-slow",
+    "flaps, node1 network-loss",
     "cut-own, node2 network-partition",
     "interface-down, node2 network-partition"
   })

@@ -1,7 +1,9 @@
 package io.etcdprobe.core.watch.fact;
 
+import io.etcdprobe.core.finding.InterfaceReading;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.core.watch.sidecar.PeerReading;
 import io.etcdprobe.core.watch.sidecar.TcpConnection;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
@@ -210,6 +212,11 @@ public record PathState(PeerPath path, Fault fault) {
         && cluster.members().stream()
             .anyMatch(each -> each.id().equals(path.peer()) && Liveness.stopped(each))) {
       return Fault.NONE;
+    }
+    PeerReading latest = Lookback.last(member.local().connections());
+    InterfaceReading device = latest == null ? null : latest.device();
+    if (device != null && !device.carrier() && path.unacknowledgedNanos() >= LINK_HEARTBEAT_NANOS) {
+      return Fault.CUT;
     }
     long heartbeat = cluster.timing(member).heartbeatNanos();
     boolean silent = path.silentNanos() >= SILENT_NANOS;
