@@ -73,7 +73,7 @@ final class Netlink implements AutoCloseable {
     }
     int length = HEADER_BYTES + body.capacity();
     response.clear().putInt(length).putShort((short) type).putShort((short) flags);
-    response.putInt(++sequence).putInt(0).put(body.array());
+    response.putInt(++sequence).putInt(0).put(body.clear());
     if (LibC.SENDTO.call(state, descriptor, buffer.address(), length) < 0) {
       throw failure("sendto");
     }
