@@ -78,7 +78,9 @@ public record Episode(
    */
   static Episode of(Incident incident, Set<String> flapped) {
     Optional<Culprit> sure =
-        incident.culprit().filter(each -> incident.recorded() != null || !ambiguous(each));
+        incident
+            .culprit()
+            .filter(each -> incident.recorded() != null || !ambiguous(each, incident));
     Optional<Culprit> culprit =
         sure.or(() -> incident.culprit().filter(each -> flapped.contains(each.member())));
     Harm harm = incident.harm();
@@ -114,11 +116,13 @@ public record Episode(
 
   /**
    * One member's log reads the same whether its network failed or its peers hung. A peer that
-   * refused it a vote shows that both were running.
+   * refused it a vote shows that both were running, and no peer can remove its routes.
    */
-  private static boolean ambiguous(Culprit culprit) {
+  private static boolean ambiguous(Culprit culprit, Incident incident) {
     return culprit.cause() == Cause.NETWORK_PARTITION
-        && culprit.evidence().stream().noneMatch(each -> each.is(EventType.VOTE_IGNORED));
+        && culprit.evidence().stream().noneMatch(each -> each.is(EventType.VOTE_IGNORED))
+        && incident.course().stream()
+            .noneMatch(each -> each.member().equals(culprit.member()) && each.lacksRoute());
   }
 
   private static Basis basis(Culprit culprit) {

@@ -63,6 +63,7 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
    */
   public Observations withCounters(List<ProcessTotals> totals, Duration within) {
     List<MemberPeriod> all = new ArrayList<>(periods);
+    all.removeIf(each -> CountedPeriods.refutes(totals, each));
     all.addAll(CountedPeriods.of(totals, periods, within));
     Set<String> ran =
         all.stream()

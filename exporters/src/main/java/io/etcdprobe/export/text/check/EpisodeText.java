@@ -214,6 +214,12 @@ record EpisodeText(Episode episode, Instant now) {
           Step.run(
               "Check the cable and the switch port. To see each change of the link",
               HostCommand.LINK_CHANGES));
+    } else if (mayBeOwnNetwork(local)) {
+      steps.add(Step.of("Either this node was cut off, or its peers hung. Their logs show which."));
+      steps.add(
+          Step.run(
+              "If they name this node, check its firewall and its interface",
+              HostCommand.INTERFACE_ERRORS));
     } else if (episode.member().equals(Finding.CLUSTER)
         && !local.isEmpty()
         && !read.test(Finding.CLUSTER)) {
@@ -238,6 +244,14 @@ record EpisodeText(Episode episode, Instant now) {
                 .reported(MINUTE.format(Objects.requireNonNull(episode.to()).plusSeconds(90))));
     steps.add(CONFIRM);
     return steps;
+  }
+
+  /** The peers send the user here in this case, so this node must not send them back. */
+  private boolean mayBeOwnNetwork(String local) {
+    return incident()
+        .culprit()
+        .filter(each -> each.cause() == Cause.NETWORK_PARTITION && each.member().equals(local))
+        .isPresent();
   }
 
   boolean quorumInDoubt() {

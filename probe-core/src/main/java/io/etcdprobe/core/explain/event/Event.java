@@ -370,4 +370,11 @@ public record Event(
   public boolean closedCleanly() {
     return is(EventType.CONNECTION_CLOSED) && quote().equals("EOF");
   }
+
+  /**
+   * Returns whether a peer was unreachable because there was no route to its network (ENETUNREACH).
+   */
+  public boolean lacksRoute() {
+    return is(EventType.UNREACHABLE) && quote().equals("network is unreachable");
+  }
 }

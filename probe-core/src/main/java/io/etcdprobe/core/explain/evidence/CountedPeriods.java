@@ -31,6 +31,9 @@ public final class CountedPeriods {
   /** A rolling restart takes longer than this per member. */
   private static final Duration AT_ONCE = Duration.ofSeconds(1);
 
+  /** etcd goes on logging a refused connection for up to this long after the peer has started. */
+  private static final Duration STARTUP = Duration.ofSeconds(10);
+
   /** A member's present process, with times by its own clock. */
   private record Run(String member, String id, Instant start, Instant now, ProcessTotals totals) {
 
@@ -80,6 +83,21 @@ public final class CountedPeriods {
   public static List<MemberPeriod> of(
       List<ProcessTotals> totals, List<MemberPeriod> logged, Duration within) {
     return new CountedPeriods(totals, logged, within).periods;
+  }
+
+  /**
+   * Returns whether a peer's log has a member down although its process was already running and
+   * still is. A firewall that rejects connections looks like a stopped process to the peer.
+   */
+  public static boolean refutes(List<ProcessTotals> totals, MemberPeriod logged) {
+    if (!logged.is(State.DOWN) || logged.member().equals(logged.seenBy())) {
+      return false;
+    }
+    CountedPeriods counted = new CountedPeriods(totals, List.of(), Duration.ZERO);
+    return counted.runs.stream()
+        .filter(run -> run.member.equals(logged.member()))
+        .map(run -> Collections.max(counted.starts(run, logged.seenBy())))
+        .anyMatch(start -> start.plus(STARTUP).isBefore(logged.from()));
   }
 
   private boolean restartedAtOnce(Run earlier, Run later) {

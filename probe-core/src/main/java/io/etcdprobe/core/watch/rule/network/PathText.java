@@ -185,7 +185,7 @@ record PathText(KernelLink link, Blame blame, String from, String to) {
     }
     return suspicion
         .text(
-            "%s gets nothing back from %s (%s), so the link or the host is down"
+            "%s gets nothing back from %s (%s), so the link is down or blocked, or the host is down"
                 .formatted(from, to, String.join(", ", since)))
         .evidence("peer_timeouts_in_a_row", timeouts(path().stuck(1)), SOCKETS);
   }
