@@ -229,6 +229,7 @@ public record PathState(PeerPath path, Fault fault) {
     }
     if (!silent
         && stuckByLarge(path).stream().anyMatch(path::deliversBeside)
+        && !smallTimedOut(path)
         && smallPacketsPass(path.traffic())) {
       return Fault.HOLE;
     }
@@ -302,6 +303,16 @@ public record PathState(PeerPath path, Fault fault) {
         && traffic.spikes().size() >= Thresholds.LOSS_MOMENTS
         && traffic.incoming().lost() == 0
         && !harmful(traffic.outgoing());
+  }
+
+  /**
+   * Returns whether a handshake or a small segment timed out, which no MTU explains. Clients are
+   * left out, because their requests are acknowledged by responses that can be large.
+   */
+  private static boolean smallTimedOut(PeerPath path) {
+    return path.samples().stream()
+        .flatMap(each -> each.member().stream())
+        .anyMatch(tcp -> tcp.sending().timeouts() > 0 && tcp.sending().queuedBytes() < LARGE_BYTES);
   }
 
   private static boolean smallPacketsPass(PathTraffic traffic) {

@@ -97,4 +97,15 @@ class CountedPeriodsTest {
                 totals("m3", 901, 0, Map.of())))
         .isEmpty();
   }
+
+  @ParameterizedTest
+  @CsvSource({"0, true", "495, false", "520, false"})
+  void aRejectedConnectionToARunningProcessIsNoExit(long start, boolean refuted) {
+    MemberPeriod refused =
+        new MemberPeriod(
+            "m2", State.DOWN, Instant.ofEpochSecond(500), Instant.ofEpochSecond(520), "m1");
+
+    assertThat(CountedPeriods.refutes(List.of(totals("m2", start, 0, Map.of())), refused))
+        .isEqualTo(refuted);
+  }
 }
