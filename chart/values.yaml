@@ -59,6 +59,9 @@ attribution:
   # AppArmor. The sidecar only reads /proc, but these privileges amount to root on the node.
   enabled: false
 
+# Read the usage of thin pools from etcd-probe-dm-status.service, which must run on the nodes (docs/reference/storage.md).
+dmStatus: false
+
 protection:
   # Move the leadership away from a member with a disk or CPU problem (docs/guides/protect-the-leadership.md): off, dry-run or on.
   mode: "off"

@@ -447,6 +447,10 @@
                       <file>${project.build.directory}/package/usr/lib/systemd/system/etcd-probe.service</file>
                     </entry>
                     <entry>
+                      <name>/usr/lib/systemd/system/etcd-probe-dm-status.service</name>
+                      <file>${project.build.directory}/package/usr/lib/systemd/system/etcd-probe-dm-status.service</file>
+                    </entry>
+                    <entry>
                       <name>/usr/bin/etcd-probe</name>
                       <linkTo>../lib/etcd-probe/bin/etcd-probe</linkTo>
                     </entry>

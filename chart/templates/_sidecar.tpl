@@ -108,6 +108,9 @@ volumeMounts:
   {{- with include "etcd-probe.stateMount" . }}
   - {name: probe-state, mountPath: {{ . }}}
   {{- end }}
+  {{- if .Values.dmStatus }}
+  - {name: dm-status, mountPath: /run/etcd-probe-dm-status, readOnly: true}
+  {{- end }}
   {{- if .Values.attribution.cgroups }}
   - name: cgroups
     mountPath: /host/sys/fs/cgroup
@@ -162,6 +165,10 @@ volumeMounts:
   hostPath: {path: /sys/fs/cgroup, type: Directory}
 - name: container-names
   hostPath: {path: /var/log/containers, type: DirectoryOrCreate}
+{{- end }}
+{{- if .Values.dmStatus }}
+- name: dm-status
+  hostPath: {path: /run/etcd-probe-dm-status, type: DirectoryOrCreate}
 {{- end }}
 - name: probe-tmp
   emptyDir: {medium: Memory, sizeLimit: 16Mi}

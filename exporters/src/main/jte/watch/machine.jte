@@ -2,7 +2,6 @@
 @import io.etcdprobe.export.html.Formats
 @import io.etcdprobe.export.html.MachineCard
 @import io.etcdprobe.export.html.RatioBar
-@import io.etcdprobe.export.text.Quantity
 
 @param MachineCard card
 !{var host = card.host();}
@@ -12,7 +11,7 @@
     <div>
       <dt>Volume</dt>
       <dd>
-        ${Quantity.bytes(host.volume().freeBytes())} free of ${Quantity.bytes(host.volume().sizeBytes())}
+        ${card.volume()}
         @if(host.volume().readOnly())
           <span class="badge critical">read-only</span>
         @endif

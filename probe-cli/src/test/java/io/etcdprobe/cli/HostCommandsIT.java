@@ -68,6 +68,13 @@ class HostCommandsIT {
           "kubectl",
           "kubectl's reference");
 
+  /**
+   * Matches the commands that {@code StacksIT} runs, because they need other kernel modules or
+   * change the node.
+   */
+  private static final Pattern IN_GUEST =
+      Pattern.compile("^(mdadm|lvs|lvextend|dmsetup|swapoff)|sync_speed");
+
   /** The commands that find nothing on a healthy machine, or never end. */
   private static final Map<HostCommand, Integer> OTHER_STATUS =
       Map.of(
@@ -146,7 +153,9 @@ class HostCommandsIT {
               member.flag("--initial-advertise-peer-urls"));
       SoftAssertions softly = new SoftAssertions();
       for (Step step : steps()) {
-        if (source(step) != null || step.action() == Step.Action.ETCDCTL) {
+        if (source(step) != null
+            || IN_GUEST.matcher(line(step)).find()
+            || step.action() == Step.Action.ETCDCTL) {
           continue;
         }
         String command =
@@ -161,7 +170,7 @@ class HostCommandsIT {
                 .orElse(null);
         String script =
             switch (known) {
-              case PAUSE_PROCESS, RESUME_PROCESS -> command + " " + idle.pid();
+              case RESUME_PROCESS -> command + " " + idle.pid();
               case END_FSTRIM ->
                   "unshare -pf --mount-proc bash -c '(echo -n fstrim >/proc/self/comm; sleep 60 &"
                       + " wait) & until pgrep -x fstrim; do :; done; "
@@ -281,7 +290,14 @@ class HostCommandsIT {
         .contains("etcd-probe")
         .filteredOn(program -> !program.equals("etcd-probe"))
         .containsExactlyInAnyOrder(
-            "journalctl", "systemctl", "systemctl", "systemctl", "systemctl", "docker", "echo");
+            "journalctl",
+            "systemctl",
+            "systemctl",
+            "systemctl",
+            "systemctl",
+            "systemctl",
+            "docker",
+            "echo");
   }
 
   @Test

@@ -716,7 +716,8 @@ class LayersTest {
             "ValueCodecs", // restores an origin
             "KubernetesOptions", // the user's options
             "Target", // the user's options
-            "FindingUsers", // the kernel
+            "Throttle", // the kernel
+            "LayerSteps", // the kernel
             "WaitDetail", // the kernel and the supervisor
             "Supervision", // the supervisor
             "Installations", // the supervisor

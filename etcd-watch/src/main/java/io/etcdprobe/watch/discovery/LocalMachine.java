@@ -4,10 +4,17 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import io.etcdprobe.core.check.Supervision;
 import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.installation.Shell;
+import io.etcdprobe.core.common.storage.LayerFault;
+import io.etcdprobe.core.common.storage.StackFaults;
+import io.etcdprobe.core.common.storage.StorageStack;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.fsync.host.EtcdProcess;
 import io.etcdprobe.fsync.host.facts.Cgroups;
+import io.etcdprobe.fsync.host.facts.Mount;
+import io.etcdprobe.fsync.host.facts.ProcFs;
+import io.etcdprobe.fsync.host.facts.StackReader;
+import io.etcdprobe.fsync.host.facts.TargetInspector;
 import io.etcdprobe.fsync.host.supervisor.Docker;
 import io.etcdprobe.fsync.host.supervisor.Kubelet;
 import io.etcdprobe.fsync.host.supervisor.LimitOwners;
@@ -17,7 +24,9 @@ import io.etcdprobe.watch.client.start.StoredMembers;
 import io.etcdprobe.watch.discovery.EtcdFinder.Found;
 import io.etcdprobe.watch.trace.Input;
 import io.etcdprobe.watch.trace.Inputs;
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -160,8 +169,10 @@ public final class LocalMachine {
    * Asks the supervisor and the kernel about the member, for at most a second.
    *
    * @param running the member if it runs, or else null
+   * @param data its data directory, or null
    */
-  public Supervision supervision(Installation installation, @Nullable LocalEtcd running) {
+  public Supervision supervision(
+      Installation installation, @Nullable LocalEtcd running, @Nullable Path data) {
     Supervision found =
         inputs.readOrNull(
             SUPERVISION,
@@ -175,9 +186,27 @@ public final class LocalMachine {
                       : new LimitOwners(
                               new Cgroups(
                                   process.root().resolveSibling(""), Path.of("/sys/fs/cgroup")))
-                          .hits());
+                          .hits(),
+                  running == null ? blocked(data, installation) : null);
             });
-    return Objects.requireNonNullElse(found, new Supervision(null, List.of()));
+    return Objects.requireNonNullElse(found, new Supervision(null, List.of(), null));
+  }
+
+  /**
+   * After failed writes, the directory itself can be unreadable, so its path may have to tell the
+   * mount.
+   */
+  private static @Nullable LayerFault blocked(@Nullable Path data, Installation installation) {
+    try {
+      Mount mount =
+          data == null
+              ? Mount.of(Path.of(installation.dataDirectory().text()), ProcFs.SYSTEM.ownMounts())
+              : new TargetInspector().mountOf(data);
+      StorageStack stack = StackReader.SYSTEM.read(mount);
+      return stack == null ? null : new StackFaults(stack).blocking().orElse(null);
+    } catch (IOException | InvalidPathException unknown) {
+      return null;
+    }
   }
 
   private static Supervision.@Nullable Unit unit(Installation installation, boolean running) {

@@ -14,6 +14,7 @@ import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.fsync.host.EtcdProcess.Directories;
 import io.etcdprobe.fsync.host.HostStateReader;
 import io.etcdprobe.fsync.host.noise.PauseWatch;
+import io.etcdprobe.fsync.host.supervisor.MemoryReader;
 import io.etcdprobe.fsync.host.usage.MemberUsers;
 import io.etcdprobe.fsync.host.wait.WaitSampler;
 import io.etcdprobe.fsync.probe.DiskProbe;
@@ -46,6 +47,7 @@ final class LocalHostPoller implements AutoCloseable {
   private final Thread thread = Thread.ofPlatform().daemon().name("host").unstarted(this::run);
   private @Nullable HostStateReader reader;
   private @Nullable Path readerPlace;
+  private @Nullable MemoryReader memory;
   private volatile boolean everRead;
   private volatile ReadResult<HostReading> host;
   private volatile String reason = "it has not started yet";
@@ -64,7 +66,10 @@ final class LocalHostPoller implements AutoCloseable {
       WaitSampler waits) {
     this.directory = target.directory();
     this.volumes = new LocalVolumes(target.endpoint(), directory, target.data());
-    volumes.whenFound(etcd -> waits.follow(etcd.waits()));
+    volumes.whenFound(etcd -> {
+      waits.follow(etcd.waits());
+      memory = etcd.memory();
+    });
     this.wanted = target.diskProbe();
     this.samples = samples;
     this.stalled = stalled;
@@ -174,7 +179,8 @@ final class LocalHostPoller implements AutoCloseable {
         reader = new HostStateReader(place);
         readerPlace = place;
       }
-      HostReading reading = reader.read().with(found);
+      HostReading reading =
+          reader.read().with(found).withMemory(memory == null ? null : memory.read());
       return ReadResult.answered(start, System.nanoTime(), reading);
     } catch (IOException | RuntimeException failed) {
       return ReadResult.failed(

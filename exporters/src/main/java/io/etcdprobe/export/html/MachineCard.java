@@ -1,6 +1,8 @@
 package io.etcdprobe.export.html;
 
 import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.common.storage.StackText;
+import io.etcdprobe.core.common.storage.StorageStack;
 import io.etcdprobe.core.watch.sidecar.HostReading;
 import io.etcdprobe.export.text.Quantity;
 import java.time.Duration;
@@ -58,5 +60,15 @@ public record MachineCard(HostReading host) {
 
   private static String mean(long nanos, long count) {
     return LatencyText.of((double) nanos / count);
+  }
+
+  /** Describes the free space, and the layers under the volume if there are any. */
+  public String volume() {
+    Long free = host.volume().provenFreeBytes();
+    StorageStack stack = host.volume().stack();
+    return (free == null ? "An unknown part" : Quantity.bytes(free))
+        + " free of "
+        + Quantity.bytes(host.volume().sizeBytes())
+        + (stack != null && stack.layered() ? ", " + new StackText(stack, false).line() : "");
   }
 }

@@ -74,7 +74,8 @@ public enum MetricCatalog {
   VOLUME_FREE(
       "etcd_probe_volume_free_bytes",
       GAUGE,
-      "Space on the volume that is available to an unprivileged user.",
+      "Space on the volume that is available to an unprivileged user, within that of its thin pool."
+          + " Absent if that is not visible.",
       "volume"),
   VOLUME_FREE_INODES(
       "etcd_probe_volume_free_inodes",

@@ -93,7 +93,7 @@ record ReportSeries(MetricFamilies families, SidecarReport report) {
 
   private void volume(HostReading.Volume volume, String... labels) {
     families.put(MetricCatalog.VOLUME_SIZE, volume.sizeBytes(), labels);
-    families.put(MetricCatalog.VOLUME_FREE, volume.freeBytes(), labels);
+    families.put(MetricCatalog.VOLUME_FREE, volume.provenFreeBytes(), labels);
     families.put(MetricCatalog.VOLUME_FREE_INODES, volume.freeInodes(), labels);
     families.putFlag(MetricCatalog.VOLUME_READ_ONLY, volume.readOnly(), labels);
   }

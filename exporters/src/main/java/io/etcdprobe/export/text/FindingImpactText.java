@@ -74,7 +74,13 @@ public final class FindingImpactText {
       case PEER_LINK_DOWN ->
           "Clients are not affected now, but if the leader fails, the others may not be able to"
               + " elect one.";
-      case DISK_FULL ->
+      case STORAGE_DEGRADED ->
+          "Clients are not affected, but one more failure can stop etcd on " + name + ".";
+      case MEMORY_LIMIT ->
+          "At the limit, etcd on "
+              + name
+              + " stalls or is killed, and then its clients need another member.";
+      case DISK_FULL, POOL_FULL ->
           "etcd on "
               + name
               + " exits when it cannot write, and then its clients need another member.";
@@ -95,7 +101,7 @@ public final class FindingImpactText {
       case LEADER_FLAPPING -> election() + " That happens again with each election.";
       case NOT_DURABLE ->
           "Clients are not affected now, but confirmed writes can be lost when a machine fails.";
-      case FILE_SYSTEM -> "Clients are not affected now.";
+      case FILE_SYSTEM, POOL_NOT_VISIBLE -> "Clients are not affected now.";
       case DATA_DIVERGED -> "Clients get different data depending on the member that they reach.";
       case CERTIFICATE_EXPIRY ->
           "Open connections keep working, but after the expiry no new one can be made, so a restart"

@@ -4,6 +4,7 @@ import io.etcdprobe.core.attribution.host.Place;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.WaitDetail;
+import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.common.text.Step;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -34,7 +35,7 @@ public record WaitText(StallReason reason) {
     shares.sort(Comparator.comparingDouble(Share::ratio).reversed());
     double rest = 1 - shares.stream().mapToDouble(Share::ratio).sum();
     if (rest >= 0.005) {
-      shares.add(new Share("no wait seen", rest));
+      shares.add(new Share(reason.sampledNanos() == 0 ? "not sampled" : "no wait seen", rest));
     }
     return shares;
   }
@@ -59,7 +60,7 @@ public record WaitText(StallReason reason) {
       return "";
     }
     return switch (reason.kind()) {
-      case DEVICE, BUSY_DEVICE, DISCARDS -> "device " + detail.place();
+      case DEVICE, BUSY_DEVICE, DISCARDS, SLOW_LAYER, BLOCKED_LAYER -> "device " + detail.place();
       case FROZEN_FILESYSTEM -> "mount point " + detail.place();
       case STOPPED -> "PID " + detail.place();
       default -> (detail.limit().isEmpty() ? "" : detail.limit() + " in ") + detail.place();
@@ -72,7 +73,9 @@ public record WaitText(StallReason reason) {
     if (detail == null || detail.limit().isEmpty()) {
       return "";
     }
-    return "The limit is set on " + owner(detail);
+    return (reason.kind() == WaitReason.CPU_WAIT ? "The weight of " + detail.limit() : "The limit")
+        + " is set on "
+        + owner(detail);
   }
 
   /** Returns the container, pod, unit or cgroup that has a limit. */

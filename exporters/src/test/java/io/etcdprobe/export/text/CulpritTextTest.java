@@ -109,7 +109,8 @@ class CulpritTextTest {
 
   private static Finding blamed(Finding finding, Culprit culprit) {
     return new LoadCulprits(
-            finding.member(), List.of(new LoadCulprits.Result(finding.cause(), culprit, true)))
+            finding.member(),
+            List.of(new LoadCulprits.Result(finding.cause(), culprit, true, null, 0)))
         .addTo(WatchReports.healthy().withFindings(List.of(finding)))
         .findings()
         .getFirst();

@@ -1,9 +1,11 @@
 package io.etcdprobe.fsync.host;
 
 import io.etcdprobe.core.attribution.host.Place;
+import io.etcdprobe.fsync.host.facts.Cgroups;
 import io.etcdprobe.fsync.host.facts.Mount;
 import io.etcdprobe.fsync.host.facts.ProcFs;
 import io.etcdprobe.fsync.host.facts.SmallFile;
+import io.etcdprobe.fsync.host.supervisor.MemoryReader;
 import io.etcdprobe.fsync.host.wait.WaitReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -348,6 +350,11 @@ public final class EtcdProcess {
     return new WaitReader(
         procDirectory,
         file -> file.contains("/member/") || SEGMENT.matcher(fileName(file)).matches());
+  }
+
+  /** Returns a reader for the memory of the process. */
+  public MemoryReader memory() {
+    return new MemoryReader(new Cgroups(procDirectory, Path.of("/sys/fs/cgroup")));
   }
 
   /** Returns the root directory of the process, as a path below /proc. */

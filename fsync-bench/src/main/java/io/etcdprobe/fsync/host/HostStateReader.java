@@ -3,6 +3,8 @@ package io.etcdprobe.fsync.host;
 import io.etcdprobe.core.disk.FileSystemState;
 import io.etcdprobe.core.disk.TargetFacts;
 import io.etcdprobe.core.watch.sidecar.HostReading;
+import io.etcdprobe.fsync.host.facts.Mount;
+import io.etcdprobe.fsync.host.facts.StackReader;
 import io.etcdprobe.fsync.host.facts.TargetInspector;
 import io.etcdprobe.fsync.host.noise.HostTotals;
 import io.etcdprobe.fsync.posix.FileStatus;
@@ -28,6 +30,7 @@ public final class HostStateReader {
   private String inspected = "";
   private int readings;
   private @Nullable String device;
+  private @Nullable Mount mount;
   private @Nullable FileSystemState fileSystem;
 
   /**
@@ -70,7 +73,9 @@ public final class HostStateReader {
             volume.freeBytes(),
             volume.inodes() == 0 ? null : volume.freeInodes(),
             volume.readOnly(),
-            fileSystem == null ? List.of() : fileSystem.withFree(volume.freeBytes()).warnings()),
+            fileSystem == null ? List.of() : fileSystem.withFree(volume.freeBytes()).warnings(),
+            volume.inodes(),
+            new StackReader(sys).read(mount)),
         device);
   }
 
@@ -79,9 +84,11 @@ public final class HostStateReader {
       TargetInspector inspector = new TargetInspector(proc, sys);
       TargetFacts target = inspector.inspect(directory.toRealPath());
       device = target.device() == null ? null : target.device().name();
+      mount = inspector.mountOf(directory);
       fileSystem = inspector.fileSystem(target);
     } catch (IOException unknown) {
       device = null;
+      mount = null;
       fileSystem = null;
     }
   }

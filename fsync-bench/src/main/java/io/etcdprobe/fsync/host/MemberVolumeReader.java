@@ -5,6 +5,8 @@ import io.etcdprobe.core.watch.sidecar.HostReading;
 import io.etcdprobe.core.watch.sidecar.MemberVolumes;
 import io.etcdprobe.core.watch.sidecar.MemberVolumes.Storage;
 import io.etcdprobe.fsync.host.EtcdProcess.Directories;
+import io.etcdprobe.fsync.host.facts.Mount;
+import io.etcdprobe.fsync.host.facts.StackReader;
 import io.etcdprobe.fsync.host.facts.TargetInspector;
 import io.etcdprobe.fsync.host.noise.HostTotals;
 import io.etcdprobe.fsync.posix.FileStatus;
@@ -37,6 +39,7 @@ public final class MemberVolumeReader {
   private final Map<String, Optional<String>> devices = new HashMap<>();
 
   private final Map<String, List<TargetWarning>> warnings = new HashMap<>();
+  private final Map<String, Optional<String>> types = new HashMap<>();
   private long readings;
 
   /**
@@ -60,6 +63,7 @@ public final class MemberVolumeReader {
     String probe = probed == null ? "" : number(probed);
     if (readings++ % INSPECT_EVERY == 0) {
       warnings.clear();
+      types.clear();
     }
     devices.keySet().retainAll(List.of(data, wal));
     return new MemberVolumes(
@@ -86,6 +90,8 @@ public final class MemberVolumeReader {
     if (!volume.isKnown()) {
       throw new IOException("the file system of " + directory + " reports no size");
     }
+    Optional<String> device = devices.computeIfAbsent(number, _ -> device(directory, number));
+    Optional<String> type = types.computeIfAbsent(number, _ -> type(directory));
     return new Storage(
         new HostReading.Volume(
             volume.sizeBytes(),
@@ -94,11 +100,10 @@ public final class MemberVolumeReader {
             directories.membersMounts()
                 ? volume.readOnly()
                 : probed != null && number.equals(probe) && Volume.of(probed).readOnly(),
-            warnings(directory, number, volume)),
-        devices
-            .computeIfAbsent(number, absent -> device(directory, number))
-            .map(name -> HostTotals.device(SYS, name))
-            .orElse(null),
+            warnings(directory, number, volume),
+            volume.inodes(),
+            device.map(name -> StackReader.SYSTEM.read(type.orElse(null), name)).orElse(null)),
+        device.map(name -> HostTotals.device(SYS, name)).orElse(null),
         number.equals(probe));
   }
 
@@ -115,6 +120,15 @@ public final class MemberVolumeReader {
           ? Optional.ofNullable(new TargetInspector(PROC, SYS).inspect(real).device())
               .map(device -> device.name())
           : Optional.empty();
+    } catch (IOException unknown) {
+      return Optional.empty();
+    }
+  }
+
+  private static Optional<String> type(Path directory) {
+    try {
+      return Optional.ofNullable(new TargetInspector(PROC, SYS).mountOf(directory))
+          .map(Mount::type);
     } catch (IOException unknown) {
       return Optional.empty();
     }

@@ -1,5 +1,6 @@
 package io.etcdprobe.fsync.ioping;
 
+import io.etcdprobe.fsync.host.facts.StackReader;
 import io.etcdprobe.fsync.posix.FileStatus;
 import io.etcdprobe.fsync.posix.PosixDirectory;
 import io.etcdprobe.fsync.posix.PosixException;
@@ -55,7 +56,7 @@ final class MemberProtection {
   static void checkDirectory(IopingOptions options, PosixDirectory directory)
       throws IopingException, PosixException {
     checkOwner(options, directory);
-    Volume volume = directory.volume();
+    Volume volume = StackReader.space(directory);
     long kept = ReservedSpace.bytes(volume.sizeBytes());
     long bytes = options.workingSet().temporaryBytes();
     if (!options.write().force()

@@ -1,6 +1,7 @@
 package io.etcdprobe.fsync.workspace;
 
 import io.etcdprobe.fsync.ProbeException;
+import io.etcdprobe.fsync.host.facts.StackReader;
 import io.etcdprobe.fsync.host.facts.TargetInspector;
 import io.etcdprobe.fsync.posix.Errno;
 import io.etcdprobe.fsync.posix.FileStatus;
@@ -245,9 +246,9 @@ public final class Workspace implements AutoCloseable {
     return root;
   }
 
-  /** Returns the size and free space of the file system. */
+  /** Returns the size and free space of the file system, within that of its thin pool. */
   public Volume volume() throws PosixException {
-    return parent.volume();
+    return StackReader.space(parent);
   }
 
   /**

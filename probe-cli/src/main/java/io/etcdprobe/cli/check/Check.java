@@ -447,7 +447,9 @@ final class Check {
   }
 
   private Supervision supervision(Target target, @Nullable LocalEtcd process) {
-    return machine.supervision(installation(target), process);
+    LocalEtcd local = target.local();
+    return machine.supervision(
+        installation(target), process, local == null ? null : local.dataDirectory());
   }
 
   private CheckReport down(CheckReport present, Supervision node, MemberLog log, Target target) {

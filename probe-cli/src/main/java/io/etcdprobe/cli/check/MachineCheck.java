@@ -230,6 +230,10 @@ final class MachineCheck {
       if (usable == null) {
         return new CheckReport.Item(Topic.FILESYSTEM, null, "it reports no size");
       }
+      if (volume.provenFreeBytes() == null && usable >= TargetInspector.MIN_VOLUME_BYTES) {
+        return new CheckReport.Item(
+            Topic.FILESYSTEM, null, "the usage of its thin pool is not visible");
+      }
       String text =
           volume.readOnly() ? "mounted read-only" : ValueText.bytes((double) usable) + " free";
       return new CheckReport.Item(

@@ -9,6 +9,8 @@ import io.etcdprobe.core.check.CheckReport.Item;
 import io.etcdprobe.core.common.latency.Phase;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.storage.StackText;
+import io.etcdprobe.core.common.storage.StorageStack;
 import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.disk.Bound;
@@ -93,7 +95,7 @@ public record MachineChecklist(DiskReport disk, @Nullable Boolean clockSynchroni
       Status status = problem.get().status();
       String headline =
           switch (problem.get().bound()) {
-            case IO_ERROR -> "The disk returns errors";
+            case IO_ERROR -> "Writes fail with I/O errors";
             case STALL -> "Disk writes stall";
             default ->
                 status == CRITICAL
@@ -137,12 +139,17 @@ public record MachineChecklist(DiskReport disk, @Nullable Boolean clockSynchroni
 
   private Row fileSystem() {
     TargetFacts target = disk.target();
+    StorageStack stack = target.stack();
     String facts =
-        "%s at %s, %s free"
+        "%s at %s, %s"
             .formatted(
-                target.fileSystem(),
+                stack != null && stack.layered()
+                    ? new StackText(stack, false).line()
+                    : target.fileSystem(),
                 target.mountPoint(),
-                ValueText.bytes((double) target.freeBytes()));
+                target.freeUnknown()
+                    ? "free space unknown"
+                    : ValueText.bytes((double) target.freeBytes()) + " free");
     Optional<TargetWarning> problem =
         disk.warnings().stream().filter(TargetWarning::judged).findFirst();
     if (problem.isPresent()) {

@@ -3,6 +3,7 @@ package io.etcdprobe.core.check;
 import io.etcdprobe.core.common.installation.FlagFile;
 import io.etcdprobe.core.common.stall.WaitDetail;
 import io.etcdprobe.core.common.stall.WaitReason;
+import io.etcdprobe.core.common.storage.LayerFault;
 import io.etcdprobe.core.common.text.Argument.Trusted;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.MemberLog;
@@ -17,8 +18,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param unit the unit that runs the member; null if there is none, or if systemd did not respond
  * @param limits the limits that the running process has hit
+ * @param blocked what keeps a stopped member from writing to its data directory; null if nothing
+ *     does
  */
-public record Supervision(@Nullable Unit unit, List<Hit> limits) {
+public record Supervision(@Nullable Unit unit, List<Hit> limits, @Nullable LayerFault blocked) {
 
   /**
    * Returns whether the supervisor knows better than the log why the member is down. It knows who

@@ -11,6 +11,7 @@ public enum Topic implements Keyed {
   DISK("Disk"),
   FILESYSTEM("File system"),
   CPU("CPU"),
+  MEMORY("Memory"),
   NETWORK("Network"),
   DATABASE("Database"),
   CERTIFICATES("Certificates"),
@@ -64,7 +65,17 @@ public enum Topic implements Keyed {
           CHANGE_REFUSED,
           HIGHER_TERM ->
           QUORUM;
-      case DISK_SLOW, DISK_STALL, DISK_FULL, DISK_ERROR, SHARED_STALL, FILE_SYSTEM -> DISK;
+      case DISK_SLOW,
+          DISK_STALL,
+          DISK_FULL,
+          DISK_ERROR,
+          SHARED_STALL,
+          FILE_SYSTEM,
+          POOL_FULL,
+          POOL_NOT_VISIBLE,
+          STORAGE_DEGRADED ->
+          DISK;
+      case MEMORY_LIMIT -> MEMORY;
       case CPU_STARVED, CLIENT_LOAD, OVERLOAD, OUT_OF_MEMORY -> CPU;
       case NETWORK_SLOW,
           NETWORK_LOSS,

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.disk;
 
+import io.etcdprobe.core.common.storage.StorageStack;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -14,10 +15,12 @@ import org.jspecify.annotations.Nullable;
  * @param mountSource the mounted device or network export
  * @param mountOptions the per-mount and superblock options
  * @param totalBytes the size of the file system, in bytes
- * @param freeBytes the bytes available to an unprivileged user
+ * @param freeBytes the bytes available to an unprivileged user, and at most those of a visible thin
+ *     pool
  * @param device the block device; null for a file system without one
  * @param virtualization {@code none}, a hypervisor ({@code kvm}, {@code firecracker}) or a
  *     container engine
+ * @param stack the layers under the file system; null without a block device
  */
 public record TargetFacts(
     String path,
@@ -28,11 +31,17 @@ public record TargetFacts(
     long totalBytes,
     long freeBytes,
     @Nullable BlockDevice device,
-    @Nullable String virtualization) {
+    @Nullable String virtualization,
+    @Nullable StorageStack stack) {
 
   /** Copies the list. */
   public TargetFacts {
     mountOptions = List.copyOf(mountOptions);
+  }
+
+  /** Returns whether a thin pool may have less free than {@link #freeBytes}. */
+  public boolean freeUnknown() {
+    return stack != null && stack.hiddenPool().isPresent();
   }
 
   /**

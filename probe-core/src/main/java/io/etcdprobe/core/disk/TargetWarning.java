@@ -34,8 +34,14 @@ public record TargetWarning(
   /** The warning code for a run whose own cgroup has an I/O limit. */
   public static final String IO_LIMIT = "io-limit";
 
-  /** The warning code for a RAID array that is degraded, or that is being checked or rebuilt. */
+  /** The warning code for a RAID array that is being checked or rebuilt. */
   public static final String RAID = "raid";
+
+  /** The warning code for a layer that blocks writes, is nearly full, or has lost redundancy. */
+  public static final String LAYER = "layer";
+
+  /** The warning code for a thin pool whose usage is not visible. */
+  public static final String HIDDEN_POOL = "hidden-pool";
 
   /** The warning code for a volume that may have burst credits. */
   public static final String CREDITS = "burst-credits";

@@ -2,6 +2,7 @@ package io.etcdprobe.core.finding;
 
 import io.etcdprobe.core.common.json.Keyed;
 import io.etcdprobe.core.common.stall.WaitReason;
+import io.etcdprobe.core.common.storage.LayerSteps;
 import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import java.util.Arrays;
@@ -42,6 +43,22 @@ public enum Cause implements Keyed {
               HostCommand.FREE_SPACE)
           .on("%"),
       Step.of("Then give etcd its own volume, so that nothing else can fill it.")),
+  /** The thin pool under the volume is full, or nearly so. */
+  POOL_FULL(
+      "thin pool running out of space",
+      Step.run(
+              "Extend the pool with lvextend. To see its data and metadata",
+              HostCommand.LOGICAL_VOLUMES)
+          .on("%")),
+  /** The volume is in a thin pool whose usage cannot be read. */
+  POOL_NOT_VISIBLE("thin pool not monitored", LayerSteps.SHOW_POOL),
+  /** An array under the volume lacks a disk, or a multipath device lacks a path. */
+  STORAGE_DEGRADED("storage degraded", Step.check("See which disk or path is missing", "%")),
+  /** The member's memory is near the limit of its cgroup. */
+  MEMORY_LIMIT(
+      "nearing its memory limit",
+      Step.of("Raise the memory limit of etcd's unit, container or pod on %."),
+      Step.run("Look for large values and lists", "sudo etcd-probe top")),
   /** The database is near or at its quota. */
   QUOTA(
       "database running out of space",
@@ -324,9 +341,7 @@ public enum Cause implements Keyed {
           .on("%"),
       Step.of("For a new cluster, set --initial-cluster-state=new.")),
   /** The kernel reports errors on the member's disk, or has made the volume read-only. */
-  DISK_ERROR(
-      "disk errors",
-      Step.run("Replace the disk. To see the errors", HostCommand.KERNEL_ERRORS).on("%")),
+  DISK_ERROR("I/O errors", LayerSteps.FIND_FAILED_DEVICE.on("%")),
   /** The member was removed from the cluster, but still runs or starts with its old data. */
   MEMBER_REMOVED(
       "removed from the cluster",
@@ -519,6 +534,8 @@ public enum Cause implements Keyed {
     return this == VERSION_DEFECT
         || this == NOT_COMPACTED
         || this == FILE_SYSTEM
+        || this == POOL_NOT_VISIBLE
+        || this == STORAGE_DEGRADED
         || this == CERTIFICATE_EXPIRY
         || this == SETTINGS_DIFFER;
   }

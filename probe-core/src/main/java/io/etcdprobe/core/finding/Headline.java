@@ -54,6 +54,8 @@ public record Headline(String title, Optional<Finding> finding) {
                 .distinct()
                 .filter(each -> each.severity() != Severity.INFO)
                 .filter(each -> outage.isEmpty() || !each.cause().ofOutage())
+                .filter(
+                    each -> report.findings().stream().noneMatch(other -> hasReached(other, each)))
                 .toList());
     Stream<String> named =
         groups.stream()
@@ -69,6 +71,20 @@ public record Headline(String title, Optional<Finding> finding) {
                 ? " (and " + (groups.size() - causes) + " more)"
                 : ""),
         lead);
+  }
+
+  /**
+   * Returns whether a stall's reason is the limit that another finding warns of, so that its title
+   * says both.
+   */
+  private static boolean hasReached(Finding stall, Finding risk) {
+    WaitReason reason = stall.reason() == null ? null : stall.reason().kind();
+    return stall.member().equals(risk.member())
+        && stall.severity().compareTo(risk.severity()) >= 0
+        && ((risk.cause() == Cause.POOL_FULL
+                && risk.severity() == Severity.CRITICAL
+                && reason == WaitReason.BLOCKED_LAYER)
+            || (risk.cause() == Cause.MEMORY_LIMIT && reason == WaitReason.MEMORY_LIMIT));
   }
 
   private static String outage(Finding finding, WatchReport report) {
@@ -106,6 +122,9 @@ public record Headline(String title, Optional<Finding> finding) {
     if (reason != null && reason.kind() != WaitReason.DISK) {
       return finding.member() + ": " + why(finding.cause(), reason);
     }
+    if (Measure.SWAPPED_BYTES.isIn(finding.evidence())) {
+      return finding.member() + ": etcd is in swap";
+    }
     if (finding.cause() == Cause.CPU_STARVED
         && Measure.MEMORY_PRESSURE_RATIO.isIn(finding.evidence())) {
       return finding.member() + ": short of memory";
@@ -120,6 +139,9 @@ public record Headline(String title, Optional<Finding> finding) {
   }
 
   private static String detailed(Cause cause, List<Evidence> evidence) {
+    if (cause == Cause.DISK_FULL && Measure.SECONDS_UNTIL_FULL.isIn(evidence)) {
+      return "disk filling up";
+    }
     if (Measure.CARRIER_LOSSES.isIn(evidence)) {
       return "network link went down";
     }
@@ -155,7 +177,8 @@ public record Headline(String title, Optional<Finding> finding) {
             Comparator.comparing(Finding::severity)
                 .reversed()
                 .thenComparing(finding -> finding.member().equals(Finding.CLUSTER))
-                .thenComparing(Finding::onlySteal));
+                .thenComparing(Finding::onlySteal)
+                .thenComparing(finding -> finding.cause().permanent()));
   }
 
   private static String whyUnknown(WatchReport report) {

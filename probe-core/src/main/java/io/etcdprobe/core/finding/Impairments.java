@@ -25,6 +25,8 @@ public final class Impairments {
       EnumSet.of(
           Cause.DISK_SLOW,
           Cause.DISK_FULL,
+          Cause.POOL_FULL,
+          Cause.MEMORY_LIMIT,
           Cause.CPU_STARVED,
           Cause.NETWORK_SLOW,
           Cause.CLIENT_LOAD,

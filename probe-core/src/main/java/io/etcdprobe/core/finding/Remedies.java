@@ -3,6 +3,7 @@ package io.etcdprobe.core.finding;
 import io.etcdprobe.core.common.stall.LimitOwner;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.WaitDetail;
+import io.etcdprobe.core.common.storage.LayerSteps;
 import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import java.util.List;
@@ -42,6 +43,12 @@ public final class Remedies {
   private static List<Step> at(WaitDetail detail, StallReason reason) {
     return switch (reason.kind()) {
       case IO_LIMIT, CPU_LIMIT, MEMORY_LIMIT -> List.of(lift("Lift the limit", detail));
+      case SLOW_LAYER, BLOCKED_LAYER ->
+          detail.layer() == null
+              ? List.of()
+              : on("%", new LayerSteps(detail::argument).of(detail.layer()));
+      case CPU_WAIT -> raiseWeight(detail, reason);
+      case SWAP -> on("%", leaveSwap(detail));
       case FROZEN_CGROUP -> List.of(write("If the cgroup is still frozen, thaw it", detail));
       case FROZEN_FILESYSTEM ->
           List.of(
@@ -96,6 +103,37 @@ public final class Remedies {
                           + ", which holds the most memory. To see the largest processes",
                       HostCommand.MEMORY_USERS)
                   .on("%");
+    };
+  }
+
+  /** Returns steps whose commands run on a member's node. */
+  public static List<Step> on(String member, List<Step> steps) {
+    return steps.stream().map(step -> step.command().isEmpty() ? step : step.on(member)).toList();
+  }
+
+  /**
+   * Returns the steps that bring etcd back from swap, and keep it out. The place is its unit, or
+   * empty.
+   */
+  public static List<Step> leaveSwap(WaitDetail unit) {
+    return List.of(
+        Step.run("The node has room for all that is in swap, so turn it off", HostCommand.SWAP_OFF),
+        unit.place().isEmpty()
+            ? Step.of("To keep it off after a reboot, remove it from /etc/fstab.")
+            : Step.run("Keep etcd out of swap after a reboot too", "sudo systemctl set-property")
+                .value(unit.argument(unit.place()), "UNIT")
+                .words("MemorySwapMax=0"));
+  }
+
+  private static List<Step> raiseWeight(WaitDetail weight, StallReason reason) {
+    return switch (weight.owner() == null ? null : weight.owner().kind()) {
+      case POD ->
+          List.of(
+              Step.of(
+                  "Raise the CPU request of etcd's pod to at least 1, because it sets the weight. A"
+                      + " static pod has it in its manifest on the node."));
+      case SHARED, OTHER -> general(reason);
+      case null, default -> List.of(lift("Raise etcd's CPU weight", weight));
     };
   }
 
@@ -169,7 +207,16 @@ public final class Remedies {
                       + " container runtime's log driver."));
       case FROZEN_FILESYSTEM ->
           List.of(Step.of("Find the backup or snapshot job that freezes etcd's volume on %."));
-      case DISK, IO_LIMIT, CPU_LIMIT, MEMORY_LIMIT, STOPPED, FROZEN_CGROUP -> List.of();
+      case DISK,
+          IO_LIMIT,
+          CPU_LIMIT,
+          MEMORY_LIMIT,
+          STOPPED,
+          FROZEN_CGROUP,
+          SLOW_LAYER,
+          BLOCKED_LAYER,
+          SWAP ->
+          List.of();
     };
   }
 }

@@ -192,12 +192,6 @@ public final class Thresholds {
    */
   public static final double FREQUENT_STALL_SECONDS = 600;
 
-  /** A volume with this much free space never counts as nearly full, regardless of its size. */
-  public static final long PLENTY_BYTES = 10_000_000_000L;
-
-  /** A volume counts as full if it has fewer free inodes than this. */
-  public static final long FEW_INODES = 100;
-
   // Network.
 
   /**
@@ -264,8 +258,8 @@ public final class Thresholds {
   public static final long TREND_NANOS = 180 * SECOND;
 
   /**
-   * The threshold for steady database growth. The examined period is split into three parts. The
-   * growth is steady if the rate in each part is at least this fraction of the mean rate.
+   * The threshold for steady growth. The examined period is split into three parts. The growth is
+   * steady if the rate in each part is at least this fraction of the mean rate.
    */
   public static final double STEADY_SHARE = 0.4;
 

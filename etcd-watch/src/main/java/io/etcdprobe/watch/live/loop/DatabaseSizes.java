@@ -2,7 +2,7 @@ package io.etcdprobe.watch.live.loop;
 
 import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.member.ReadResult;
-import io.etcdprobe.core.watch.fact.QuotaForecast;
+import io.etcdprobe.core.watch.fact.Growth;
 import io.etcdprobe.core.watch.window.DatabaseSize;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -36,7 +36,7 @@ final class DatabaseSizes {
     if (sizes.isEmpty() || size.nanos() - sizes.getLast().nanos() >= MIN_INTERVAL_NANOS) {
       sizes.addLast(size);
     }
-    while (size.nanos() - sizes.getFirst().nanos() > QuotaForecast.KEPT_NANOS) {
+    while (size.nanos() - sizes.getFirst().nanos() > Growth.KEPT_NANOS) {
       sizes.removeFirst();
     }
   }

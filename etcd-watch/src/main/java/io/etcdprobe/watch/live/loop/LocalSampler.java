@@ -4,6 +4,7 @@ import io.etcdprobe.core.common.stall.Wait;
 import io.etcdprobe.core.finding.PeersReport;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.member.ReadResult;
+import io.etcdprobe.core.watch.fact.Growth;
 import io.etcdprobe.core.watch.judge.Evaluation;
 import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
 import io.etcdprobe.core.watch.sidecar.HostReading;
@@ -28,6 +29,8 @@ final class LocalSampler {
    */
   private static final int KEPT = 320;
 
+  private static final long TREND_INTERVAL_NANOS = 30 * SECOND;
+
   /** The threads are sampled often at first, so that a short check has a reason in time. */
   private static final long FIRST_NANOS = 10 * SECOND;
 
@@ -36,6 +39,7 @@ final class LocalSampler {
 
   private final History<HostReading> host = new History<>(KEPT, KEPT * SECOND);
 
+  private final History<HostReading> trend = new History<>(KEPT, Growth.KEPT_NANOS);
   private final PeerSampler peers;
   private volatile boolean stalling;
 
@@ -70,7 +74,7 @@ final class LocalSampler {
       threads.start(
           "host",
           SourceInterval.always(SECOND),
-          () -> host.add(MemberSampler.guarded(clock, machine::host)));
+          () -> add(MemberSampler.guarded(clock, machine::host)));
 
       threads.start(
           "peer-names",
@@ -86,6 +90,21 @@ final class LocalSampler {
                   member.heartbeatNanos(),
                   member.electionNanos()));
     }
+  }
+
+  private void add(ReadResult<HostReading> read) {
+    host.add(read);
+    List<ReadResult<HostReading>> kept = trend.all();
+    if (read.ok()
+        && (kept.isEmpty()
+            || read.endNanos() - kept.getLast().endNanos() >= TREND_INTERVAL_NANOS)) {
+      trend.add(read);
+    }
+  }
+
+  /** Returns the measurements of the machine that are kept for forecasts, oldest first. */
+  List<ReadResult<HostReading>> trend() {
+    return trend.all();
   }
 
   /** Has the member's threads sampled often while the rules suspect that it stalls. */

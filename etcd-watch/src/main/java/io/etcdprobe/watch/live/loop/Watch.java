@@ -710,7 +710,8 @@ public final class Watch implements AutoCloseable {
             here ? local.connections() : List.of(),
             here ? local.probe() : null,
             member.start,
-            here ? local.waits() : List.of()),
+            here ? local.waits() : List.of(),
+            here ? local.trend() : List.of()),
         member.sizes.all());
   }
 

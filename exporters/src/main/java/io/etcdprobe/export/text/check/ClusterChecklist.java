@@ -12,6 +12,8 @@ import io.etcdprobe.core.check.TopicStatus;
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.latency.ValueText;
+import io.etcdprobe.core.common.storage.StackText;
+import io.etcdprobe.core.common.storage.StorageStack;
 import io.etcdprobe.core.common.text.Plural;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.WordList;
@@ -22,6 +24,7 @@ import io.etcdprobe.core.finding.Doubt;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.finding.MachineReading;
+import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
@@ -54,6 +57,7 @@ public record ClusterChecklist(WatchReport watch) {
           Topic.QUORUM,
           Topic.DISK,
           Topic.CPU,
+          Topic.MEMORY,
           Topic.NETWORK,
           Topic.DATABASE,
           Topic.CERTIFICATES,
@@ -66,7 +70,13 @@ public record ClusterChecklist(WatchReport watch) {
    *     this text after the etcd version
    */
   public CheckReport report(Tool tool, String place) {
-    List<Item> items = TOPICS.stream().map(this::item).map(this::withNotes).toList();
+    List<Item> items =
+        TOPICS.stream()
+            .filter(this::shown)
+            .map(this::item)
+            .map(this::withStack)
+            .map(this::withNotes)
+            .toList();
     Headline headline = Headline.of(watch, 2, CulpritText::title);
     Optional<Finding> lead = headline.finding();
     return CheckReport.of(tool, watch, subject(place))
@@ -149,7 +159,7 @@ public record ClusterChecklist(WatchReport watch) {
               Step.EACH_MEMBER));
     }
     return watch.findings().stream()
-        .filter(found -> found.cause().permanent())
+        .filter(found -> found.cause().permanent() || Measure.SWAPPED_BYTES.isIn(found.evidence()))
         .findFirst()
         .map(ClusterChecklist::adviceOnNote)
         .orElse(List.of());
@@ -157,7 +167,13 @@ public record ClusterChecklist(WatchReport watch) {
 
   /** Names the note first, because its row is left out if the screen is full. */
   private static List<Step> adviceOnNote(Finding note) {
-    return Step.concat(List.of(Step.of("Not urgent: " + note.cause().text() + ".")), note.advice());
+    return Step.concat(
+        List.of(
+            Step.of(
+                "Not urgent: "
+                    + (note.cause().permanent() ? note.cause().text() : note.text())
+                    + ".")),
+        note.advice());
   }
 
   private String subject(String place) {
@@ -182,6 +198,27 @@ public record ClusterChecklist(WatchReport watch) {
                 && watch.findings().stream().anyMatch(found -> found.cause() == Cause.ALARM))
         ? ""
         : ", " + Plural.of(servers.stream().filter(ApiServer::alive).count(), "API server");
+  }
+
+  /** Most members have no memory limit, so that row appears only for a problem. */
+  private boolean shown(Topic topic) {
+    return topic != Topic.MEMORY
+        || Finding.worst(topic.select(watch.findings())) != OK
+        || !topic.select(watch.unconfirmed()).isEmpty();
+  }
+
+  private Item withStack(Item item) {
+    MachineReading machine = watch.machine();
+    String stacks =
+        machine == null || item.topic() != Topic.DISK
+            ? ""
+            : machine.stacks().stream()
+                .filter(StorageStack::layered)
+                .map(each -> new StackText(each, true).line())
+                .collect(Collectors.joining("; "));
+    return stacks.isEmpty()
+        ? item
+        : new Item(item.topic(), item.status(), item.text() + ". This node has " + stacks);
   }
 
   private Item item(Topic topic) {
@@ -243,7 +280,7 @@ public record ClusterChecklist(WatchReport watch) {
       case DATABASE -> database();
       case CERTIFICATES -> certificates();
       case SETTINGS -> settings();
-      case FILESYSTEM, CLOCK, SERVICE, LIMITS, PODS, ACCESS, EARLIER, RISK, HISTORY, LOG ->
+      case MEMORY, FILESYSTEM, CLOCK, SERVICE, LIMITS, PODS, ACCESS, EARLIER, RISK, HISTORY, LOG ->
           throw new IllegalArgumentException(topic + " is not measured by a watch");
     };
   }

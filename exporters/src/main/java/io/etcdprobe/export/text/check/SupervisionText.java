@@ -18,6 +18,8 @@ import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stall.WaitDetail;
 import io.etcdprobe.core.common.stall.WaitReason;
+import io.etcdprobe.core.common.storage.LayerFault;
+import io.etcdprobe.core.common.storage.LayerSteps;
 import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.explain.Incident.Culprit;
@@ -81,6 +83,23 @@ public record SupervisionText(CheckReport present, Supervision node, Installatio
 
   /** Returns the result with the reason why the member is down. */
   public CheckReport down(MemberLog log) {
+    CheckReport report = exit(log);
+    LayerFault fault = node.blocked();
+    if (fault == null) {
+      return report;
+    }
+    boolean explained = log.exit().filter(each -> each.cause() == Cause.DISK_ERROR).isPresent();
+    return report.withLead(
+        (explained ? present : report).headline() + ". It cannot write, because " + fault.text(),
+        report.impact(),
+        Step.concat(
+            LayerSteps.MEASURED.of(fault),
+            explained && onlyMissing()
+                ? List.of(Step.start("Then start etcd.", null), LayerSteps.AFTER_FAILED_WRITES)
+                : report.next()));
+  }
+
+  private CheckReport exit(MemberLog log) {
     Unit unit = node.unit();
     Culprit logged = log.exit().orElse(null);
     if (unit == null || unit.state() == State.RUNNING) {

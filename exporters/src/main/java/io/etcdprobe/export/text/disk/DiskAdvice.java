@@ -7,6 +7,7 @@ import io.etcdprobe.core.common.stall.Stall;
 import io.etcdprobe.core.common.stall.StallOrigin;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.WaitReason;
+import io.etcdprobe.core.common.storage.LayerSteps;
 import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.timing.ClientDeadlines;
@@ -128,10 +129,7 @@ public final class DiskAdvice {
       return confirm();
     }
     return switch (main.bound()) {
-      case IO_ERROR ->
-          List.of(
-              Step.run(
-                  "Replace the disk. The kernel log shows its errors", HostCommand.KERNEL_ERRORS));
+      case IO_ERROR -> advice(TargetWarning.LAYER).orElse(List.of(LayerSteps.FIND_FAILED_DEVICE));
       case TARGET -> fixTarget();
       case STALL, WAL_FSYNC_P99, BACKEND_COMMIT_P99, SEQUENTIAL_IOPS ->
           otherCause().map(this::thenAgain).orElseGet(this::aboutTheDisk);

@@ -1,6 +1,7 @@
 package io.etcdprobe.export.text.disk;
 
 import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.common.storage.StackText;
 import io.etcdprobe.core.disk.EarlyEnd;
 import io.etcdprobe.core.disk.TargetFacts;
 import io.etcdprobe.core.disk.WritePattern;
@@ -113,7 +114,7 @@ public final class DiskHeader {
             target.mountSource(),
             target.mountPoint(),
             options.isEmpty() ? "" : " (" + String.join(", ", options) + ")",
-            Quantity.bytes(target.freeBytes()),
+            target.freeUnknown() ? "an unknown part" : Quantity.bytes(target.freeBytes()),
             Quantity.bytes(target.totalBytes()));
   }
 
@@ -148,7 +149,9 @@ public final class DiskHeader {
         facts.add(
             "blocks " + device.logicalBlockBytes() + "/" + device.physicalBlockBytes() + " B");
       }
-      if (!device.backing().isEmpty()) {
+      if (target.stack() != null && target.stack().layered()) {
+        facts.set(0, new StackText(target.stack(), false).line());
+      } else if (!device.backing().isEmpty()) {
         facts.add("on " + String.join(", ", device.backing()));
       }
     }

@@ -6,6 +6,7 @@ import io.etcdprobe.core.common.latency.Phase;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stall.Stall;
 import io.etcdprobe.core.common.stall.StallReason;
+import io.etcdprobe.core.common.storage.StackText;
 import io.etcdprobe.core.common.text.Plural;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.timing.ElectionTiming;
@@ -92,11 +93,13 @@ public final class DiskText {
   private String measured() {
     TargetFacts target = report.target();
     WorkloadFacts load = report.workload();
-    return "Measured %s (%s%s) for %s%s"
+    return "Measured %s (%s) for %s%s"
         .formatted(
             target.path(),
-            target.fileSystem(),
-            target.device() == null ? "" : " on " + target.device().name(),
+            target.stack() != null && target.stack().layered()
+                ? new StackText(target.stack(), false).line()
+                : target.fileSystem()
+                    + (target.device() == null ? "" : " on " + target.device().name()),
             LatencyText.of(load.measuredNanos()),
             load.interrupted() && !hasWarning(TargetWarning.SPACE_TAKEN) ? ", interrupted" : "");
   }

@@ -245,7 +245,10 @@ public final class HistoryText {
               "Limit %s, or move it to another %s."
                   .formatted(
                       finding.contributors().getFirst().name(Step::name),
-                      Resource.of(finding) == Resource.DISK ? "disk" : "node")));
+                      finding.contributors().getFirst().use() == Contributor.Use.DISK_WRITES
+                              || Resource.of(finding) == Resource.DISK
+                          ? "disk"
+                          : "node")));
     }
     String owner = reason == null ? "" : new WaitText(reason).limitOwner();
     if (!owner.isEmpty()) {
@@ -259,6 +262,10 @@ public final class HistoryText {
     }
     String search =
         switch (reason == null ? null : reason.kind()) {
+          case SLOW_LAYER, BLOCKED_LAYER ->
+              "Find out why that layer held writes up, such as a snapshot, a scheduled RAID check"
+                  + " or a failing disk.";
+          case SWAP -> "Turn swap off, or set MemorySwapMax=0 in etcd's unit.";
           case STOPPED ->
               "Find what sent SIGSTOP to etcd at that time, such as a debugger or a script.";
           case FROZEN_FILESYSTEM ->

@@ -1,5 +1,7 @@
 package io.etcdprobe.fsync.host.facts;
 
+import static io.etcdprobe.fsync.host.facts.SmallFile.text;
+
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.stall.WaitDetail;
@@ -11,7 +13,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -164,7 +165,7 @@ public record Cgroups(Path process, Path mount) {
     return tree(group).stream()
         .skip(1)
         .filter(each -> !text(each, "cgroup.procs").isEmpty())
-        .max(Comparator.comparingLong(each -> heldBytes(text(each, "memory.stat"))))
+        .max(Comparator.comparingLong(Cgroups::heldBytes))
         .orElse(null);
   }
 
@@ -181,9 +182,37 @@ public record Cgroups(Path process, Path mount) {
     }
   }
 
-  /** Returns the memory that the kernel cannot reclaim without swap. */
-  private static long heldBytes(String stat) {
-    return Math.max(after(stat, "", "anon "), after(stat, "", "rss ")) + after(stat, "", "shmem ");
+  /**
+   * Returns the memory of a cgroup and those below it that the kernel cannot reclaim without swap.
+   */
+  public static long heldBytes(Path group) {
+    String stat = text(group, "memory.stat");
+    return Stream.of("anon ", "rss ", "total_rss ")
+            .mapToLong(key -> after(stat, "", key))
+            .reduce(0, Math::max)
+        + Stream.of("shmem ", "total_shmem ")
+            .mapToLong(key -> after(stat, "", key))
+            .reduce(0, Math::max);
+  }
+
+  /**
+   * Returns the innermost CPU weight that is less than a third of the default, or null. A pod that
+   * requests 1 CPU can have 39 of 100.
+   */
+  public @Nullable WaitDetail lowCpuWeight() {
+    for (Path group : lineage("cpu")) {
+      boolean v2 = Files.exists(group.resolve("cpu.weight"));
+      String file = v2 ? "cpu.weight" : "cpu.shares";
+      long usual = v2 ? 100 : 1024;
+      long weight = number(text(group, file));
+      if (weight > 0 && weight < usual / 3) {
+        return new WaitDetail(
+            group.resolve(file).toString(),
+            weight + " (the default is " + usual + ")",
+            Long.toString(10 * usual));
+      }
+    }
+    return null;
   }
 
   /** Returns the file that freezes the process, or null if it is not frozen. */
@@ -197,12 +226,6 @@ public record Cgroups(Path process, Path mount) {
       }
     }
     return null;
-  }
-
-  private static String text(Path directory, String file) {
-    Path path = directory.resolve(file);
-    // Most of the files are missing, and this check is much cheaper than an exception.
-    return Files.exists(path) ? Objects.requireNonNullElse(SmallFile.text(path), "") : "";
   }
 
   /** Returns the number that follows a word in the first line that has the prefix, or -1. */

@@ -1,5 +1,6 @@
 package io.etcdprobe.fsync.host.facts;
 
+import io.etcdprobe.core.common.storage.Layer;
 import io.etcdprobe.core.disk.TargetFacts.BlockDevice;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
@@ -7,7 +8,6 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -136,22 +136,14 @@ final class DeviceFacts {
     return open >= 0 && close > open ? schedulers.substring(open + 1, close) : schedulers;
   }
 
-  private static List<String> backing(Path directory) {
-    List<String> backing = new ArrayList<>();
-    String file = SmallFile.text(directory.resolve("loop/backing_file"));
-    if (file != null) {
-      backing.add(file);
-    }
-    Path slaves = directory.resolve("slaves");
-    if (Files.isDirectory(slaves)) {
-      try (DirectoryStream<Path> children = Files.newDirectoryStream(slaves)) {
-        children.forEach(child -> backing.add(name(child)));
-      } catch (IOException | DirectoryIteratorException unreadable) {
-        return List.copyOf(backing);
-      }
-    }
-    backing.sort(null);
-    return backing;
+  private List<String> backing(Path directory) {
+    String file = SmallFile.text(directory, "loop/backing_file");
+    return file.isEmpty()
+        ? StackReader.layoutOnly(sys).read(null, name(directory)).disks().stream()
+            .map(Layer::device)
+            .filter(each -> !each.equals(name(directory)))
+            .toList()
+        : List.of(file);
   }
 
   private static String name(@Nullable Path path) {

@@ -1,5 +1,6 @@
 package io.etcdprobe.fsync.host.facts;
 
+import io.etcdprobe.core.common.storage.Layer;
 import io.etcdprobe.core.disk.HostNoise.DeviceActivity;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record DeviceStat(
     long reads,
+    long readSectors,
     long writes,
     long writtenSectors,
     long writeMillis,
@@ -39,6 +41,7 @@ public record DeviceStat(
       boolean countsFlushes = fields.size() >= 17;
       return new DeviceStat(
           Long.parseLong(fields.getFirst()),
+          Long.parseLong(fields.get(2)),
           Long.parseLong(fields.get(4)),
           Long.parseLong(fields.get(6)),
           Long.parseLong(fields.get(7)),
@@ -73,5 +76,9 @@ public record DeviceStat(
 
   private static @Nullable Long difference(@Nullable Long now, @Nullable Long before, long factor) {
     return now == null || before == null ? null : (now - before) * factor;
+  }
+
+  Layer.Io io() {
+    return new Layer.Io(writes, writeMillis, (readSectors + writtenSectors) * 512, inFlight);
   }
 }

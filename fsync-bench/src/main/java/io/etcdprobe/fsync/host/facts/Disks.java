@@ -1,14 +1,12 @@
 package io.etcdprobe.fsync.host.facts;
 
-import java.io.IOException;
-import java.nio.file.DirectoryIteratorException;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
+import io.etcdprobe.core.common.storage.Layer;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,58 +44,9 @@ public final class Disks {
    * @return the kernel names of the disks, or an empty set if there is no such block device
    */
   public Set<String> under(String device) {
-    Set<String> disks = new TreeSet<>();
-    try {
-      collect(sys.resolve("class/block").resolve(device).toRealPath(), disks);
-    } catch (IOException | InvalidPathException noDevice) {
-      return Set.of();
-    }
-    return disks;
-  }
-
-  /**
-   * Returns how many copies of each write a device stores on its disks. RAID 1 and RAID 10 (md(4))
-   * store more than one copy.
-   *
-   * @param device the device's kernel name
-   * @return the number of copies. It is 1 if the device is not mirrored or the number is unknown
-   */
-  public int copies(String device) {
-    try {
-      return copies(sys.resolve("class/block").resolve(device).toRealPath());
-    } catch (IOException | InvalidPathException noDevice) {
-      return 1;
-    }
-  }
-
-  private static int copies(Path device) throws IOException {
-    Path whole = Files.exists(device.resolve("partition")) ? device.resolveSibling("") : device;
-    String level = SmallFile.text(whole.resolve("md/level"));
-    if (level != null && level.equals("raid1")) {
-      return (int) Math.max(1, number(whole, "md/raid_disks") - number(whole, "md/degraded"));
-    }
-    if (level != null && level.equals("raid10")) {
-      // RAID 10 has two kinds of copies, called "near" and "far" in md(4). The lowest byte of the
-      // layout is the number of near copies. The next byte is the number of far copies.
-      long layout = number(whole, "md/layout");
-      return (int) Math.max(1, (layout & 0xff) * (layout >> 8 & 0xff));
-    }
-    int copies = 1;
-    if (Files.isDirectory(whole.resolve("slaves"))) {
-      try (DirectoryStream<Path> slaves = Files.newDirectoryStream(whole.resolve("slaves"))) {
-        for (Path slave : slaves) {
-          copies = Math.max(copies, copies(slave.toRealPath()));
-        }
-      } catch (DirectoryIteratorException unreadable) {
-        throw unreadable.getCause();
-      }
-    }
-    return copies;
-  }
-
-  private static long number(Path device, String file) {
-    Long number = SmallFile.number(device.resolve(file));
-    return number == null ? 0 : number;
+    return StackReader.layoutOnly(sys).read(null, device).disks().stream()
+        .map(Layer::device)
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   /**
@@ -163,23 +112,5 @@ public final class Disks {
       }
     }
     return null;
-  }
-
-  private void collect(Path device, Set<String> disks) throws IOException {
-    Path whole = Files.exists(device.resolve("partition")) ? device.resolveSibling("") : device;
-    boolean stacked = false;
-    if (Files.isDirectory(whole.resolve("slaves"))) {
-      try (DirectoryStream<Path> slaves = Files.newDirectoryStream(whole.resolve("slaves"))) {
-        for (Path slave : slaves) {
-          stacked = true;
-          collect(slave.toRealPath(), disks);
-        }
-      } catch (DirectoryIteratorException unreadable) {
-        throw unreadable.getCause();
-      }
-    }
-    if (!stacked) {
-      disks.add(String.valueOf(whole.getFileName()));
-    }
   }
 }

@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Reads small files in /proc and /sys, which may be missing, unreadable or not text. */
@@ -23,6 +24,13 @@ public final class SmallFile {
     } catch (IOException missing) {
       return null;
     }
+  }
+
+  /** Returns the text of a file that is often missing, or an empty string. */
+  public static String text(Path directory, String file) {
+    Path path = directory.resolve(file);
+    // This check is much cheaper than an exception.
+    return Files.exists(path) ? Objects.requireNonNullElse(text(path), "") : "";
   }
 
   /** Returns the first bytes of a file as text, or null if the file cannot be read. */

@@ -1,7 +1,9 @@
 package io.etcdprobe.fsync.host.facts;
 
+import io.etcdprobe.core.common.storage.StorageStack;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.disk.FileSystemState;
+import io.etcdprobe.core.disk.StackWarnings;
 import io.etcdprobe.core.disk.TargetFacts;
 import io.etcdprobe.core.disk.TargetFacts.BlockDevice;
 import io.etcdprobe.core.disk.TargetWarning;
@@ -93,6 +95,7 @@ public final class TargetInspector {
   }
 
   TargetFacts facts(Path realDirectory, Mount mount, long totalBytes, long freeBytes) {
+    StorageStack stack = new StackReader(sys).read(mount);
     return new TargetFacts(
         realDirectory.toString(),
         mount.type(),
@@ -100,9 +103,10 @@ public final class TargetInspector {
         mount.source(),
         mount.options(),
         totalBytes,
-        freeBytes,
+        stack == null ? freeBytes : stack.freeBytes(freeBytes),
         new DeviceFacts(sys).of(mount),
-        new Virtualisation(proc, sys, Path.of("/")).detect());
+        new Virtualisation(proc, sys, Path.of("/")).detect(),
+        stack);
   }
 
   /**
@@ -111,10 +115,12 @@ public final class TargetInspector {
    */
   public List<TargetWarning> warnings(TargetFacts target) {
     List<TargetWarning> warnings = new ArrayList<>(TargetWarnings.of(target));
+    if (target.stack() != null) {
+      warnings.addAll(StackWarnings.of(target.stack()));
+    }
     warnings.addAll(fileSystem(target).warnings());
     BlockDevice device = target.device();
     if (device != null) {
-      warnings.addAll(RaidState.of(sys.resolve("class/block").resolve(device.name())));
       warnings.addAll(ownLimit(device.name()));
     }
     return warnings;
@@ -125,6 +131,14 @@ public final class TargetInspector {
    * are none if its file system is not mounted here too.
    */
   public List<TargetWarning> warnings(Path directory, Volume volume) throws IOException {
+    Mount mount = mountOf(directory);
+    return mount == null
+        ? List.of()
+        : warnings(facts(directory, mount, volume.sizeBytes(), volume.freeBytes()));
+  }
+
+  /** Returns our mount of the file system of a directory, which may be in a container, or null. */
+  public @Nullable Mount mountOf(Path directory) throws IOException {
     String number = FileStatus.of(directory).deviceNumber();
     Mount mount =
         new ProcFs(proc)
@@ -133,12 +147,7 @@ public final class TargetInspector {
                 .findFirst()
                 .orElse(null);
     // A subvolume of btrfs has a number that no mount has.
-    if (mount == null && !directory.startsWith(proc)) {
-      mount = mount(directory.toRealPath());
-    }
-    return mount == null
-        ? List.of()
-        : warnings(facts(directory, mount, volume.sizeBytes(), volume.freeBytes()));
+    return mount == null && !directory.startsWith(proc) ? mount(directory.toRealPath()) : mount;
   }
 
   private List<TargetWarning> ownLimit(String device) {

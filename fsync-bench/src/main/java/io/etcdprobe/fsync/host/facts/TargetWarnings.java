@@ -206,7 +206,11 @@ final class TargetWarnings {
               "the volume is too small for etcd",
               Step.of("Give it 384 MB for the WAL, plus the database quota (2 GB by default).")));
     }
-    if (target.totalBytes() > 0 && target.freeBytes() < target.totalBytes() / 10) {
+    boolean limitedByPool =
+        target.stack() != null && target.stack().freeBytes(Long.MAX_VALUE) == target.freeBytes();
+    if (!limitedByPool
+        && target.totalBytes() > 0
+        && target.freeBytes() < target.totalBytes() / 10) {
       warnings.add(
           info(
               "nearly-full",

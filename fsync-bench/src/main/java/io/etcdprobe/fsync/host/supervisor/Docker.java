@@ -84,6 +84,10 @@ public final class Docker {
     return owner(container, "memory=" + mebibytes + "m", "memory-swap=" + 2 * mebibytes + "m");
   }
 
+  static LimitOwner moreWeight(String container) {
+    return owner(container, "cpu-shares=10240");
+  }
+
   private static LimitOwner owner(String container, String... options) {
     return new LimitOwner(LimitOwner.Kind.DOCKER, container, List.of(options), List.of());
   }

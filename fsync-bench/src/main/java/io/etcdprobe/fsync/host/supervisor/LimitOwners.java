@@ -12,6 +12,7 @@ import io.etcdprobe.fsync.host.usage.PodNames;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -49,6 +50,12 @@ public record LimitOwners(Cgroups cgroups) {
         .toList();
   }
 
+  /** Returns the system's unit that a cgroup is, given its path without the mount point. */
+  public static Optional<String> unit(String group) {
+    Matcher unit = SYSTEM_UNIT.matcher(group.replaceFirst("^/", ""));
+    return unit.matches() ? Optional.of(unit.group(1)) : Optional.empty();
+  }
+
   /** Returns the owner of a limit, or null if it has none. This can take a second. */
   public @Nullable LimitOwner of(WaitDetail limit) {
     Path file = Path.of(limit.place());
@@ -63,7 +70,7 @@ public record LimitOwners(Cgroups cgroups) {
     String path = lineage.getLast().relativize(group).toString();
     Place place = Place.of(path);
     String resource =
-        Stream.of("high", "iops", "bps")
+        Stream.of("high", "iops", "bps", "weight", "shares")
             .filter((name + limit.reset())::contains)
             .findFirst()
             .orElse(controller);
@@ -81,6 +88,9 @@ public record LimitOwners(Cgroups cgroups) {
     }
     Matcher docker = DOCKER.matcher(path);
     if (docker.find() && !io && !Place.isDelegated(path)) {
+      if (resource.equals("weight") || resource.equals("shares")) {
+        return Docker.moreWeight(docker.group(1));
+      }
       return controller.equals("cpu")
           ? Docker.moreCpu(docker.group(1))
           : Docker.moreMemory(

@@ -45,6 +45,8 @@ public final class Systemd {
   private static final Map<String, List<String>> SETTINGS =
       Map.of(
           "cpu", List.of("CPUQuota="),
+          "weight", List.of("CPUWeight=1000", "CPUShares="),
+          "shares", List.of("CPUWeight=1000", "CPUShares="),
           "high", List.of("MemoryHigh=infinity"),
           "memory", List.of("MemoryMax=infinity", "MemoryLimit=infinity"),
           "iops", List.of("IOWriteIOPSMax="),

@@ -5,17 +5,21 @@ import io.etcdprobe.core.attribution.host.FindingUsers;
 import io.etcdprobe.core.attribution.host.FindingUsers.Sight;
 import io.etcdprobe.core.attribution.host.LoadCulprits;
 import io.etcdprobe.core.attribution.host.Place;
+import io.etcdprobe.core.attribution.host.Throttle;
 import io.etcdprobe.core.attribution.host.Usage;
 import io.etcdprobe.core.attribution.host.UsageHistory;
+import io.etcdprobe.core.common.storage.StorageStack;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.sidecar.HostReading;
 import io.etcdprobe.fsync.host.facts.Disks;
+import io.etcdprobe.fsync.host.facts.StackReader;
 import io.etcdprobe.fsync.host.noise.OpenFiles;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -54,7 +58,9 @@ public final class UsageReader {
   private final UsageHistory ofProcesses = new UsageHistory();
   private final UsageHistory ofGroups = new UsageHistory();
   private final FindingUsers findings =
-      new FindingUsers(List.of(ofProcesses, ofGroups), this::place);
+      new FindingUsers(List.of(ofProcesses, ofGroups), this::place, this::throttle);
+  private final Throttles throttles;
+  private volatile @Nullable StorageStack stack;
   private String device = "";
   private Set<String> disks = Set.of();
   private Set<String> numbers = Set.of();
@@ -97,6 +103,7 @@ public final class UsageReader {
     this.processes = new ProcessAccounts(proc);
     this.runtime = new RuntimeReader(proc);
     this.groups = new GroupAccounts(cgroups);
+    this.throttles = new Throttles(proc, cgroups);
     this.pods = new PodNames(logs);
   }
 
@@ -117,6 +124,11 @@ public final class UsageReader {
    */
   void look(HostReading host, HostReading.@Nullable Device followed, long nanoTime) {
     follow(followed == null ? "" : followed.name());
+    stack =
+        host.stacks().stream()
+            .filter(each -> each.layers().stream().anyMatch(layer -> layer.device().equals(device)))
+            .findFirst()
+            .orElse(null);
     long discardedBefore = discarded;
     Amounts now = total(host);
     ofProcesses.discarded(
@@ -177,7 +189,7 @@ public final class UsageReader {
     discarded = -1;
     Disks known = new Disks(proc, sys);
     disks = known.under(name);
-    copies = known.copies(name);
+    copies = StackReader.layoutOnly(sys).read(null, name).copies();
     open = disks.isEmpty() ? null : new OpenFiles(proc, known, disks);
     onlyDisks = disks.containsAll(physical());
     Set<String> found = new HashSet<>();
@@ -259,5 +271,9 @@ public final class UsageReader {
 
   private Place place(String group) {
     return pods.named(Place.of(group));
+  }
+
+  private Optional<Throttle> throttle(String group) {
+    return Optional.ofNullable(throttles.of(group, stack));
   }
 }

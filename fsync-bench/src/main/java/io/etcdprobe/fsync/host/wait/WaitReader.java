@@ -3,26 +3,33 @@ package io.etcdprobe.fsync.host.wait;
 import io.etcdprobe.core.common.stall.Wait;
 import io.etcdprobe.core.common.stall.WaitDetail;
 import io.etcdprobe.core.common.stall.WaitReason;
+import io.etcdprobe.core.common.storage.Layer;
+import io.etcdprobe.core.common.storage.LayerFault;
+import io.etcdprobe.core.common.storage.StackFaults;
+import io.etcdprobe.core.common.storage.StorageStack;
 import io.etcdprobe.fsync.host.facts.Cgroups;
 import io.etcdprobe.fsync.host.facts.Cgroups.Limit;
 import io.etcdprobe.fsync.host.facts.DeviceStat;
 import io.etcdprobe.fsync.host.facts.Disks;
 import io.etcdprobe.fsync.host.facts.Mount;
 import io.etcdprobe.fsync.host.facts.ProcFs;
-import io.etcdprobe.fsync.host.facts.SmallFile;
+import io.etcdprobe.fsync.host.facts.StackReader;
 import io.etcdprobe.fsync.host.supervisor.LimitOwners;
+import io.etcdprobe.fsync.host.supervisor.MemoryReader;
 import io.etcdprobe.fsync.host.wait.ThreadReader.Activity;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,19 +43,11 @@ public final class WaitReader {
   /** A thread waits for a CPU if it was runnable but not running for this part of a sample. */
   private static final double DELAYED = 0.8;
 
-  /** A device is slow if its mean latency is over etcd's recommended p99 for an fdatasync. */
-  private static final long SLOW_DEVICE_MILLIS = 10;
-
   /**
    * A cgroup is at its I/O limit if it uses this part of it. It cannot use all of it with small
    * synced writes, because a flush is throttled but not counted.
    */
   private static final double AT_IO_LIMIT = 0.25;
-
-  /**
-   * On a hanging disk, etcd alone had up to 3 requests in flight, and with a bulk writer over 12.
-   */
-  private static final long BACKLOG = 8;
 
   /** A bulk writer's queue drains before a flush, so a backlog still counts this long afterward. */
   private static final long BACKLOG_NANOS = 10_000_000_000L;
@@ -61,8 +60,8 @@ public final class WaitReader {
   /** The owner of a limit is looked up again after this time. */
   private static final long OWNERS_NANOS = 30_000_000_000L;
 
-  /** The mount point of a file, and the numbers of the devices below it by name. */
-  private record Volume(@Nullable WaitDetail mountPoint, Map<String, String> devices) {}
+  /** The mount point of a file, and the kernel's name of its device, which is empty if unknown. */
+  private record Volume(@Nullable WaitDetail mountPoint, String device) {}
 
   private record Counters(
       long nanos,
@@ -70,6 +69,8 @@ public final class WaitReader {
       List<Limit> memory,
       Map<String, List<Limit>> io,
       Map<String, DeviceStat> disks,
+      Map<String, StorageStack> stacks,
+      long swappedBytes,
       @Nullable WaitDetail freezer) {}
 
   private record Found(WaitReason reason, @Nullable WaitDetail detail) {}
@@ -145,7 +146,7 @@ public final class WaitReader {
     }
     Limit memory = grown(first.memory, last.memory, 0);
     if (memory != null && all.stream().anyMatch(thread -> thread.faulted() || thread.inFault())) {
-      return new Found(WaitReason.MEMORY_LIMIT, owned(memory, toNanos));
+      return new Found(WaitReason.MEMORY_LIMIT, owned(memory.detail(), toNanos));
     }
     Found disk = diskWait(all, toNanos);
     // The disk comes first, because a bad disk also blocks a log that is stored on it.
@@ -160,24 +161,27 @@ public final class WaitReader {
       return new Found(WaitReason.DATABASE_READ, null);
     }
     if (all.stream().anyMatch(Activity::inFault)) {
-      return new Found(WaitReason.PAGE_FAULT, null);
+      WaitDetail swap =
+          last.swappedBytes < first.swappedBytes ? new MemoryReader(cgroups).swap() : null;
+      return new Found(swap == null ? WaitReason.PAGE_FAULT : WaitReason.SWAP, swap);
     }
     if (all.stream().anyMatch(thread -> thread.delayNanos() >= DELAYED * (toNanos - fromNanos))) {
       Limit cpu = grown(first.cpu, last.cpu, 0);
+      WaitDetail weight = cpu == null ? cgroups.lowCpuWeight() : null;
       return cpu == null
-          ? new Found(WaitReason.CPU_WAIT, null)
-          : new Found(WaitReason.CPU_LIMIT, owned(cpu, toNanos));
+          ? new Found(WaitReason.CPU_WAIT, weight == null ? null : owned(weight, toNanos))
+          : new Found(WaitReason.CPU_LIMIT, owned(cpu.detail(), toNanos));
     }
     return null;
   }
 
-  private WaitDetail owned(Limit limit, long nowNanos) {
+  private WaitDetail owned(WaitDetail limit, long nowNanos) {
     if (owners.isEmpty() || nowNanos - ownersAt > OWNERS_NANOS) {
       owners.clear();
       ownersAt = nowNanos;
     }
     return owners.computeIfAbsent(
-        limit.detail(), detail -> detail.with(new LimitOwners(cgroups).of(detail)));
+        limit, detail -> detail.with(new LimitOwners(cgroups).of(detail)));
   }
 
   /** Returns the most specific reason of the threads that wait for a data file, or null. */
@@ -209,35 +213,66 @@ public final class WaitReader {
       volumes.put(directory, volume);
       counters.add(readCounters(nowNanos));
     }
-    if (FROZEN.contains(thread.channel())) {
-      return new Found(WaitReason.FROZEN_FILESYSTEM, volume.mountPoint);
+    return diskWait(thread, volume, nowNanos);
+  }
+
+  /**
+   * Returns the lowest layer that explains a wait. LVM freezes a file system before it suspends its
+   * device.
+   */
+  private Found diskWait(Activity thread, Volume volume, long nowNanos) {
+    List<StorageStack> seen =
+        counters.stream()
+            .flatMap(each -> Stream.ofNullable(each.stacks.get(volume.device)))
+            .toList();
+    // Within a moment, any request looks stuck.
+    boolean compared = seen.size() > 2;
+    StorageStack stack = seen.getLast().since(seen.getFirst());
+    StackFaults faults = new StackFaults(stack);
+    Function<LayerFault, Found> slowLayer =
+        fault -> new Found(WaitReason.SLOW_LAYER, WaitDetail.of(fault));
+    return faults
+        .blocking()
+        .map(fault -> new Found(WaitReason.BLOCKED_LAYER, WaitDetail.of(fault)))
+        .or(() ->
+            Optional.of(new Found(WaitReason.FROZEN_FILESYSTEM, volume.mountPoint))
+                .filter(_ -> FROZEN.contains(thread.channel())))
+        .or(() -> faults.slowArray().filter(_ -> compared).map(slowLayer))
+        .or(() ->
+            stack.disks().stream()
+                .map(Layer::device)
+                .filter(each -> slow(each, nowNanos))
+                .findFirst()
+                .map(each -> slowDisk(each, nowNanos)))
+        .or(() ->
+            stack.layers().stream()
+                .flatMap(each -> ioLimit(each.device(), nowNanos).stream())
+                .findFirst())
+        .or(() -> faults.slowByItself().filter(_ -> compared).map(slowLayer))
+        .orElse(new Found(WaitReason.DISK, null));
+  }
+
+  private Found slowDisk(String device, long nowNanos) {
+    DeviceStat now = stat(device);
+    if (now != null && discards(device, now, nowNanos)) {
+      return new Found(WaitReason.DISCARDS, WaitDetail.at(device));
     }
-    for (String device : volume.devices.keySet()) {
-      if (slow(device, nowNanos)) {
-        DeviceStat now = stat(device);
-        if (now != null && discards(device, now, nowNanos)) {
-          return new Found(WaitReason.DISCARDS, WaitDetail.at(device));
-        }
-        if (now != null && now.inFlight() >= BACKLOG) {
-          backlogAt = nowNanos;
-        }
-        boolean backlog = backlogAt != null && nowNanos - backlogAt < BACKLOG_NANOS;
-        return new Found(WaitReason.DEVICE, new WaitDetail(device, "", "", backlog, null, true));
-      }
+    if (now != null && now.inFlight() >= Layer.Io.BACKLOG) {
+      backlogAt = nowNanos;
     }
+    boolean backlog = backlogAt != null && nowNanos - backlogAt < BACKLOG_NANOS;
+    return new Found(WaitReason.DEVICE, new WaitDetail(device, "", "", backlog, null, null, true));
+  }
+
+  private Optional<Found> ioLimit(String device, long nowNanos) {
+    Counters first = firstWith(device);
     Counters last = counters.getLast();
-    for (String device : volume.devices.keySet()) {
-      Counters first = firstWith(device);
-      Limit limit =
-          grown(
-              first.io.getOrDefault(device, List.of()),
-              last.io.getOrDefault(device, List.of()),
-              AT_IO_LIMIT * (last.nanos - first.nanos) / 1e9);
-      if (limit != null) {
-        return new Found(WaitReason.IO_LIMIT, owned(limit, nowNanos));
-      }
-    }
-    return new Found(WaitReason.DISK, null);
+    return Optional.ofNullable(
+            grown(
+                first.io.getOrDefault(device, List.of()),
+                last.io.getOrDefault(device, List.of()),
+                AT_IO_LIMIT * (last.nanos - first.nanos) / 1e9))
+        .map(limit -> new Found(WaitReason.IO_LIMIT, owned(limit.detail(), nowNanos)));
   }
 
   /**
@@ -250,7 +285,7 @@ public final class WaitReader {
     DeviceStat then = first.disks.get(device);
     DeviceStat now = stat(device);
     long millis = (nowNanos - first.nanos) / 1_000_000;
-    if (then == null || now == null || millis < SLOW_DEVICE_MILLIS) {
+    if (then == null || now == null || millis < Layer.Io.SLOW_MILLIS) {
       return false;
     }
     boolean working = now.inFlight() > 0 || now.busyMillis() - then.busyMillis() > millis / 2;
@@ -264,7 +299,7 @@ public final class WaitReader {
     return stuck
         || (working
             && writes > 0
-            && now.writeMillis() - then.writeMillis() >= SLOW_DEVICE_MILLIS * writes);
+            && now.writeMillis() - then.writeMillis() >= Layer.Io.SLOW_MILLIS * writes);
   }
 
   /** Returns whether a device has worked on one discard after another for most of the time. */
@@ -320,21 +355,29 @@ public final class WaitReader {
   private Counters readCounters(long now) {
     Map<String, List<Limit>> io = new HashMap<>();
     Map<String, DeviceStat> disks = new HashMap<>();
+    Map<String, StorageStack> stacks = new HashMap<>();
     for (Volume volume : volumes.values()) {
-      volume.devices.forEach((name, number) -> {
-        io.computeIfAbsent(name, _ -> cgroups.writeLimits(number));
-        disks.computeIfAbsent(name, this::stat);
-      });
+      StorageStack stack =
+          stacks.computeIfAbsent(volume.device, device -> new StackReader(sys).read(null, device));
+      stack
+          .layers()
+          .forEach(
+              each -> io.computeIfAbsent(each.device(), _ -> cgroups.writeLimits(each.number())));
+      stack.disks().forEach(each -> disks.computeIfAbsent(each.device(), this::stat));
     }
     return new Counters(
-        now, cgroups.cpuLimits(), cgroups.memoryLimits(), io, disks, cgroups.freezer());
+        now,
+        cgroups.cpuLimits(),
+        cgroups.memoryLimits(),
+        io,
+        disks,
+        stacks,
+        new MemoryReader(cgroups).swappedBytes(),
+        cgroups.freezer());
   }
 
-  /** Returns the counters of a disk. A stacked device has none, because it only passes I/O on. */
   private @Nullable DeviceStat stat(String device) {
-    Path directory = sys.resolve("class/block").resolve(device);
-    String[] below = directory.resolve("slaves").toFile().list();
-    return below != null && below.length > 0 ? null : DeviceStat.read(directory.resolve("stat"));
+    return DeviceStat.read(sys.resolve("class/block").resolve(device).resolve("stat"));
   }
 
   private Volume volume(Path directory) {
@@ -342,19 +385,6 @@ public final class WaitReader {
     Mount mount = Mount.of(directory, theirs);
     Disks disks = new Disks(process.resolveSibling(""), sys);
     String device = mount == null ? null : disks.device(mount);
-    List<String> names = new ArrayList<>();
-    if (device != null) {
-      names.add(device);
-      names.addAll(disks.under(device));
-    }
-    Map<String, String> devices = new HashMap<>();
-    for (String name : names) {
-      Path block = sys.resolve("class/block").resolve(name);
-      // A partition's counters leave out the rest of its disk, and it cannot have a limit.
-      if (SmallFile.text(block.resolve("partition")) == null) {
-        devices.put(name, Objects.requireNonNullElse(SmallFile.text(block.resolve("dev")), "?"));
-      }
-    }
     return new Volume(
         ProcFs.mountsOf(process.resolveSibling("self")).stream()
             .filter(ours -> mount != null && ours.deviceNumber().equals(mount.deviceNumber()))
@@ -364,6 +394,6 @@ public final class WaitReader {
             .map(ours -> WaitDetail.at(ours.mountPoint().toString()))
             .findFirst()
             .orElse(null),
-        devices);
+        Objects.requireNonNullElse(device, ""));
   }
 }

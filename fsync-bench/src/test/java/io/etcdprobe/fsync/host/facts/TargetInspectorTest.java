@@ -233,7 +233,7 @@ class TargetInspectorTest {
     BlockDevice block =
         new BlockDevice(device, null, null, true, null, cache, null, null, null, null, List.of());
     return new TargetFacts(
-        "/d", "ext4", "/", "/dev/x", List.of("rw"), 1000 * GB, 500 * GB, block, machine);
+        "/d", "ext4", "/", "/dev/x", List.of("rw"), 1000 * GB, 500 * GB, block, machine, null);
   }
 
   /**

@@ -114,7 +114,7 @@ class WaitReaderTest {
     disk(0, 0, 32);
     sampleTwice();
     disk(31, 31_000, 1);
-    assertThat(sample().detail()).isEqualTo(new WaitDetail("vda", "", "", true, null, true));
+    assertThat(sample().detail()).isEqualTo(new WaitDetail("vda", "", "", true, null, null, true));
   }
 
   @Test

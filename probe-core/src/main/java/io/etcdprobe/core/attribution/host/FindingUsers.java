@@ -7,30 +7,29 @@ import io.etcdprobe.core.attribution.host.Attribution.User;
 import io.etcdprobe.core.attribution.host.Totals.Span;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.WaitReason;
-import io.etcdprobe.core.common.text.Argument.Trusted;
-import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Contributor;
 import io.etcdprobe.core.finding.Contributor.Use;
 import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Culprit.Kind;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.StallPeriod;
 import io.etcdprobe.core.finding.WatchReport;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Extends a member's findings with the processes that caused disk, CPU or memory load. It looks at
@@ -70,22 +69,15 @@ public final class FindingUsers {
    */
   private static final long SAME_START_NANOS = 4 * SECOND;
 
-  private static final Set<Use> PAUSABLE = EnumSet.of(Use.DISK_WRITES, Use.DISK_READS, Use.CPU);
-
-  /** Matches the processes and kernel threads that a node or its control plane needs. */
-  private static final Pattern ESSENTIAL =
-      Pattern.compile(
-          "(etcd|k3s|rke2|k0s|kube|containerd|crio|conmon|docker|runc|systemd|sshd|rsyslog|auditd"
-              + "|kworker|kswapd|jbd2|xfsaild|btrfs-|md\\d|txg_|z_).*");
-
-  private static final Pattern ESSENTIAL_POD =
-      Pattern.compile("(kube-system|openshift-[\\w-]+)/.*");
+  /** Matches the name of etcd's process, unit or container. */
+  private static final Pattern ETCD = Pattern.compile("^(container )?etcd(\\.service| |$)");
 
   private static final Step SEPARATE_DISK =
       Step.of("Move etcd's data to a disk that the container runtime does not use.");
 
   private final List<UsageHistory> histories;
   private final Function<String, Place> places;
+  private final Function<String, Optional<Throttle>> throttles;
   private final Map<Resource, Stalls> stalls = new EnumMap<>(Resource.class);
 
   /**
@@ -104,8 +96,13 @@ public final class FindingUsers {
    *     least precise (per cgroup). The first history also records disk discards (TRIM), image
    *     pulls and container removals
    * @param places maps a cgroup to its unit, container and pod
+   * @param throttles maps a cgroup to where it can be limited
    */
-  public FindingUsers(List<UsageHistory> histories, Function<String, Place> places) {
+  public FindingUsers(
+      List<UsageHistory> histories,
+      Function<String, Place> places,
+      Function<String, Optional<Throttle>> throttles) {
+    this.throttles = throttles;
     this.histories = List.copyOf(histories);
     this.places = places;
   }
@@ -145,6 +142,9 @@ public final class FindingUsers {
   }
 
   private Optional<LoadCulprits.Result> search(Finding finding, Sight sight, Clock clock) {
+    if (Measure.FILL_BYTES_PER_SECOND.isIn(finding.evidence())) {
+      return filling(finding, clock);
+    }
     Resource resource = Resource.of(finding);
     StallPeriod stall = finding.latestStall();
     if (resource == null || stall == null) {
@@ -185,36 +185,81 @@ public final class FindingUsers {
         new LoadCulprits.Result(
             finding.cause(),
             new Culprit(kind, asBefore ? List.of() : contributors, steady, discarded, skipped),
-            histories.getFirst().hasBaseline(known)));
+            histories.getFirst().hasBaseline(known),
+            found.users().stream()
+                .findFirst()
+                .flatMap(user -> throttles.apply(user.account().group()))
+                .orElse(null),
+            contributors.isEmpty() ? 0 : achieved(contributors.getFirst(), examined)));
+  }
+
+  /** A process can write to the page cache much faster than the disk takes it. */
+  private double achieved(Contributor source, Span stall) {
+    return source.use() == Use.DISK_WRITES && stall.nanos() > 0
+        ? Math.min(
+            source.perSecond(),
+            histories.getFirst().writtenPerSecond(stall.fromNanos(), stall.toNanos()))
+        : source.perSecond();
+  }
+
+  /**
+   * Names the writer whose rate is closest to that at which a volume fills. etcd rewrites its pages
+   * all the time, so it is named only if no other process wrote enough.
+   */
+  private Optional<LoadCulprits.Result> filling(Finding finding, Clock clock) {
+    double rate = Measure.FILL_BYTES_PER_SECOND.of(finding.evidence());
+    Span recent = new Span(clock.nowNanos - WRITEBACK_NANOS, clock.nowNanos);
+    return histories.stream()
+        .flatMap(history ->
+            history.writers(recent.fromNanos()).stream()
+                .filter(user -> user.perSecond() >= rate / 2)
+                .sorted(Comparator.comparingDouble(user -> Math.abs(user.perSecond() - rate))))
+        .map(user -> contributor(user, Resource.DISK, recent, clock))
+        .filter(each ->
+            each.process() != null
+                || each.unit() != null
+                || each.pod() != null
+                || each.container() != null)
+        .min(Comparator.comparing(each -> ETCD.matcher(each.name()).find()))
+        .map(writer ->
+            new LoadCulprits.Result(finding.cause(), Culprit.of(List.of(writer)), false, null, 0));
   }
 
   /**
    * Adds a culprit to a finding. If it names a process, a remedy replaces the step that searches
    * for that process and the steps after it, which apply only if the search finds nothing. If it
    * rules out all processes, only the search is left out.
-   *
-   * @param baseline whether the usage before the stall is known
    */
-  static Finding with(Finding finding, Culprit culprit, boolean baseline) {
+  static Finding with(Finding finding, LoadCulprits.Result result) {
+    Culprit culprit = result.culprit();
     Finding completed = finding.withCulprit(culprit);
     if (culprit.kind() == Culprit.Kind.AS_BEFORE || culprit.kind() == Culprit.Kind.STALLED_FIRST) {
       List<Step> rest =
           finding.advice().stream().filter(step -> step.action() != Step.Action.CHECK).toList();
       return rest.isEmpty() ? completed : completed.withAdvice(rest);
     }
-    if (culprit.contributors().isEmpty()) {
+    if (culprit.contributors().isEmpty()
+        || Measure.FILL_BYTES_PER_SECOND.isIn(finding.evidence())) {
       return completed;
     }
     List<Step> remedy =
         Step.concat(
-            relief(finding.member(), culprit.contributors().getFirst()),
+            Stream.ofNullable(result.throttle())
+                .flatMap(each ->
+                    each.step(culprit.contributors().getFirst(), result.achieved()).stream())
+                .map(step -> step.on(finding.member()))
+                .toList(),
             List.of(remedy(finding.member(), culprit.contributors())));
     StallReason reason = finding.reason();
     if (reason != null && !"etcd".equals(culprit.contributors().getFirst().process())) {
-      reason = reason.withBusyDevice(baseline);
+      reason = reason.withBusyDevice(result.baseline());
       completed = completed.withReason(finding.cause(), reason);
     }
     if (reason != null && reason.kind() != WaitReason.DISK) {
+      if (reason.kind() == WaitReason.CPU_WAIT && reason.detail() != null) {
+        // With its low weight, etcd would lose against the next process too.
+        return completed.withAdvice(Step.concat(finding.advice(), List.of(remedy.getLast())));
+      }
       // A limit or a slow device remains without the process.
       boolean remains = reason.kind() == WaitReason.IO_LIMIT || reason.kind() == WaitReason.DEVICE;
       List<Step> first =
@@ -230,33 +275,6 @@ public final class FindingUsers {
     List<Step> failover =
         finding.advice().stream().filter(step -> step.action() == Step.Action.FAIL_OVER).toList();
     return completed.withAdvice(Step.leastDrasticFirst(remedy, Step.concat(before, failover)));
-  }
-
-  /** Returns the step that ends a load now, unless the node or the cluster needs its source. */
-  private static List<Step> relief(String member, Contributor source) {
-    String pod = Objects.requireNonNullElse(source.pod(), "");
-    if (!PAUSABLE.contains(source.use())
-        || ESSENTIAL.matcher(Objects.requireNonNullElse(source.process(), "")).matches()
-        || ESSENTIAL_POD.matcher(pod).matches()) {
-      return List.of();
-    }
-    if (source.pid() != null && source.pid() > 1) {
-      return List.of(
-          Step.run(
-                  "If %s can wait, pause it (-CONT resumes it)".formatted(source.name(Step::name)),
-                  HostCommand.PAUSE_PROCESS)
-              .value(new Trusted(source.pid().toString()))
-              .on(member));
-    }
-    int slash = pod.indexOf('/');
-    return slash < 0
-        ? List.of()
-        : List.of(
-            Step.run(
-                    "If pod " + Step.name(pod) + " can be interrupted, delete it",
-                    HostCommand.DELETE_POD)
-                .value(new Trusted(pod.substring(0, slash)))
-                .value(new Trusted(pod.substring(slash + 1))));
   }
 
   /** Returns what keeps the load from coming back. */

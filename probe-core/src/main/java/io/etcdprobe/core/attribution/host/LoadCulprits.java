@@ -5,6 +5,7 @@ import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.WatchReport;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the search of a machine's processes found, for the findings of its member.
@@ -21,8 +22,15 @@ public record LoadCulprits(String member, List<Result> results) {
    * The culprit for one finding.
    *
    * @param baseline whether the usage before the stall is known
+   * @param throttle where the main contributor can be limited; null if nowhere
+   * @param achieved the part of its load that reached the disk or the CPUs, in the same unit
    */
-  public record Result(Cause cause, Culprit culprit, boolean baseline) {}
+  public record Result(
+      Cause cause,
+      Culprit culprit,
+      boolean baseline,
+      @Nullable Throttle throttle,
+      double achieved) {}
 
   public LoadCulprits {
     results = List.copyOf(results);
@@ -39,7 +47,7 @@ public record LoadCulprits(String member, List<Result> results) {
     return results.stream()
         .filter(result -> result.cause == finding.cause() && member.equals(finding.member()))
         .findFirst()
-        .map(result -> FindingUsers.with(finding, result.culprit, result.baseline))
+        .map(result -> FindingUsers.with(finding, result))
         .orElse(finding);
   }
 }

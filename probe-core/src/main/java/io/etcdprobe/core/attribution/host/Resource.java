@@ -1,10 +1,13 @@
 package io.etcdprobe.core.attribution.host;
 
 import io.etcdprobe.core.common.stall.StallReason;
+import io.etcdprobe.core.common.stall.WaitDetail;
 import io.etcdprobe.core.common.stall.WaitReason;
+import io.etcdprobe.core.common.storage.LayerFault;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Measure;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A resource that the processes of a machine compete for. */
@@ -49,15 +52,27 @@ public enum Resource {
     }
     if (reason != null
         && (reason.kind() == WaitReason.FROZEN_FILESYSTEM
+            || reason.kind() == WaitReason.BLOCKED_LAYER
+            || ofArray(reason)
             || reason.kind() == WaitReason.DISCARDS)) {
       return null;
     }
     if (finding.cause() == Cause.DISK_SLOW || finding.cause() == Cause.DISK_STALL) {
       return DISK;
     }
-    if (finding.cause() != Cause.CPU_STARVED || Measure.CPU_STEAL_RATIO.isIn(finding.evidence())) {
+    if (finding.cause() != Cause.CPU_STARVED
+        || Measure.CPU_STEAL_RATIO.isIn(finding.evidence())
+        || Measure.SWAPPED_BYTES.isIn(finding.evidence())) {
       return null;
     }
     return Measure.MEMORY_PRESSURE_RATIO.isIn(finding.evidence()) ? MEMORY : CPU;
+  }
+
+  /** No process causes a sync, or makes only one disk of an array slow. */
+  private static boolean ofArray(StallReason reason) {
+    return Optional.ofNullable(reason.detail())
+        .map(WaitDetail::layer)
+        .map(LayerFault::part)
+        .isPresent();
   }
 }

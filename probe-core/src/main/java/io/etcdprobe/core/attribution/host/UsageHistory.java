@@ -193,6 +193,27 @@ public final class UsageHistory {
             .attribute();
   }
 
+  /** Returns the accounts that wrote in the intervals since a time, with their mean rates. */
+  synchronized List<Attribution.User> writers(long fromNanos) {
+    return intervals.stream()
+        .filter(each -> each.toNanos() >= fromNanos && each.fromNanos() < each.toNanos())
+        .reduce(UsageHistory::merged)
+        .stream()
+        .flatMap(all ->
+            all.users().stream()
+                .map(user ->
+                    new Attribution.User(
+                        user.account(),
+                        user.pid(),
+                        (double) user.confirmedBytes() * SECOND / (all.toNanos() - all.fromNanos()),
+                        null,
+                        false,
+                        null,
+                        all.toNanos(),
+                        0)))
+        .toList();
+  }
+
   /** Returns whether the usage was read at a time without a stall. */
   synchronized boolean hasBaseline(Stalls stalls) {
     return !intervals.isEmpty() && !stalls.calm(intervals.getFirst().fromNanos()).isEmpty();

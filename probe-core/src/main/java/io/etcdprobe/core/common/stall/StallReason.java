@@ -90,11 +90,17 @@ public record StallReason(
       case DEVICE -> "the device is slow to write or flush";
       case BUSY_DEVICE -> "another process keeps it busy";
       case DISCARDS -> "the device is busy with discards (fstrim or deleted files)";
+      case SLOW_LAYER, BLOCKED_LAYER ->
+          detail == null || detail.layer() == null
+              ? "writes wait in a storage layer"
+              : detail.layer().text();
+      case SWAP -> process + " had to wait for its memory, which is in swap";
       case DATABASE_READ -> process + " is reading its database from disk";
       case IO_LIMIT -> hit + "I/O limit" + limit;
       case FROZEN_FILESYSTEM -> "the file system was frozen";
       case CPU_LIMIT -> hit + "CPU limit" + limit;
-      case CPU_WAIT -> process + " had to wait for a CPU";
+      case CPU_WAIT ->
+          process + " had to wait for a CPU" + (detail == null ? "" : " at its low CPU weight");
       case MEMORY_LIMIT -> hit + "memory limit" + limit;
       case PAGE_FAULT -> process + " had to wait for pages from disk";
       case STOPPED -> process + " was stopped by a signal (SIGSTOP)";

@@ -1,6 +1,7 @@
 package io.etcdprobe.core.common.stall;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import io.etcdprobe.core.common.storage.LayerFault;
 import io.etcdprobe.core.common.text.Argument;
 import io.etcdprobe.core.common.text.Argument.Trusted;
 import io.etcdprobe.core.common.text.Argument.Untrusted;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  *     empty
  * @param backlog whether a slow device had more requests in flight than one process's syncs cause
  * @param owner what sets the limit; null if nothing does
+ * @param layer what is wrong with a storage layer; null for other reasons
  * @param measured whether this process read it from the kernel or a supervisor. JSON cannot claim
  *     that
  */
@@ -25,15 +27,16 @@ public record WaitDetail(
     String reset,
     boolean backlog,
     @Nullable LimitOwner owner,
+    @Nullable LayerFault layer,
     @JsonIgnore boolean measured) {
   /** Creates a measured detail that is not about a device. */
   public WaitDetail(String place, String limit, String reset) {
-    this(place, limit, reset, false, null, true);
+    this(place, limit, reset, false, null, null, true);
   }
 
   /** Returns a copy with the owner of the limit. */
   public WaitDetail with(@Nullable LimitOwner found) {
-    return new WaitDetail(place, limit, reset, backlog, found, measured);
+    return new WaitDetail(place, limit, reset, backlog, found, layer, measured);
   }
 
   /** Returns a part of this detail or of its owner, for use in a command. */
@@ -49,5 +52,10 @@ public record WaitDetail(
   /** Returns a detail that has no limit. */
   public static WaitDetail at(String place) {
     return new WaitDetail(place, "", "");
+  }
+
+  /** Returns a detail about a storage layer. */
+  public static WaitDetail of(LayerFault fault) {
+    return new WaitDetail(fault.layer(), "", "", false, null, fault, true);
   }
 }

@@ -14,6 +14,12 @@ public enum WaitReason implements Keyed {
   DISCARDS("device busy with discards"),
   /** A write or sync of a data file was held back by an I/O limit of the process's cgroup. */
   IO_LIMIT("I/O limit"),
+  /** A write or sync of a data file waited for an array, dm-crypt or LVM. */
+  SLOW_LAYER("slow storage layer"),
+  /**
+   * A write or sync of a data file was held by a suspended device, a full thin pool or lost paths.
+   */
+  BLOCKED_LAYER("blocked storage layer"),
   /** A write to a data file was blocked because its file system was frozen (fsfreeze(8)). */
   FROZEN_FILESYSTEM("frozen file system"),
   /** A thread was runnable but not running, while its cgroup was throttled. */
@@ -24,6 +30,8 @@ public enum WaitReason implements Keyed {
   MEMORY_LIMIT("memory limit"),
   /** A thread waited for a page from swap or from a mapped file. */
   PAGE_FAULT("waiting for pages from disk"),
+  /** A thread waited for a page from swap, although the node has enough free memory. */
+  SWAP("waiting for pages from swap"),
   /** A thread waited for the whole database to be read, as at a start. */
   DATABASE_READ("reading the database"),
   /** The process was stopped by a signal, such as SIGSTOP. */

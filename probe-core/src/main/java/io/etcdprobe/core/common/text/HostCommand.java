@@ -9,8 +9,19 @@ public enum HostCommand {
   KERNEL_ERRORS("sudo dmesg --level err,warn | tail"),
   OOM_KILLS("sudo dmesg | grep -i oom"),
   FREE_SPACE("df -h"),
+  FREE_INODES("df -i"),
   FILE_ACCESS("namei -l FILE"),
   RAID_STATE("cat /proc/mdstat"),
+  RAID_DETAILS("sudo mdadm --detail"),
+  FAIL_RAID_DISK("sudo mdadm /dev/ARRAY --fail"),
+  LIMIT_RAID_SYNC("echo SPEED | sudo tee /sys/block/ARRAY/md/sync_speed_max"),
+  LOGICAL_VOLUMES("sudo lvs"),
+  VOLUME_HEALTH("sudo lvs -a -o name,devices,health_status"),
+  EXTEND_POOL("sudo lvextend -L +SIZEg"),
+  EXTEND_POOL_METADATA("sudo lvextend --poolmetadatasize +SIZEm"),
+  RESUME_DEVICE("sudo dmsetup resume"),
+  DEVICE_STATUS("sudo dmsetup status"),
+  SWAP_OFF("sudo swapoff -a"),
   ZFS_SYNC("zfs get sync"),
   THAW_FILE_SYSTEM("sudo fsfreeze --unfreeze"),
   END_FSTRIM("sudo pkill -x fstrim"),
@@ -18,7 +29,6 @@ public enum HostCommand {
   MEMORY_USERS("ps -eo rss,pid,comm --sort=-rss | head"),
   STEAL_AND_SWAP("vmstat 1 10"),
   ETCD_PROCESSES("pgrep -a etcd"),
-  PAUSE_PROCESS("sudo kill -STOP"),
   RESUME_PROCESS("sudo kill -CONT"),
   TIMERS("systemctl list-timers"),
   BOOTS("journalctl --list-boots"),
@@ -39,8 +49,7 @@ public enum HostCommand {
   PEER_MEMBERS("curl PEER_URL/members"),
   CERTIFICATE_DETAILS("openssl x509 -noout -text -in FILE"),
 
-  V2_STORE("sudo etcdutl check v2store --data-dir DATA_DIR"),
-  DELETE_POD("kubectl delete pod --namespace");
+  V2_STORE("sudo etcdutl check v2store --data-dir DATA_DIR");
 
   private final String line;
 

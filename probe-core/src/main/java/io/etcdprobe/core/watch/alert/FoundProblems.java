@@ -7,6 +7,7 @@ import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.timeline.Harm;
+import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.alert.Problem.Kind;
 import java.time.Duration;
 import java.time.Instant;
@@ -180,20 +181,35 @@ final class FoundProblems {
     boolean critical = finding.severity() == Severity.CRITICAL;
     return switch (finding.cause()) {
       case ALARM -> Kind.WRITES_REFUSED;
-      case DISK_FULL, QUOTA -> critical || fullSoon(finding) ? Kind.IN_DANGER : Kind.MAINTENANCE;
-      case CERTIFICATE_EXPIRY, DATA_DIVERGED, OPEN_FILES, OTHER_CLUSTER, REVISION_WENT_BACK ->
+      case DISK_FULL, POOL_FULL, QUOTA ->
+          critical || fullSoon(finding) ? Kind.IN_DANGER : Kind.MAINTENANCE;
+      case CERTIFICATE_EXPIRY,
+          DATA_DIVERGED,
+          MEMORY_LIMIT,
+          OPEN_FILES,
+          OTHER_CLUSTER,
+          REVISION_WENT_BACK ->
           critical ? Kind.IN_DANGER : Kind.MAINTENANCE;
       case APPLY_BACKLOG -> critical ? Kind.IN_DANGER : Kind.DEGRADED;
-      case CLOCK, FILE_SYSTEM, NOT_COMPACTED, NOT_DURABLE, PEER_LINK_DOWN, SETTINGS_DIFFER ->
+      case CLOCK,
+          FILE_SYSTEM,
+          NOT_COMPACTED,
+          NOT_DURABLE,
+          PEER_LINK_DOWN,
+          SETTINGS_DIFFER,
+          STORAGE_DEGRADED ->
           Kind.MAINTENANCE;
       default -> finding.onlySteal() && !critical ? Kind.MAINTENANCE : Kind.DEGRADED;
     };
   }
 
+  /** A short trend can be a single download, which must wake nobody. */
   private static boolean fullSoon(Finding finding) {
-    return Stream.of(Measure.SECONDS_UNTIL_FULL, Measure.SECONDS_UNTIL_QUOTA)
-        .anyMatch(left ->
-            left.isIn(finding.evidence()) && left.of(finding.evidence()) < SOON.toSeconds());
+    double trend = Measure.TREND_SECONDS.of(finding.evidence());
+    return (trend == 0 || trend >= Thresholds.TREND_NANOS / 1e9)
+        && Stream.of(Measure.SECONDS_UNTIL_FULL, Measure.SECONDS_UNTIL_QUOTA)
+            .anyMatch(left ->
+                left.isIn(finding.evidence()) && left.of(finding.evidence()) < SOON.toSeconds());
   }
 
   private Optional<Problem> problem(Problem.Id id, Streak streak, Moment moment) {

@@ -14,6 +14,7 @@ public final class Blockage {
   private static final Set<WaitReason> ABNORMAL =
       Set.of(
           WaitReason.FROZEN_FILESYSTEM,
+          WaitReason.BLOCKED_LAYER,
           WaitReason.FROZEN_CGROUP,
           WaitReason.STOPPED,
           WaitReason.LOG_OUTPUT);
@@ -25,6 +26,7 @@ public final class Blockage {
           WaitReason.CPU_WAIT,
           WaitReason.MEMORY_LIMIT,
           WaitReason.PAGE_FAULT,
+          WaitReason.SWAP,
           WaitReason.DATABASE_READ,
           WaitReason.IO_LIMIT);
 

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Forecasts when a database will reach its quota at its current growth rate.
+ * Decides which part of a database's {@link Growth} compaction will not undo.
  *
  * <p>Each new revision of a key uses space until compaction removes the old ones. The Kubernetes
  * API server compacts every five minutes and keeps the revisions of the last five to ten minutes.
@@ -24,26 +24,10 @@ import java.util.Optional;
  *
  * <p>There is no forecast if the database grows only once, for example through a snapshot from the
  * leader or a single import.
- *
- * @param secondsLeft the time until the quota is reached, 0 or more
- * @param bytesPerSecond the growth rate, above 0
- * @param overNanos the period over which this rate was observed, in nanoseconds
  */
-public record QuotaForecast(double secondsLeft, double bytesPerSecond, long overNanos) {
+public final class QuotaForecast {
 
   private static final long MINUTE = 60 * Lookback.SECOND;
-
-  /**
-   * A forecast matters only if the quota is reached within this time. etcd's own alert rules use
-   * the same time (etcd mixin, etcdExcessiveDatabaseGrowth).
-   */
-  public static final double HORIZON_SECONDS = 4 * 3600;
-
-  /**
-   * How long past database sizes are kept. This time is long enough to cover three compactions and
-   * the size after each one.
-   */
-  public static final long KEPT_NANOS = 21 * MINUTE;
 
   /**
    * If the database keeps growing for this long, compaction is not working. It would have freed
@@ -71,11 +55,7 @@ public record QuotaForecast(double secondsLeft, double bytesPerSecond, long over
     10 * MINUTE, 5 * MINUTE, 2 * MINUTE, MINUTE, MINUTE / 2, MINUTE / 4, 8 * Lookback.SECOND
   };
 
-  /**
-   * The minimum number of size measurements for a forecast. The examined period is split into three
-   * parts. That needs four measurements: at the start, at the end, and at the two splits.
-   */
-  private static final int ENOUGH_SIZES = 4;
+  private QuotaForecast() {}
 
   /**
    * Returns the forecast, or empty if the data does not support one.
@@ -83,8 +63,8 @@ public record QuotaForecast(double secondsLeft, double bytesPerSecond, long over
    * @param sizes the database sizes from one etcd process, oldest first
    * @param quotaBytes the quota; infinite if there is none
    */
-  public static Optional<QuotaForecast> of(List<DatabaseSize> sizes, double quotaBytes) {
-    if (sizes.size() < ENOUGH_SIZES || !Double.isFinite(quotaBytes)) {
+  public static Optional<Growth> of(List<DatabaseSize> sizes, double quotaBytes) {
+    if (sizes.size() < Growth.ENOUGH_LEVELS || !Double.isFinite(quotaBytes)) {
       return Optional.empty();
     }
     DatabaseSize now = sizes.getLast();
@@ -106,7 +86,7 @@ public record QuotaForecast(double secondsLeft, double bytesPerSecond, long over
     boolean begun = !compacted && low.nanos() - sizes.getFirst().nanos() > 0;
     boolean overdue = growing > 1.1e9 * COMPACTED_SECONDS;
     for (long window : WINDOWS) {
-      double rate = window > growing ? 0 : steadyRate(sizes, now.nanos() - window);
+      double rate = window > growing ? 0 : Growth.steadyRate(sizes, now.nanos() - window);
       // A compaction keeps the writes of the last compaction interval. So after a long time at this
       // rate, the database would hold at least that much data. If it holds less, the growth has
       // only just started.
@@ -116,7 +96,7 @@ public record QuotaForecast(double secondsLeft, double bytesPerSecond, long over
           quotaBytes - low.inUseBytes() < rate * helpsAfter
               && (brief || rate * window / 1e9 >= Thresholds.GROWTH_SHARE * free);
       if (rate > 0 && (soon || (growing >= NOT_COMPACTED_NANOS && window == WINDOWS[0]))) {
-        return Optional.of(new QuotaForecast(free / rate, rate, window));
+        return Optional.of(new Growth(free / rate, rate, window));
       }
     }
     return despiteCompaction(troughs, free);
@@ -172,47 +152,10 @@ public record QuotaForecast(double secondsLeft, double bytesPerSecond, long over
   }
 
   /**
-   * Returns the mean growth in bytes per second, or 0 if the growth was not steady or there are too
-   * few samples.
-   */
-  private static double steadyRate(List<DatabaseSize> sizes, long from) {
-    long to = sizes.getLast().nanos();
-    if (sizes.stream().filter(size -> size.nanos() - from >= 0).count() < ENOUGH_SIZES) {
-      return 0;
-    }
-    double first = at(sizes, from);
-    double grown = sizes.getLast().inUseBytes() - first;
-    double before = first;
-    for (int third = 1; third <= 3; third++) {
-      double after = at(sizes, from + (to - from) * third / 3);
-      if (!(after - before > Thresholds.STEADY_SHARE * grown / 3)) {
-        return 0;
-      }
-      before = after;
-    }
-    return grown / ((to - from) / 1e9);
-  }
-
-  /** Returns the interpolated size at the given time. */
-  private static double at(List<DatabaseSize> sizes, long nanos) {
-    DatabaseSize before = sizes.getFirst();
-    for (DatabaseSize size : sizes) {
-      if (size.nanos() - nanos >= 0) {
-        long apart = size.nanos() - before.nanos();
-        double part = apart == 0 ? 1 : (double) (nanos - before.nanos()) / apart;
-        return before.inUseBytes() + part * (size.inUseBytes() - before.inUseBytes());
-      }
-      before = size;
-    }
-    return before.inUseBytes();
-  }
-
-  /**
    * Returns a forecast for a database that grows despite compaction. The sizes after the last three
    * compactions give two growth rates. The forecast uses the lower rate.
    */
-  private static Optional<QuotaForecast> despiteCompaction(
-      List<DatabaseSize> troughs, double free) {
+  private static Optional<Growth> despiteCompaction(List<DatabaseSize> troughs, double free) {
     int last = troughs.size() - 1;
     if (last < 2) {
       return Optional.empty();
@@ -224,7 +167,7 @@ public record QuotaForecast(double secondsLeft, double bytesPerSecond, long over
     long over = troughs.get(last).nanos() - troughs.get(last - 2).nanos();
     return over < 2 * COMPACTED_SECONDS * 0.8e9
         ? Optional.empty()
-        : Optional.of(new QuotaForecast(free / rate, rate, over));
+        : Optional.of(new Growth(free / rate, rate, over));
   }
 
   private static double rate(DatabaseSize from, DatabaseSize to) {

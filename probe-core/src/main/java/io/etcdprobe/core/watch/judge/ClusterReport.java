@@ -12,6 +12,7 @@ import io.etcdprobe.core.member.CertificateChain;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.member.StatusReading;
+import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.sidecar.HostReading;
 import io.etcdprobe.core.watch.sidecar.MemberVolumes;
@@ -153,6 +154,9 @@ public final class ClusterReport {
         before == null || after == null || nanos <= 0
             ? null
             : (Double) ((double) (after - before) / nanos / last.cpus()),
-        (volumes == null ? last.volume() : volumes.data().volume()).usableBytes());
+        last.stacks().stream().anyMatch(each -> each.hiddenPool().isPresent())
+            ? null
+            : (volumes == null ? last.volume() : volumes.data().volume()).usableBytes(),
+        StackActivity.between(all, window.nowNanos() - Thresholds.WINDOW_NANOS, window.nowNanos()));
   }
 }

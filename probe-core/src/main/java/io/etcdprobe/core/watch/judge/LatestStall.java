@@ -4,6 +4,7 @@ import io.etcdprobe.core.common.stall.Stall;
 import io.etcdprobe.core.common.stall.StallOrigin;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.Wait;
+import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Measure;
@@ -70,6 +71,13 @@ final class LatestStall {
                     cluster.instantAt(latest.fromNanos), cluster.instantAt(latest.toNanos)));
         StallReason reason =
             StallReason.of(member.local().waits(), latest.fromNanos, latest.toNanos, latest.lost());
+        if (reason == null
+            ? finding.cause() == Cause.DISK_SLOW || finding.cause() == Cause.DISK_STALL
+            : reason.kind() == WaitReason.DISK) {
+          reason =
+              StackActivity.reason(member.local().host(), latest.fromNanos, latest.toNanos)
+                  .orElse(reason);
+        }
         return reason == null
             ? StallReasons.withoutReason(dated, member)
             : StallReasons.apply(dated, reason);

@@ -13,14 +13,14 @@ import io.etcdprobe.core.watch.rule.disk.DiskStallRule;
 import io.etcdprobe.core.watch.rule.disk.DurabilityRule;
 import io.etcdprobe.core.watch.rule.disk.FileSystemRule;
 import io.etcdprobe.core.watch.rule.disk.SharedStallRule;
-import io.etcdprobe.core.watch.rule.disk.VolumeRule;
+import io.etcdprobe.core.watch.rule.disk.StorageRule;
 import io.etcdprobe.core.watch.rule.network.LinkRule;
 import io.etcdprobe.core.watch.rule.process.BlockageRule;
 import io.etcdprobe.core.watch.rule.process.ClientLoadRule;
 import io.etcdprobe.core.watch.rule.process.ClockRule;
+import io.etcdprobe.core.watch.rule.process.HeadroomRule;
 import io.etcdprobe.core.watch.rule.process.HostRule;
 import io.etcdprobe.core.watch.rule.process.LoadRule;
-import io.etcdprobe.core.watch.rule.process.OpenFilesRule;
 import io.etcdprobe.core.watch.rule.process.PauseRule;
 import io.etcdprobe.core.watch.rule.process.ResponseRule;
 import io.etcdprobe.core.watch.rule.process.SilentPeerRule;
@@ -63,7 +63,7 @@ public final class Rules {
           new BlockageRule(),
           new DurabilityRule(),
           new FileSystemRule(),
-          new VolumeRule(),
+          new StorageRule(),
           new SharedStallRule(),
           new DiskStallRule(),
           new DiskHangRule(),
@@ -79,7 +79,7 @@ public final class Rules {
           new ClientLoadRule(),
           new SlowWatcherRule(),
           new ApplyBacklogRule(),
-          new OpenFilesRule(),
+          new HeadroomRule(),
           new ClockRule(),
           new CertificateRule(),
           new SettingsRule(),

@@ -36,6 +36,7 @@ final class StallReasons {
     // A limit can be lifted at once. A slow device cannot, so the clients need protection.
     List<Step> protection =
         reason.kind() == WaitReason.DEVICE
+                || reason.kind() == WaitReason.SLOW_LAYER
                 || reason.kind() == WaitReason.DISCARDS
                 || reason.kind() == WaitReason.CPU_WAIT
             ? finding.advice().stream().filter(Step::protectsClients).toList()

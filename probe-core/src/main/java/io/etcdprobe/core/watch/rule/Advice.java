@@ -80,7 +80,7 @@ public final class Advice {
     List<Step> usual = Cause.DISK_SLOW.advice(member.name());
     Step replace =
         Step.of(
-            "Unless another process slows it, replace the disk or raise its IOPS limit, because it"
+            "Unless another process slows it, raise its IOPS limit or use a faster disk, because it"
                 + " is too slow for etcd.");
     return Step.concat(
         moveLeader(member, facts), hopeless ? List.of(usual.getFirst(), replace) : usual);

@@ -1,7 +1,9 @@
 package io.etcdprobe.core.watch.sidecar;
 
+import io.etcdprobe.core.common.storage.StorageStack;
 import io.etcdprobe.core.disk.TargetWarning;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param pressure the time that tasks waited for CPU, I/O and memory
  * @param device the volume's block device
  * @param memberVolumes the volumes of the member's database and WAL; null if they are unknown
+ * @param memory the memory of the member's process; null if it is not visible
  */
 public record HostReading(
     Volume volume,
@@ -23,7 +26,8 @@ public record HostReading(
     @Nullable Long stealNanos,
     Pressure pressure,
     @Nullable Device device,
-    @Nullable MemberVolumes memberVolumes) {
+    @Nullable MemberVolumes memberVolumes,
+    @Nullable MemberMemory memory) {
 
   /** Creates an instance without the volumes of the member's database and WAL. */
   public HostReading(
@@ -33,12 +37,31 @@ public record HostReading(
       @Nullable Long stealNanos,
       Pressure pressure,
       @Nullable Device device) {
-    this(volume, cpus, busyNanos, stealNanos, pressure, device, null);
+    this(volume, cpus, busyNanos, stealNanos, pressure, device, null, null);
   }
 
   /** Returns a copy with the given volumes of the member's database and WAL. */
   public HostReading with(@Nullable MemberVolumes volumes) {
-    return new HostReading(volume, cpus, busyNanos, stealNanos, pressure, device, volumes);
+    return new HostReading(volume, cpus, busyNanos, stealNanos, pressure, device, volumes, memory);
+  }
+
+  /** Returns a copy with the memory of the member's process. */
+  public HostReading withMemory(@Nullable MemberMemory read) {
+    return new HostReading(
+        volume, cpus, busyNanos, stealNanos, pressure, device, memberVolumes, read);
+  }
+
+  /**
+   * Returns the stacks under the member's WAL and database, or else that under the probe's
+   * directory.
+   */
+  public List<StorageStack> stacks() {
+    return (memberVolumes == null
+            ? Stream.of(volume)
+            : Stream.of(memberVolumes.ofWal().volume(), memberVolumes.data().volume()))
+        .flatMap(each -> Stream.ofNullable(each.stack))
+        .distinct()
+        .toList();
   }
 
   /**
@@ -58,24 +81,53 @@ public record HostReading(
    * @param freeInodes the number of free inodes; null if the file system does not count them
    * @param readOnly whether the file system is read-only
    * @param warnings known problems of this file system for etcd
+   * @param inodes the total number of inodes; null if unknown
+   * @param stack the layers under it; null without a block device
    */
   public record Volume(
       long sizeBytes,
       long freeBytes,
       @Nullable Long freeInodes,
       boolean readOnly,
-      List<TargetWarning> warnings) {
+      List<TargetWarning> warnings,
+      @Nullable Long inodes,
+      @Nullable StorageStack stack) {
 
     public Volume {
       warnings = List.copyOf(warnings);
     }
 
-    /** Returns the bytes available for a new file, or null if the file system reports no size. */
+    /** Creates a volume whose layers are unknown. */
+    public Volume(
+        long sizeBytes,
+        long freeBytes,
+        @Nullable Long freeInodes,
+        boolean readOnly,
+        List<TargetWarning> warnings) {
+      this(sizeBytes, freeBytes, freeInodes, readOnly, warnings, null, null);
+    }
+
+    /**
+     * Returns the least of its own free bytes and those of its thin pool, or null if the pool is
+     * not visible.
+     */
+    public @Nullable Long provenFreeBytes() {
+      if (stack == null) {
+        return freeBytes;
+      }
+      return stack.hiddenPool().isPresent() ? null : (Long) stack.freeBytes(freeBytes);
+    }
+
+    /**
+     * Returns the most bytes that a new file can take, or null if the file system reports no size.
+     */
     public @Nullable Long usableBytes() {
       if (readOnly || (freeInodes != null && freeInodes == 0)) {
         return 0L;
       }
-      return sizeBytes == 0 ? null : (Long) freeBytes;
+      return sizeBytes == 0
+          ? null
+          : (Long) (stack == null ? freeBytes : stack.freeBytes(freeBytes));
     }
   }
 

@@ -12,7 +12,12 @@ import org.jspecify.annotations.Nullable;
  * @param inUseBytes the size without free pages. Compaction frees pages, and later writes reuse
  *     them
  */
-public record DatabaseSize(long nanos, double inUseBytes) {
+public record DatabaseSize(long nanos, double inUseBytes) implements Level {
+
+  @Override
+  public double used() {
+    return inUseBytes;
+  }
 
   /** Returns the size from a metrics reading, or null if the reading lacks it. */
   public static @Nullable DatabaseSize of(ReadResult<MetricsReading> metrics) {

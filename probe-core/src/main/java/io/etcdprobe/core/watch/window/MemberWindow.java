@@ -85,17 +85,30 @@ public record MemberWindow(
    * @param probe the low-rate disk probe's report on the member's volume; null for a remote member
    * @param start the member's command-line flags; null for a remote member
    * @param waits what the member's threads waited for; empty if its process is not visible
+   * @param trend a few of the machine's readings, from a longer time than {@code host}
    */
   public record LocalReadings(
       List<ReadResult<HostReading>> host,
       List<ReadResult<PeerReading>> connections,
       @Nullable DiskProbeReport probe,
       @Nullable FlagsReading start,
-      List<Wait> waits) {
+      List<Wait> waits,
+      List<ReadResult<HostReading>> trend) {
+
+    /** Creates readings without older ones. */
+    public LocalReadings(
+        List<ReadResult<HostReading>> host,
+        List<ReadResult<PeerReading>> connections,
+        @Nullable DiskProbeReport probe,
+        @Nullable FlagsReading start,
+        List<Wait> waits) {
+      this(host, connections, probe, start, waits, List.of());
+    }
 
     public LocalReadings {
       host = List.copyOf(host);
       connections = List.copyOf(connections);
+      trend = List.copyOf(trend);
       waits = List.copyOf(waits);
     }
   }

@@ -18,6 +18,7 @@ import io.etcdprobe.testing.RecordBuilder;
 import io.etcdprobe.testing.Steps;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class FindingUsersTest {
@@ -52,7 +53,7 @@ class FindingUsersTest {
   }
 
   private static FindingUsers users(UsageHistory history) {
-    return new FindingUsers(List.of(history), Place::of);
+    return new FindingUsers(List.of(history), Place::of, _ -> Optional.empty());
   }
 
   private static Finding completed(FindingUsers users, Sight sight, int now, Finding finding) {

@@ -24,14 +24,13 @@ class QuotaForecastTest {
   }
 
   /** Returns the forecasts that a continuous watch would make every two seconds. */
-  private static List<Optional<QuotaForecast>> forecasts(
-      double quota, int seconds, SizeCurve curve) {
+  private static List<Optional<Growth>> forecasts(double quota, int seconds, SizeCurve curve) {
     List<DatabaseSize> sizes = new ArrayList<>();
-    List<Optional<QuotaForecast>> forecasts = new ArrayList<>();
+    List<Optional<Growth>> forecasts = new ArrayList<>();
     for (int second = 0; second <= seconds; second += 2) {
       long now = second * SECOND;
       sizes.add(new DatabaseSize(now, curve.at(second)));
-      sizes.removeIf(size -> now - size.nanos() > QuotaForecast.KEPT_NANOS);
+      sizes.removeIf(size -> now - size.nanos() > Growth.KEPT_NANOS);
       forecasts.add(QuotaForecast.of(sizes, quota));
     }
     return forecasts;
@@ -42,7 +41,7 @@ class QuotaForecastTest {
    * forecast that the quota is reached in less than four hours.
    */
   private static int firstWarningSecond(double quota, int seconds, SizeCurve curve) {
-    List<Optional<QuotaForecast>> forecasts = forecasts(quota, seconds, curve);
+    List<Optional<Growth>> forecasts = forecasts(quota, seconds, curve);
     for (int i = 0; i < forecasts.size(); i++) {
       if (forecasts.get(i).filter(each -> each.secondsLeft() < 4 * 3600).isPresent()) {
         return 2 * i;
@@ -71,10 +70,10 @@ class QuotaForecastTest {
 
   @Test
   void computesGrowthRateAndTimeLeft() {
-    QuotaForecast forecast =
+    Growth forecast =
         forecasts(2 * GB, 720, second -> 100 * MB + 0.5 * MB * second).getLast().orElseThrow();
 
-    assertThat(forecast.bytesPerSecond()).isBetween(0.499 * MB, 0.501 * MB);
+    assertThat(forecast.perSecond()).isBetween(0.499 * MB, 0.501 * MB);
     assertThat(forecast.secondsLeft()).isBetween(3070.0, 3090.0);
     assertThat(forecast.overNanos()).isEqualTo(600 * SECOND);
   }
@@ -118,10 +117,10 @@ class QuotaForecastTest {
         second ->
             50 * MB + 0.3 * MB * second + 0.5 * MB * (second - Math.max(0, second / 300 - 1) * 300);
 
-    List<Optional<QuotaForecast>> forecasts = forecasts(2 * GB, 1500, curve);
+    List<Optional<Growth>> forecasts = forecasts(2 * GB, 1500, curve);
 
-    QuotaForecast last = forecasts.getLast().orElseThrow();
-    assertThat(last.bytesPerSecond()).isBetween(0.29 * MB, 0.31 * MB);
+    Growth last = forecasts.getLast().orElseThrow();
+    assertThat(last.perSecond()).isBetween(0.29 * MB, 0.31 * MB);
     assertThat(last.secondsLeft()).isBetween(3600.0, 6000.0);
   }
 
@@ -149,11 +148,11 @@ class QuotaForecastTest {
     Random random = new Random(4);
     for (int round = 0; round < 300; round++) {
       double quota = random.nextInt(4) == 0 ? Double.POSITIVE_INFINITY : random.nextDouble() * GB;
-      for (Optional<QuotaForecast> forecast :
+      for (Optional<Growth> forecast :
           forecasts(quota, 60, second -> random.nextInt(3) * random.nextDouble() * GB)) {
         forecast.ifPresent(each -> {
           assertThat(each.secondsLeft()).isNotNegative().isFinite();
-          assertThat(each.bytesPerSecond()).isPositive();
+          assertThat(each.perSecond()).isPositive();
         });
       }
     }

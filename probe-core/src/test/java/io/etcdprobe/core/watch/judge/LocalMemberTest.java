@@ -15,6 +15,7 @@ import io.etcdprobe.core.common.stall.Stall;
 import io.etcdprobe.core.common.stall.StallOrigin;
 import io.etcdprobe.core.disk.TargetWarning;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.watch.fact.Facts;
@@ -110,6 +111,32 @@ class LocalMemberTest {
         .singleElement()
         .satisfies(one -> assertThat(one.text()).contains("full in 1h19m"))
         .satisfies(one -> assertThat(one.severity()).isEqualTo(Severity.WARNING));
+  }
+
+  @Test
+  void reportsWhatRunsOutFirst() {
+    Samples member = leader();
+    for (int second = 0; second < 240; second++) {
+      HostReading.Volume volume =
+          new HostReading.Volume(
+              100 * GB,
+              50 * GB - second * GB / 20,
+              900_000L - second * 100L,
+              false,
+              List.of(),
+              1_000_000L,
+              null);
+      member
+          .machine(
+              new HostReading(
+                  volume, 4, null, null, new HostReading.Pressure(null, null, null), null))
+          .healthy(1);
+    }
+
+    assertThat(judge(member))
+        .singleElement()
+        .satisfies(one ->
+            assertThat(Measure.SECONDS_UNTIL_FULL.of(one.evidence())).isBetween(750.0, 770.0));
   }
 
   @Test

@@ -14,6 +14,7 @@ import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.member.StatusReading;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.fact.Growth;
 import io.etcdprobe.core.watch.fact.QuotaForecast;
 import io.etcdprobe.core.watch.fact.RaisedAlarms;
 import io.etcdprobe.core.watch.rule.Advice;
@@ -129,7 +130,7 @@ public final class QuotaRule implements Rule {
       String quotaSource) {
 
     /** Returns the evidence from which {@link SpaceAdvice} chooses the steps. */
-    List<Evidence> evidence(@Nullable QuotaForecast growth) {
+    List<Evidence> evidence(@Nullable Growth growth) {
       List<Evidence> all = new ArrayList<>();
       all.add(new Evidence(Measure.DB_BYTES, size, sizeSource));
       all.add(new Evidence(Measure.DB_IN_USE_BYTES, inUse, inUseSource));
@@ -138,8 +139,7 @@ public final class QuotaRule implements Rule {
         all.add(new Evidence(Measure.LARGEST_QUOTA_BYTES, largestQuota, EtcdMetric.QUOTA));
       }
       if (growth != null) {
-        all.add(
-            new Evidence(Measure.GROWTH_BYTES_PER_SECOND, growth.bytesPerSecond(), inUseSource));
+        all.add(new Evidence(Measure.GROWTH_BYTES_PER_SECOND, growth.perSecond(), inUseSource));
       }
       return all;
     }
@@ -192,10 +192,7 @@ public final class QuotaRule implements Rule {
    *     will be reached
    */
   private static void space(
-      MemberWindow member,
-      Space space,
-      @Nullable QuotaForecast growth,
-      List<Suspicion> suspicions) {
+      MemberWindow member, Space space, @Nullable Growth growth, List<Suspicion> suspicions) {
     double size = space.size();
     double inUse = space.inUse();
     double fraction = size / space.quota();
@@ -218,12 +215,12 @@ public final class QuotaRule implements Rule {
                               ? ", and one write of "
                                   + ValueText.bytes(space.quota() - size)
                                   + " would fill it"
-                              : growth == null ? "" : ", and " + forecast(growth)))
+                              : growth == null ? "" : ", and " + growth.text()))
               .evidence(evidence)
               .advice(SpaceAdvice.of(evidence).steps())
               .after(Thresholds.LASTING_NANOS));
     }
-    if (!nearlyFull && growth != null && growth.secondsLeft() < QuotaForecast.HORIZON_SECONDS) {
+    if (!nearlyFull && growth != null && growth.secondsLeft() < Growth.HORIZON_SECONDS) {
       suspicions.add(growing(member, space, growth));
     }
     if (inUse / size < FRAGMENTED && inUse > WORTH_DEFRAGMENTING) {
@@ -248,33 +245,28 @@ public final class QuotaRule implements Rule {
    * Returns whether writes are about to fail, because the database will reach its quota within
    * seconds.
    */
-  private static boolean imminent(@Nullable QuotaForecast growth) {
-    return growth != null && growth.secondsLeft() < Thresholds.WINDOW_NANOS / 1e9;
+  private static boolean imminent(@Nullable Growth growth) {
+    return growth != null && growth.imminent();
   }
 
-  private static Suspicion growing(MemberWindow member, Space space, QuotaForecast growth) {
+  private static Suspicion growing(MemberWindow member, Space space, Growth growth) {
     return Suspicion.of(
             member,
             Cause.QUOTA,
-            imminent(growth)
+            growth.imminent()
                 ? Severity.CRITICAL
                 : growth.secondsLeft() < Thresholds.FULL_SOON_SECONDS
                     ? Severity.WARNING
                     : Severity.INFO)
         .text(
             "the database grows by "
-                + ValueText.bytes(growth.bytesPerSecond())
+                + ValueText.bytes(growth.perSecond())
                 + "/s, and "
-                + forecast(growth))
+                + growth.text())
         .evidence(space.evidence(growth))
         .evidence(Measure.SECONDS_UNTIL_QUOTA, growth.secondsLeft(), space.inUseSource())
         .advice(SpaceAdvice.of(space.evidence(growth)).steps())
         .after(GROWS_AFTER_NANOS);
-  }
-
-  private static String forecast(QuotaForecast growth) {
-    return "will be full in %s at the rate of the last %s"
-        .formatted(ValueText.seconds(growth.secondsLeft()), ValueText.nanos(growth.overNanos()));
   }
 
   /**

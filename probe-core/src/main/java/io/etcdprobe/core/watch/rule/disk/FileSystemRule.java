@@ -20,8 +20,9 @@ public final class FileSystemRule implements MemberRule {
   /** Where clusters that are meant to be thrown away keep their data (decision 0076). */
   private static final Set<String> DISPOSABLE = Set.of("tmpfs", "overlay", "fuse");
 
-  /** What the rule for free space reports better. */
-  private static final Set<String> SPACE = Set.of("small-volume", "ext4-segment");
+  /** What other rules report better. */
+  private static final Set<String> ELSEWHERE =
+      Set.of("small-volume", "ext4-segment", TargetWarning.LAYER);
 
   @Override
   public @Nullable Suspicion suspect(MemberWindow member, Facts facts) {
@@ -34,7 +35,7 @@ public final class FileSystemRule implements MemberRule {
         .flatMap(storage -> storage.volume().warnings().stream())
         .filter(each ->
             each.judged()
-                ? !SPACE.contains(each.code())
+                ? !ELSEWHERE.contains(each.code())
                 : each.code().equals(TargetWarning.NO_FLUSHES))
         .max(Comparator.comparing(FileSystemRule::severity))
         .map(each ->

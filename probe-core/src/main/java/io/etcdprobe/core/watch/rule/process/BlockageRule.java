@@ -51,7 +51,11 @@ public final class BlockageRule implements MemberRule {
     long now = cluster.nowNanos();
     StallReason reason =
         StallReason.of(member.local().waits(), now - Thresholds.FRESH_NANOS, now, 1);
-    long nanos = reason == null ? 0 : reason.waitedNanos().getOrDefault(WaitReason.PAGE_FAULT, 0L);
+    long nanos =
+        reason == null
+            ? 0
+            : reason.waitedNanos().getOrDefault(WaitReason.PAGE_FAULT, 0L)
+                + reason.waitedNanos().getOrDefault(WaitReason.SWAP, 0L);
     return 2 * nanos < Thresholds.FRESH_NANOS
         ? null
         : Suspicion.of(member, Cause.CPU_STARVED, Severity.WARNING)

@@ -1,0 +1,106 @@
+package io.etcdprobe.fsync.host.supervisor;
+
+import io.etcdprobe.core.common.stall.WaitDetail;
+import io.etcdprobe.core.watch.sidecar.MemberMemory;
+import io.etcdprobe.fsync.host.facts.Cgroups;
+import io.etcdprobe.fsync.host.facts.ProcFs;
+import io.etcdprobe.fsync.host.facts.SmallFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads how close a process is to its memory limit, and how much of it is in swap. Not thread-safe.
+ */
+public final class MemoryReader {
+
+  /** The limits rarely change, so they are searched for again only after this many readings. */
+  private static final int SEARCH_EVERY = 10;
+
+  private final Cgroups cgroups;
+  private final Map<WaitDetail, WaitDetail> owned = new HashMap<>();
+  private long readings;
+
+  /** Creates a reader for the process that has these cgroups. */
+  public MemoryReader(Cgroups cgroups) {
+    this.cgroups = cgroups;
+  }
+
+  /**
+   * Reads the memory. A limit that is meant for other processes too, such as that of kubepods, is
+   * left out.
+   */
+  public MemberMemory read() {
+    if (readings++ % SEARCH_EVERY == 0) {
+      List<WaitDetail> limits = cgroups.memoryLimits().stream().map(Cgroups.Limit::detail).toList();
+      owned.keySet().retainAll(limits);
+      limits.forEach(
+          each -> owned.computeIfAbsent(each, _ -> each.with(new LimitOwners(cgroups).of(each))));
+    }
+    long swapped = swappedBytes();
+    WaitDetail swap = swapped > 0 ? swap() : null;
+    return owned.values().stream()
+        .filter(limit -> !limit.shared())
+        .map(limit -> {
+          Path file = Path.of(limit.place());
+          return new MemberMemory(
+              limit,
+              Cgroups.number(String.valueOf(SmallFile.text(file))),
+              Cgroups.heldBytes(file.resolveSibling("")),
+              swapped,
+              swap);
+        })
+        .filter(each -> each.limitBytes() > 0)
+        .min(Comparator.comparingLong(each -> each.limitBytes() - each.heldBytes()))
+        .orElse(new MemberMemory(null, 0, 0, swapped, swap));
+  }
+
+  /** Returns how many bytes of the process are in swap. */
+  public long swappedBytes() {
+    return bytes(SmallFile.text(cgroups.process(), "status"), "VmSwap:");
+  }
+
+  /**
+   * Returns the service that can be kept out of swap, whose name is empty if there is none. Returns
+   * null if it would be unsafe to turn swap off, because its contents would take over half of the
+   * available memory, or of the room below a limit of the process.
+   */
+  public @Nullable WaitDetail swap() {
+    String node = SmallFile.text(cgroups.process().resolveSibling(""), "meminfo");
+    if (2 * (bytes(node, "SwapTotal:") - bytes(node, "SwapFree:")) >= bytes(node, "MemAvailable:")
+        || !fitsLimits()) {
+      return null;
+    }
+    List<Path> lineage = cgroups.lineage("memory");
+    return WaitDetail.at(
+        lineage.stream()
+            .limit(1)
+            .filter(own -> Files.exists(own.resolve("memory.swap.max")))
+            .flatMap(own -> LimitOwners.unit(lineage.getLast().relativize(own).toString()).stream())
+            .filter(unit -> unit.endsWith(".service"))
+            .findFirst()
+            .orElse(""));
+  }
+
+  private boolean fitsLimits() {
+    return cgroups.memoryLimits().stream()
+        .map(limit -> Path.of(limit.detail().place()))
+        .allMatch(file ->
+            Cgroups.heldBytes(file.resolveSibling("")) + 2 * swappedBytes()
+                < Cgroups.number(String.valueOf(SmallFile.text(file))));
+  }
+
+  private static long bytes(String text, String key) {
+    return text.lines()
+        .filter(line -> line.startsWith(key))
+        .map(ProcFs::fields)
+        .filter(fields -> fields.size() > 1)
+        .mapToLong(fields -> 1024 * Math.max(0, Cgroups.number(fields.get(1))))
+        .findFirst()
+        .orElse(0);
+  }
+}

@@ -1,0 +1,186 @@
+package io.etcdprobe.fsync.host.facts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.common.storage.LayerFault;
+import io.etcdprobe.core.common.storage.LayerFault.Kind;
+import io.etcdprobe.core.common.storage.StackFaults;
+import io.etcdprobe.core.common.storage.StackText;
+import io.etcdprobe.core.common.storage.StorageStack;
+import io.etcdprobe.core.disk.StackWarnings;
+import io.etcdprobe.core.disk.TargetWarning;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests stacks on files like those of sysfs. The real ones are in lab/stacks. */
+class StackReaderTest {
+
+  @TempDir Path sys;
+  private String status = "";
+
+  private void write(String path, String text) throws IOException {
+    Path file = sys.resolve("class/block").resolve(path);
+    Files.createDirectories(file.resolveSibling(""));
+    Files.writeString(file, text + "\n");
+  }
+
+  private void device(String name, String... below) throws IOException {
+    write(name + "/size", "20000000");
+    for (String each : below) {
+      link(name, "slaves", each);
+      link(each, "holders", name);
+    }
+  }
+
+  private void link(String from, String list, String to) throws IOException {
+    Path block = sys.resolve("class/block");
+    Files.createSymbolicLink(
+        Files.createDirectories(block.resolve(from).resolve(list)).resolve(to), block.resolve(to));
+  }
+
+  private void mapped(String device, String name, String uuid, String... below) throws IOException {
+    device(device, below);
+    write(device + "/dm/name", name);
+    write(device + "/dm/uuid", uuid);
+  }
+
+  @BeforeEach
+  void buildThinVolumeOnMirror() throws IOException {
+    device("md0", "vdc", "vdd");
+    write("md0/md/level", "raid1");
+    write("md0/md/raid_disks", "2");
+    write("md0/md/dev-vdc/state", "in_sync");
+    write("md0/md/dev-vdd/state", "in_sync");
+    mapped("dm-0", "my--vg-pool_tmeta", "LVM-a-tmeta", "md0");
+    mapped("dm-1", "my--vg-pool_tdata", "LVM-b-tdata", "md0");
+    mapped("dm-2", "my--vg-pool-tpool", "LVM-c-tpool", "dm-0", "dm-1");
+    mapped("dm-3", "my--vg-pool", "LVM-c-pool", "dm-2");
+    mapped("dm-4", "my--vg-etcd", "LVM-d", "dm-2");
+    mapped("dm-5", "secret", "CRYPT-LUKS2-e-secret", "dm-4");
+  }
+
+  private StorageStack read(String device) {
+    return new StackReader(sys, _ -> status).read("ext4", device);
+  }
+
+  private Stream<String> warnings(String device) {
+    return StackWarnings.of(read(device)).stream().map(TargetWarning::code);
+  }
+
+  @Test
+  void namesTheLayersAsTheirToolsDo() {
+    status = "0 20000000 thin-pool 1 112/1024 97/100 - rw discard_passdown queue_if_no_space - 256";
+
+    assertThat(new StackText(read("dm-5"), false).line())
+        .isEqualTo(
+            "ext4 on secret (dm-crypt) on my-vg/etcd (thin, pool 97% full) on md0 (RAID 1) on vdc,"
+                + " vdd");
+    assertThat(read("dm-5").freeBytes(Long.MAX_VALUE)).isEqualTo(307_200_000);
+    assertThat(warnings("dm-5")).containsExactly(TargetWarning.LAYER);
+    assertThat(read("gone").layers()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1 112/1024 100/100 - rw,",
+    "1 112/1024 100/100 - out_of_data_space, POOL_FULL",
+    "1 1024/1024 5/100 - ro, METADATA_FULL",
+    "1 112/1024 5/100 - ro, POOL_FAILED",
+    "Fail, POOL_FAILED",
+    "1 0/0 0/0,"
+  })
+  void aPoolBlocksWritesOnlyIfItsModeSaysSo(String line, @Nullable Kind expected) {
+    status = "0 20000000 thin-pool " + line;
+
+    assertThat(new StackFaults(read("dm-5")).blocking().map(LayerFault::kind))
+        .isEqualTo(Optional.ofNullable(expected));
+  }
+
+  @Test
+  void notesWhatALayerRisksEvenWithoutRoot() throws IOException {
+    assertThat(warnings("dm-4")).containsExactly(TargetWarning.HIDDEN_POOL);
+
+    mapped("dm-6", "my--vg-other", "LVM-f", "dm-2");
+    assertThat(warnings("dm-4")).contains("overcommitted-pool");
+
+    mapped("dm-7", "vg-old-real", "LVM-g-real", "md0");
+    mapped("dm-8", "vg-old", "LVM-g", "dm-7");
+    write("md0/md/sync_action", "check");
+    assertThat(warnings("dm-8")).containsExactly(TargetWarning.RAID, "classic-snapshot");
+
+    write("md0/md/degraded", "1");
+    assertThat(warnings("md0")).contains(TargetWarning.LAYER);
+  }
+
+  /** Takes the writes, their milliseconds, the sectors and the requests in flight. */
+  private void activity(String device, String counts) throws IOException {
+    write(
+        device + "/stat",
+        "0 0 0 0 %1$s 0 %3$s %2$s %4$s 0 0".formatted((Object[]) counts.split(" ")));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # vdc            | vdd               | vdc's state         | action  | fault
+          10 10 80 0       | 10 1400 80 1      | in_sync             | idle    | SLOW_DISK
+          10 10 80 0       | 10 1400 80 1      | in_sync,write_error | idle    | SLOW_NEEDED_DISK
+          10 10 80 0       | 10 1400 80 1      | spare               | recover | SLOW_NEEDED_DISK
+          0 0 0 0          | 0 0 0 1           | in_sync             | idle    | HUNG_DISK
+          10 900 9000 4    | 10 900 9000 4     | in_sync             | check   | SYNCING
+          # A harmless check, two slow or hung disks, a blip, a backlog, and another partition's writes
+          10 10 9000 4     | 10 10 9000 4      | in_sync             | check   |
+          10 900 80 1      | 10 1400 80 1      | in_sync             | idle    |
+          0 0 0 1          | 0 0 0 1           | in_sync             | idle    |
+          1 1 8 0          | 1 12 8 0          | in_sync             | idle    |
+          10 10 80 0       | 10 1400 80 30     | in_sync             | idle    |
+          10 10 80 0       | 90 9000 80000 2   | in_sync             | idle    |
+          """)
+  void blamesOneDiskOnlyIfItStandsOut(
+      String vdc, String vdd, String state, String action, @Nullable Kind expected)
+      throws IOException {
+    activity("md0", "10 10 80 0");
+    activity("vdc", vdc);
+    activity("vdd", vdd);
+    write("md0/md/dev-vdc/state", state);
+    write("md0/md/sync_action", action);
+
+    assertThat(new StackFaults(read("dm-5")).slowArray().map(LayerFault::kind))
+        .isEqualTo(Optional.ofNullable(expected));
+  }
+
+  @Test
+  void blamesTheLowestSlowLayerUnlessItIsUnknown() throws IOException {
+    activity("dm-5", "10 1000 80 1");
+    assertThat(new StackFaults(read("dm-5")).slowByItself().map(LayerFault::layer))
+        .contains("secret");
+
+    activity("dm-4", "10 900 80 1");
+    assertThat(new StackFaults(read("dm-5")).slowByItself().map(LayerFault::layer))
+        .contains("my-vg/etcd");
+
+    write("dm-4/dm/uuid", "other");
+    assertThat(new StackFaults(read("dm-5")).slowByItself()).isEmpty();
+  }
+
+  @Test
+  void ignoresASavedStatusThatIsOld() throws IOException {
+    Path file = Files.writeString(sys.resolve("status"), "a-b: 0 1 linear\na: 0 2 thin-pool\n");
+    Instant written = Files.getLastModifiedTime(file).toInstant();
+
+    assertThat(MapperStatus.saved(file, "a", written.plusSeconds(5))).isEqualTo("0 2 thin-pool");
+    assertThat(MapperStatus.saved(file, "a", written.plusSeconds(90))).isEmpty();
+  }
+}

@@ -1,0 +1,158 @@
+package io.etcdprobe.core.common.storage;
+
+import io.etcdprobe.core.common.text.Argument;
+import io.etcdprobe.core.common.text.HostCommand;
+import io.etcdprobe.core.common.text.Step;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * Builds the steps that fix a layer, on the machine that has it.
+ *
+ * @param origin says whether a name may go into a command
+ */
+public record LayerSteps(Function<String, Argument> origin) {
+
+  /** For the layers that this process has read from the kernel. */
+  public static final LayerSteps MEASURED = new LayerSteps(Argument.Trusted::new);
+
+  /** Says how to see the usage of a thin pool. */
+  public static final Step SHOW_POOL =
+      Step.of(
+          "To see the pool's usage, run etcd-probe as root with dmsetup installed, or enable"
+              + " etcd-probe-dm-status.service. The Helm chart also needs dmStatus=true.");
+
+  /** An I/O error alone does not tell which layer failed. */
+  public static final Step FIND_FAILED_DEVICE =
+      Step.run(
+          "See which device failed. A full thin pool fails writes too, so a disk is at fault only"
+              + " if the errors name it",
+          HostCommand.KERNEL_ERRORS);
+
+  /** ext4 and XFS stay unusable after a failed write to their journal. */
+  public static final Step AFTER_FAILED_WRITES =
+      Step.of(
+          "If writes fail although that is fixed, unmount the file system, run fsck and mount it"
+              + " again. An earlier fsck can lose data.");
+
+  /** md's default for the slowest sync, in KiB/s. */
+  private static final long LEAST_SYNC_SPEED = 1000;
+
+  /** Returns the steps for a fault. */
+  public List<Step> of(LayerFault fault) {
+    String layer = fault.layer();
+    return switch (fault.kind()) {
+      case SUSPENDED ->
+          List.of(
+              run(
+                  "If it is still suspended and no LVM or cryptsetup command is at work, resume it",
+                  HostCommand.RESUME_DEVICE,
+                  layer));
+      case POOL_FULL -> extendPool(layer, fault.amount());
+      case METADATA_FULL ->
+          Step.concat(
+              extendMetadata(layer, fault.amount()),
+              List.of(Step.of("If the pool stays read-only, repair it as lvmthin(7) describes.")));
+      case POOL_FAILED ->
+          List.of(
+              Step.run(
+                  "Repair the pool as lvmthin(7) describes. To see why it failed",
+                  HostCommand.KERNEL_ERRORS));
+      case NO_PATH, PATHS_LOST ->
+          List.of(
+              run(
+                  "Restore the connection to the storage. The failed paths have an F",
+                  HostCommand.DEVICE_STATUS,
+                  layer));
+      case DEGRADED ->
+          List.of(
+              fault.part() == null
+                  ? run(
+                      "Add a working disk to the array. To see which one is missing",
+                      HostCommand.RAID_DETAILS,
+                      "/dev/" + layer)
+                  : Step.run(
+                      "Remove no disk until that has finished. To see the progress",
+                      HostCommand.RAID_STATE));
+      case SYNCING ->
+          List.of(
+              Step.run(
+                      "Slow that down. A rebuild then leaves the array without redundancy for"
+                          + " longer",
+                      HostCommand.LIMIT_RAID_SYNC)
+                  .fill("SPEED", number(Math.max(LEAST_SYNC_SPEED, fault.amount() / 4 / 1024)))
+                  .fill("ARRAY", origin.apply(layer)),
+              Step.of(
+                  "To undo it, write \"system\" to that file. A higher sync_speed_min overrides"
+                      + " it."));
+      case SLOW_DISK ->
+          List.of(
+              run(
+                      "If it stays slow, take it out. The other disks are in sync, but the array"
+                          + " loses redundancy until you add one",
+                      HostCommand.FAIL_RAID_DISK,
+                      "/dev/" + fault.part())
+                  .fill("ARRAY", origin.apply(layer)));
+      case SLOW_NEEDED_DISK ->
+          List.of(
+              Step.run(
+                  "Do not take it out, because the array cannot spare a disk now. Check it for"
+                      + " throttling and errors",
+                  HostCommand.KERNEL_ERRORS));
+      case HUNG_DISK ->
+          List.of(
+              Step.run(
+                  "The array waits until that disk responds or fails. Look for its timeouts and"
+                      + " resets",
+                  HostCommand.KERNEL_ERRORS));
+      case DEGRADED_VOLUME ->
+          List.of(
+              Step.run(
+                  "Add a working disk to the volume group, and use lvconvert --repair. To see which"
+                      + " one is missing",
+                  HostCommand.VOLUME_HEALTH));
+      case SLOW_CRYPT ->
+          List.of(
+              Step.run(
+                  "Encryption needs free CPUs, and a bulk writer on the same device delays it. To"
+                      + " see the busiest processes",
+                  HostCommand.CPU_USERS));
+      case SLOW_VOLUME ->
+          List.of(
+              Step.run(
+                  "Remove its snapshots, or move etcd to a plain volume. To see them",
+                  HostCommand.LOGICAL_VOLUMES));
+    };
+  }
+
+  /**
+   * Returns the steps that enlarge a pool by a fifth, which is LVM's own default, and by at least 1
+   * GiB.
+   */
+  public List<Step> extendPool(String pool, long sizeBytes) {
+    return List.of(
+        Step.run("Extend the pool", HostCommand.EXTEND_POOL)
+            .fill("SIZE", number(Math.max(1, (sizeBytes / 5) >> 30)))
+            .value(origin.apply(pool), "POOL"),
+        Step.run(
+            "If its volume group has less room, use a smaller size, add a disk or remove snapshots."
+                + " To see which volumes fill the pool",
+            HostCommand.LOGICAL_VOLUMES));
+  }
+
+  /** Returns the step that doubles a pool's metadata. */
+  public List<Step> extendMetadata(String pool, long sizeBytes) {
+    return List.of(
+        Step.run("Extend the pool's metadata", HostCommand.EXTEND_POOL_METADATA)
+            .fill("SIZE", number(Math.max(1, sizeBytes >> 20)))
+            .value(origin.apply(pool), "POOL"));
+  }
+
+  private Step run(String text, HostCommand command, String device) {
+    return Step.run(text, command).value(origin.apply(device), "DEVICE");
+  }
+
+  private static Argument number(long value) {
+    return new Argument.Trusted(Long.toString(value));
+  }
+}

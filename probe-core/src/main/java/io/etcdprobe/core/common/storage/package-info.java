@@ -1,0 +1,5 @@
+/** The block devices under a file system, and what can be wrong with them (decision 0083). */
+@NullMarked
+package io.etcdprobe.core.common.storage;
+
+import org.jspecify.annotations.NullMarked;

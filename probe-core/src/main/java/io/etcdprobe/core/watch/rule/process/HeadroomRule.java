@@ -1,0 +1,164 @@
+package io.etcdprobe.core.watch.rule.process;
+
+import io.etcdprobe.core.common.storage.Headroom;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Measure;
+import io.etcdprobe.core.finding.Remedies;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.member.EtcdMetric;
+import io.etcdprobe.core.member.ReadResult;
+import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.fact.Growth;
+import io.etcdprobe.core.watch.fact.Supplies;
+import io.etcdprobe.core.watch.rule.Rule;
+import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.core.watch.window.Level;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Reports what is nearly used up, or will be at its present rate. {@code QuotaRule} does so for the
+ * quota.
+ */
+public final class HeadroomRule implements Rule {
+
+  /** A forecast uses readings that are at least this far apart. */
+  private static final long SPACING_NANOS = 9 * Lookback.SECOND;
+
+  /**
+   * After a start or a rise in load, etcd's memory and connections grow for minutes and then level
+   * off. So a forecast of them reaches only this far.
+   */
+  private static final double PROCESS_HORIZON_SECONDS = 900;
+
+  /** A member has one finding for each cause, which must be about what runs out first. */
+  private static final Comparator<Suspicion> URGENCY =
+      Comparator.comparing(Suspicion::severity)
+          .thenComparing(each -> Measure.SECONDS_UNTIL_FULL.isIn(each.evidence()))
+          .thenComparingDouble(each -> -Measure.SECONDS_UNTIL_FULL.of(each.evidence()));
+
+  private record Reading(long nanos, Headroom room) implements Level {
+    @Override
+    public double used() {
+      return room.used();
+    }
+  }
+
+  @Override
+  public List<Suspicion> suspect(Facts facts) {
+    long now = facts.window().nowNanos();
+    List<Suspicion> found = new ArrayList<>();
+    for (MemberWindow member : facts.window().members()) {
+      Stream.concat(
+              series(
+                  Stream.concat(member.local().trend().stream(), member.local().host().stream())
+                      .toList(),
+                  Supplies::of,
+                  now),
+              series(member.metrics(), Supplies::of, now))
+          .flatMap(series -> judge(member, series).stream())
+          .collect(
+              Collectors.toMap(
+                  Suspicion::cause, each -> each, BinaryOperator.maxBy(URGENCY), TreeMap::new))
+          .forEach((_, worst) -> found.add(worst));
+    }
+    return found;
+  }
+
+  /** Returns the readings of each supply that the member has now, oldest first. */
+  private static <T> Stream<List<Reading>> series(
+      List<ReadResult<T>> results, Function<T, List<Headroom>> supplies, long now) {
+    T latest = Lookback.fresh(results, now);
+    if (latest == null) {
+      return Stream.empty();
+    }
+    List<Reading> all = new ArrayList<>();
+    for (ReadResult<T> result : results.reversed()) {
+      T answer = result.answer();
+      if (answer != null
+          && (all.isEmpty() || all.getLast().nanos - result.endNanos() >= SPACING_NANOS)) {
+        supplies.apply(answer).forEach(room -> all.add(new Reading(result.endNanos(), room)));
+      }
+    }
+    return supplies.apply(latest).stream()
+        .map(room ->
+            all.reversed().stream()
+                .filter(
+                    each -> each.room.kind() == room.kind() && each.room.name().equals(room.name()))
+                .toList());
+  }
+
+  private static Optional<Suspicion> judge(MemberWindow member, List<Reading> series) {
+    Headroom room = series.getLast().room;
+    boolean ofProcess =
+        room.kind() == Headroom.Kind.MEMORY || room.kind() == Headroom.Kind.DESCRIPTORS;
+    Optional<Growth> growth =
+        Growth.of(series, room.free())
+            .filter(each ->
+                room.free() > 0 && (!ofProcess || each.secondsLeft() < PROCESS_HORIZON_SECONDS));
+    return Stream.concat(
+            Stream.of(Severity.WARNING, Severity.CRITICAL)
+                .filter(each -> each.status() == room.status()),
+            growth.map(each -> each.imminent() ? Severity.CRITICAL : Severity.WARNING).stream())
+        .max(Comparator.naturalOrder())
+        .map(severity ->
+            describe(member, room, severity)
+                .after(severity == Severity.CRITICAL && !ofProcess ? 0 : Thresholds.LASTING_NANOS))
+        .map(level -> growth.map(each -> withForecast(level, room, each)).orElse(level));
+  }
+
+  private static Suspicion describe(MemberWindow member, Headroom room, Severity severity) {
+    Suspicion found =
+        switch (room.kind()) {
+          case SPACE, DATABASE_SPACE ->
+              Suspicion.of(member, Cause.DISK_FULL, severity)
+                  .evidence("volume_free_bytes", room.free(), "statvfs")
+                  .evidence("volume_size_bytes", room.limit(), "statvfs");
+          case INODES ->
+              Suspicion.of(member, Cause.DISK_FULL, severity)
+                  .evidence("volume_free_inodes", room.free(), "statvfs");
+          case POOL_DATA, POOL_METADATA ->
+              Suspicion.of(member, Cause.POOL_FULL, severity)
+                  .evidence("pool_free_bytes", room.free(), "dmsetup")
+                  .evidence("pool_size_bytes", room.limit(), "dmsetup");
+          case MEMORY ->
+              Suspicion.of(member, Cause.MEMORY_LIMIT, severity)
+                  .evidence("memory_held_bytes", room.used(), "memory.stat")
+                  .evidence("memory_limit_bytes", room.limit(), "memory.stat");
+          case DESCRIPTORS ->
+              Suspicion.of(member, Cause.OPEN_FILES, severity)
+                  .evidence("open_descriptors", room.used(), EtcdMetric.DESCRIPTORS)
+                  .evidence("descriptor_limit", room.limit(), EtcdMetric.DESCRIPTOR_LIMIT);
+        };
+    return found
+        .text(room.text())
+        .advice(room.steps().isEmpty() ? found.advice() : Remedies.on(member.name(), room.steps()))
+        .asMeasured();
+  }
+
+  private static Suspicion withForecast(Suspicion level, Headroom room, Growth growth) {
+    String source = level.evidence().getFirst().source();
+    Suspicion found =
+        level
+            .text(
+                "%s. It %s (%s per minute)"
+                    .formatted(level.text(), growth.text(), room.amount(60 * growth.perSecond())))
+            .evidence(Measure.SECONDS_UNTIL_FULL, growth.secondsLeft(), source)
+            .evidence(Measure.TREND_SECONDS, growth.overNanos() / 1e9, source);
+    return switch (room.kind()) {
+      case SPACE, DATABASE_SPACE, POOL_DATA ->
+          found.evidence(Measure.FILL_BYTES_PER_SECOND, growth.perSecond(), source);
+      case INODES, POOL_METADATA, MEMORY, DESCRIPTORS -> found;
+    };
+  }
+}
