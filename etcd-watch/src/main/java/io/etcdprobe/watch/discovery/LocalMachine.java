@@ -4,10 +4,12 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import io.etcdprobe.core.check.Supervision;
 import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.installation.Shell;
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.storage.LayerFault;
 import io.etcdprobe.core.common.storage.StackFaults;
 import io.etcdprobe.core.common.storage.StorageStack;
 import io.etcdprobe.core.member.MemberInfo;
+import io.etcdprobe.core.watch.fact.Supplies;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.fsync.host.EtcdProcess;
 import io.etcdprobe.fsync.host.facts.Cgroups;
@@ -28,8 +30,10 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,6 +69,8 @@ public final class LocalMachine {
   private static final Input<Installation> INSTALLATION =
       Input.of("installation", Installation.class);
 
+  private static final Input<Boolean> AT_RISK =
+      Input.of("storage or memory at risk", Boolean.class).as(Input.Role.OPTIONAL);
   private static final Input<Supervision> SUPERVISION =
       Input.of("supervisor", Supervision.class).as(Input.Role.OPTIONAL);
 
@@ -206,6 +212,34 @@ public final class LocalMachine {
       return stack == null ? null : new StackFaults(stack).blocking().orElse(null);
     } catch (IOException | InvalidPathException unknown) {
       return null;
+    }
+  }
+
+  /**
+   * Returns whether a running member's storage or memory needs attention. A sidecar without root,
+   * or in a pod, may see neither its thin pool nor its memory limit.
+   */
+  public boolean atRisk(LocalEtcd running) {
+    return Boolean.TRUE.equals(inputs.readOrNull(AT_RISK, () -> readRisk(running)));
+  }
+
+  private static boolean readRisk(LocalEtcd running) {
+    EtcdProcess process = LocalMembers.serving(running.endpoint());
+    EtcdProcess.Directories directories = process == null ? null : process.directories();
+    if (process == null || directories == null) {
+      return false;
+    }
+    try {
+      List<StorageStack> stacks = new ArrayList<>();
+      for (Path each : List.of(directories.wal(), directories.data())) {
+        Optional.ofNullable(StackReader.SYSTEM.read(new TargetInspector().mountOf(each)))
+            .ifPresent(stacks::add);
+      }
+      return stacks.stream().anyMatch(each -> new StackFaults(each).degraded().isPresent())
+          || Supplies.of(stacks, process.memory().read()).stream()
+              .anyMatch(each -> each.status() != Status.OK);
+    } catch (IOException unreadable) {
+      return true;
     }
   }
 

@@ -52,6 +52,11 @@ class CauseEverywhereTest {
           Cause.NOT_DURABLE,
           // This is a mount option, not a fault that comes and goes. LocalMemberTest covers it.
           Cause.FILE_SYSTEM,
+          // These need a guest, so lab/stacks has them.
+          Cause.POOL_FULL,
+          Cause.POOL_NOT_VISIBLE,
+          Cause.STORAGE_DEGRADED,
+          Cause.MEMORY_LIMIT,
           // A scenario for this cause would need a database of over 200 MB in which half of the
           // space is free. Nobody has written that scenario yet.
           Cause.FRAGMENTATION,

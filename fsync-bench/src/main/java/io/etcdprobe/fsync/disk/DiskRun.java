@@ -123,7 +123,7 @@ public final class DiskRun implements AutoCloseable {
       boolean mayPass = inspector.warnings(target).stream().noneMatch(TargetWarning::judged);
       DiskOptions fitting =
           mayPass && SpaceCheck.hasRoom(options, workspace) ? options : options.shortened();
-      long segmentBytes = SpaceCheck.segmentBytes(fitting, workspace);
+      long segmentBytes = SpaceCheck.segmentBytes(fitting, workspace, target);
       return new DiskRun(fitting, toolVersion, grace, workspace, target, segmentBytes);
     } catch (IOException failed) {
       workspace.close();

@@ -1,8 +1,10 @@
 package io.etcdprobe.fsync.disk;
 
 import io.etcdprobe.core.disk.EarlyEnd;
+import io.etcdprobe.core.disk.TargetFacts;
 import io.etcdprobe.core.disk.WritePattern;
 import io.etcdprobe.fsync.ProbeException;
+import io.etcdprobe.fsync.host.facts.StackReader;
 import io.etcdprobe.fsync.host.facts.TargetInspector;
 import io.etcdprobe.fsync.pattern.wal.Wal;
 import io.etcdprobe.fsync.posix.PosixException;
@@ -52,6 +54,31 @@ final class SpaceCheck {
       return Wal.SEGMENT_BYTES;
     }
     return volume.isKnown() ? segmentBytes(options, volume) : Wal.SEGMENT_BYTES;
+  }
+
+  /**
+   * Does the same, but names a thin pool that is too full, and does not overflow a classic
+   * snapshot.
+   */
+  static long segmentBytes(DiskOptions options, Workspace workspace, TargetFacts target)
+      throws ProbeException {
+    long room =
+        target.stack() == null ? Long.MAX_VALUE : StackReader.SYSTEM.snapshotRoom(target.stack());
+    if (room < neededBytes(options)) {
+      throw new ProbeException(
+          "%s has a classic LVM snapshot with %s left, which the test could fill and invalidate. Remove or extend the snapshot"
+              .formatted(options.directory(), mebibytes(room)));
+    }
+    try {
+      return segmentBytes(options, workspace);
+    } catch (ProbeException full) {
+      throw target.limitedByPool()
+          ? new ProbeException(
+              "the thin pool under %s has only %s free. Extend it with lvextend"
+                  .formatted(options.directory(), mebibytes(target.freeBytes())),
+              full)
+          : full;
+    }
   }
 
   /**

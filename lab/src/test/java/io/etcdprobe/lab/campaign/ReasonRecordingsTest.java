@@ -55,6 +55,7 @@ class ReasonRecordingsTest {
     "delay-peer, node3 network-slow",
     "loss-own, node3 network-loss",
     "loss-peer, node3 network-loss",
+    "loss-heavy, node3 network-loss",
     "loss-mild, ''",
     "one-link, node1 network-slow",
     "spikes, node1 network-slow",
@@ -78,6 +79,52 @@ class ReasonRecordingsTest {
                 .map(ReasonRecordingsTest::claim)
                 .collect(Collectors.joining(", ")))
         .isEqualTo(finding);
+  }
+
+  /** See the cases in {@code stacks/guest} for the truth. */
+  @ParameterizedTest
+  @CsvSource({
+    "healthy+crypt, ok,,",
+    "snapshot, ok,,",
+    "multipath, warning, storage-degraded, dmsetup status mpatha",
+    "degraded, warning, storage-degraded, mdadm --detail /dev/md0",
+    "lvm-raid, warning, storage-degraded, lvs",
+    "pool-low+crypt, critical, pool-full, lvextend -L +1g vg/pool",
+    "pool-full+crypt, critical, disk-stall blocked-layer, lvextend -L +1g vg/pool",
+    "pool-exit, critical,, lvextend -L +1g vg/pool",
+    "slow-disk+crypt, warning, disk-slow slow-layer, mdadm /dev/md0 --fail /dev/vdc",
+    "rebuild, warning, disk-slow slow-layer, /sys/block/md0/md/sync_speed_max",
+    "suspended, critical, disk-stall blocked-layer, dmsetup resume vg-etcd",
+    "swap, critical, cpu-starved swap, swapoff -a",
+    "memory, warning, memory-limit, etcd.service MemoryMax=infinity",
+    "neighbor, warning, disk-slow device, job-backup.service IOWriteBandwidthMax=/dev/nullb1",
+    "cpu-weight, critical, cpu-starved cpu-wait, etcd.service CPUWeight=1000"
+  })
+  void namesTheLayerAndGivesItsFix(
+      String name, String status, @Nullable String finding, @Nullable String fix)
+      throws IOException {
+    Path stacks = Path.of("stacks/recordings");
+    JsonNode result = new ObjectMapper().readTree(replay(stacks, name, "json"));
+
+    Generated.assertFile(stacks.resolve(name + ".out"), replay(stacks, name, "text"));
+    assertThat(result.path("status").asText()).isEqualTo(status);
+    if (finding != null) {
+      assertThat(
+              result.at("/watch/findings").valueStream().map(each -> claim(each).split(" ", 2)[1]))
+          .contains(finding);
+    }
+    if (fix != null) {
+      assertThat(
+              result
+                  .path("next")
+                  .valueStream()
+                  .map(step ->
+                      step.path("command")
+                          .valueStream()
+                          .map(JsonNode::asText)
+                          .collect(Collectors.joining(" "))))
+          .anyMatch(command -> command.contains(fix));
+    }
   }
 
   private static String claim(JsonNode finding) {

@@ -211,7 +211,11 @@ final class Check {
     try {
       PastCheck past = past(target);
       askedSidecar = sidecar.asked();
-      Optional<NodeReport> healthy = sidecar.about(target, environment).filter(NodeReport::healthy);
+      Optional<NodeReport> healthy =
+          sidecar
+              .about(target, environment)
+              .filter(NodeReport::healthy)
+              .filter(_ -> !machine.atRisk(target.local()));
       CheckReport report =
           healthy.isPresent()
               ? from(healthy.get(), target, past)

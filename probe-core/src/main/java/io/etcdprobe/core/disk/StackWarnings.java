@@ -41,7 +41,7 @@ public final class StackWarnings {
       if (layer.kind() == Layer.Kind.SNAPSHOT) {
         all.add(
             new TargetWarning(
-                "classic-snapshot",
+                TargetWarning.SNAPSHOT,
                 layer.name()
                     + " is or has a classic LVM snapshot, so an append takes about 3 times as many"
                     + " writes and flushes",

@@ -39,6 +39,13 @@ public record TargetFacts(
     mountOptions = List.copyOf(mountOptions);
   }
 
+  /**
+   * Returns whether {@link #freeBytes} is that of a thin pool, which has less than the file system.
+   */
+  public boolean limitedByPool() {
+    return stack != null && stack.freeBytes(Long.MAX_VALUE) == freeBytes;
+  }
+
   /** Returns whether a thin pool may have less free than {@link #freeBytes}. */
   public boolean freeUnknown() {
     return stack != null && stack.hiddenPool().isPresent();

@@ -40,6 +40,9 @@ public record TargetWarning(
   /** The warning code for a layer that blocks writes, is nearly full, or has lost redundancy. */
   public static final String LAYER = "layer";
 
+  /** The warning code for a volume with a classic LVM snapshot. */
+  public static final String SNAPSHOT = "classic-snapshot";
+
   /** The warning code for a thin pool whose usage is not visible. */
   public static final String HIDDEN_POOL = "hidden-pool";
 

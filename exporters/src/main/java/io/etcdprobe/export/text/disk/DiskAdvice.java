@@ -171,7 +171,8 @@ public final class DiskAdvice {
     WaitReason kind = reason == null ? WaitReason.DISK : reason.kind();
     return switch (kind) {
       case DISK -> suspectedCause(stalled);
-      case DEVICE, BUSY_DEVICE -> neighbor().or(() -> advice(TargetWarning.RAID));
+      case DEVICE, BUSY_DEVICE ->
+          neighbor().or(() -> advice(TargetWarning.RAID)).or(() -> advice(TargetWarning.SNAPSHOT));
       // A CPU reservation for etcd would not help the next run.
       case CPU_WAIT -> advice(TargetWarning.CPU_CONTENTION).or(() -> suspectedCause(stalled));
       default -> Optional.ofNullable(reason).map(found -> Remedies.here(found));
@@ -192,7 +193,8 @@ public final class DiskAdvice {
         .or(() -> advice(TargetWarning.IO_LIMIT))
         .or(() -> advice(TargetWarning.CPU_CONTENTION).filter(busy -> !stalled))
         .or(this::neighbor)
-        .or(() -> advice(TargetWarning.RAID));
+        .or(() -> advice(TargetWarning.RAID))
+        .or(() -> advice(TargetWarning.SNAPSHOT));
   }
 
   private Optional<List<Step>> advice(String code) {

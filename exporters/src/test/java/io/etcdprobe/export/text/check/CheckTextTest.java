@@ -53,7 +53,7 @@ class CheckTextTest {
   private static final Style SCREEN = new Style(false, true, 80);
 
   static Stream<Arguments> results() {
-    MachineReading node = new MachineReading(4, 0.0, 70_000_000_000L);
+    MachineReading node = new MachineReading(4, 0.0, 70_000_000_000L, List.of());
     Instant expires = WatchReports.NOW.plus(Duration.ofDays(300));
     CertificateExpiry certificate =
         new CertificateExpiry("m1", "server", expires.minus(Duration.ofDays(30)), expires);

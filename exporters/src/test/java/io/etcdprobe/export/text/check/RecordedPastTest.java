@@ -204,7 +204,7 @@ class RecordedPastTest {
         new StallReason(
             WaitReason.CPU_LIMIT,
             new WaitDetail(
-                "/system.slice/etcd.service/cpu.max", "0.1 CPUs", "max", false, null, true),
+                "/system.slice/etcd.service/cpu.max", "0.1 CPUs", "max", false, null, null, true),
             0,
             Map.of());
     week.incident(

@@ -141,7 +141,7 @@ class DiskReasonTest {
     return explained(
         Reports.withOtherWriters(Reports.stallsOnce(), backup),
         WaitReason.DEVICE,
-        new WaitDetail("sda", "", "", backlog, null, true));
+        new WaitDetail("sda", "", "", backlog, null, null, true));
   }
 
   /** Adds samples for seconds 30 to 32 of the run, which is when its stall happens. */

@@ -13,6 +13,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * @param mount the mount point of the cgroups
  */
 public record Cgroups(Path process, Path mount) {
+  private static final Pattern SYSTEM_UNIT =
+      Pattern.compile("(?:[^/]+\\.slice/)*(?!user@)(\\w[\\w@.:-]*\\.(?:service|scope))");
+
   /** In cgroup v1, "no memory limit" is the largest multiple of the page size. */
   private static final long UNLIMITED_BYTES = Long.MAX_VALUE / 2;
 
@@ -69,6 +75,12 @@ public record Cgroups(Path process, Path mount) {
     }
     // In a container, /proc may show the host's path, while the mount starts at our own cgroup.
     return process.endsWith("self") ? top : null;
+  }
+
+  /** Returns the system's unit that a cgroup is, given its path without the mount point. */
+  public static Optional<String> unit(String group) {
+    Matcher unit = SYSTEM_UNIT.matcher(group.replaceFirst("^/", ""));
+    return unit.matches() ? Optional.of(unit.group(1)) : Optional.empty();
   }
 
   /** Returns the CPU quotas. */

@@ -12,7 +12,6 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,8 +86,8 @@ final class MapperStatus {
     String all =
         Duration.between(written, now).abs().compareTo(STALE) > 0 ? null : SmallFile.text(file);
     String prefix = mapping + ": ";
-    return Stream.ofNullable(all)
-        .flatMap(String::lines)
+    return Objects.requireNonNullElse(all, "")
+        .lines()
         .filter(line -> line.startsWith(prefix))
         .map(line -> line.substring(prefix.length()))
         .findFirst()

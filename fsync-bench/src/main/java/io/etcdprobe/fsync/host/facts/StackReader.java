@@ -51,6 +51,9 @@ public final class StackReader {
    */
   private static final Pattern LVM_RAID = Pattern.compile(" raid (raid\\d+)\\S* \\d+ ([AaD-]+) ");
 
+  /** Matches the used and the total sectors (snapshot.rst). */
+  private static final Pattern SNAPSHOT = Pattern.compile(" snapshot (\\d{1,15})/(\\d{1,15})");
+
   /** LVM joins the group, the volume and a suffix with hyphens, and doubles those within them. */
   private static final Pattern LVM_NAME =
       Pattern.compile("((?:[^-]|--)++)-((?:[^-]|--)++)(?:-(\\w+))?");
@@ -116,6 +119,21 @@ public final class StackReader {
             volume.inodes(),
             volume.freeInodes(),
             volume.readOnly());
+  }
+
+  /**
+   * Returns how many bytes can change before a visible classic snapshot is full, or {@link
+   * Long#MAX_VALUE}.
+   */
+  public long snapshotRoom(StorageStack stack) {
+    return stack.layers().stream()
+        .filter(each -> each.kind() == Kind.SNAPSHOT)
+        .flatMap(each -> each.below().stream())
+        .flatMap(origin -> list(sys.resolve("class/block").resolve(origin), "holders").stream())
+        .flatMap(each -> SNAPSHOT.matcher(status.apply(text(each, "dm/name"))).results())
+        .mapToLong(
+            used -> SECTOR_BYTES * (Long.parseLong(used.group(2)) - Long.parseLong(used.group(1))))
+        .reduce(Long.MAX_VALUE, Math::min);
   }
 
   /** Adds a device after those below it. */

@@ -206,9 +206,7 @@ final class TargetWarnings {
               "the volume is too small for etcd",
               Step.of("Give it 384 MB for the WAL, plus the database quota (2 GB by default).")));
     }
-    boolean limitedByPool =
-        target.stack() != null && target.stack().freeBytes(Long.MAX_VALUE) == target.freeBytes();
-    if (!limitedByPool
+    if (!target.limitedByPool()
         && target.totalBytes() > 0
         && target.freeBytes() < target.totalBytes() / 10) {
       warnings.add(

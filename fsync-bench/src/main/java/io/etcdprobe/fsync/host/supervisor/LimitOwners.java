@@ -21,9 +21,6 @@ import org.jspecify.annotations.Nullable;
 /** Finds what sets the limits of a process's cgroups. */
 public record LimitOwners(Cgroups cgroups) {
 
-  private static final Pattern SYSTEM_UNIT =
-      Pattern.compile("(?:[^/]+\\.slice/)*(?!user@)(\\w[\\w@.:-]*\\.(?:service|scope))");
-
   /** Matches a slice that someone made, which may be for etcd alone. */
   private static final Pattern OWN_SLICE =
       Pattern.compile("(?!system\\.slice$|user\\.|machine\\.|kube)([\\w-]+\\.slice/?)+");
@@ -48,12 +45,6 @@ public record LimitOwners(Cgroups cgroups) {
                 .filter(limit -> limit.count() > 0 && pages >= LEAST_PAGES)
                 .map(limit -> new Supervision.Hit(WaitReason.MEMORY_LIMIT, limit.detail(), pages)))
         .toList();
-  }
-
-  /** Returns the system's unit that a cgroup is, given its path without the mount point. */
-  public static Optional<String> unit(String group) {
-    Matcher unit = SYSTEM_UNIT.matcher(group.replaceFirst("^/", ""));
-    return unit.matches() ? Optional.of(unit.group(1)) : Optional.empty();
   }
 
   /** Returns the owner of a limit, or null if it has none. This can take a second. */
@@ -96,9 +87,9 @@ public record LimitOwners(Cgroups cgroups) {
           : Docker.moreMemory(
               docker.group(1), Cgroups.number(String.valueOf(SmallFile.text(file))));
     }
-    Matcher unit = SYSTEM_UNIT.matcher(path);
-    if (unit.matches() && place.container() == null) {
-      return Systemd.owner(unit.group(1), resource);
+    Optional<String> unit = Cgroups.unit(path);
+    if (unit.isPresent() && place.container() == null) {
+      return Systemd.owner(unit.get(), resource);
     }
     return place.equals(Place.UNKNOWN) ? null : LimitOwner.of(Kind.OTHER, "");
   }

@@ -80,7 +80,7 @@ public final class MemoryReader {
         lineage.stream()
             .limit(1)
             .filter(own -> Files.exists(own.resolve("memory.swap.max")))
-            .flatMap(own -> LimitOwners.unit(lineage.getLast().relativize(own).toString()).stream())
+            .flatMap(own -> Cgroups.unit(lineage.getLast().relativize(own).toString()).stream())
             .filter(unit -> unit.endsWith(".service"))
             .findFirst()
             .orElse(""));

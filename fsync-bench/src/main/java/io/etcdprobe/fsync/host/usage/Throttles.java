@@ -4,8 +4,8 @@ import io.etcdprobe.core.attribution.host.Place;
 import io.etcdprobe.core.attribution.host.Throttle;
 import io.etcdprobe.core.common.storage.Layer;
 import io.etcdprobe.core.common.storage.StorageStack;
+import io.etcdprobe.fsync.host.facts.Cgroups;
 import io.etcdprobe.fsync.host.facts.SmallFile;
-import io.etcdprobe.fsync.host.supervisor.LimitOwners;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +49,7 @@ record Throttles(Path proc, Path cgroups) {
         || processes.stream().anyMatch(this::needed)) {
       return null;
     }
-    String unit = LimitOwners.unit(group).orElse(null);
+    String unit = Cgroups.unit(group).orElse(null);
     // cgroup v1 does not limit buffered writes. On btrfs, a limited sync holds up all others.
     boolean io = v2 && (unit != null || Files.exists(directory.resolve("io.max")));
     return new Throttle(

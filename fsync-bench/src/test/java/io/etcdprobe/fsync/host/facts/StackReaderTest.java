@@ -118,6 +118,9 @@ class StackReaderTest {
     write("md0/md/sync_action", "check");
     assertThat(warnings("dm-8")).containsExactly(TargetWarning.RAID, "classic-snapshot");
 
+    status = "0 6291456 snapshot 24/1024 16";
+    assertThat(new StackReader(sys, _ -> status).snapshotRoom(read("dm-8"))).isEqualTo(512_000);
+
     write("md0/md/degraded", "1");
     assertThat(warnings("md0")).contains(TargetWarning.LAYER);
   }

@@ -29,7 +29,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Extends a member's findings with the processes that caused disk, CPU or memory load. It looks at
@@ -244,7 +243,7 @@ public final class FindingUsers {
     }
     List<Step> remedy =
         Step.concat(
-            Stream.ofNullable(result.throttle())
+            Optional.ofNullable(result.throttle()).stream()
                 .flatMap(each ->
                     each.step(culprit.contributors().getFirst(), result.achieved()).stream())
                 .map(step -> step.on(finding.member()))

@@ -32,8 +32,8 @@ public record LayerSteps(Function<String, Argument> origin) {
   /** ext4 and XFS stay unusable after a failed write to their journal. */
   public static final Step AFTER_FAILED_WRITES =
       Step.of(
-          "If writes fail although that is fixed, unmount the file system, run fsck and mount it"
-              + " again. An earlier fsck can lose data.");
+          "If it fails, unmount the file system, run fsck and mount it again. Do not run fsck"
+              + " before the first step, because that can lose data.");
 
   /** md's default for the slowest sync, in KiB/s. */
   private static final long LEAST_SYNC_SPEED = 1000;
@@ -77,7 +77,7 @@ public record LayerSteps(Function<String, Argument> origin) {
       case SYNCING ->
           List.of(
               Step.run(
-                      "Slow that down. A rebuild then leaves the array without redundancy for"
+                      "Limit its speed. If it is a rebuild, the array stays without redundancy for"
                           + " longer",
                       HostCommand.LIMIT_RAID_SYNC)
                   .fill("SPEED", number(Math.max(LEAST_SYNC_SPEED, fault.amount() / 4 / 1024)))
@@ -88,8 +88,9 @@ public record LayerSteps(Function<String, Argument> origin) {
       case SLOW_DISK ->
           List.of(
               run(
-                      "If it stays slow, take it out. The other disks are in sync, but the array"
-                          + " loses redundancy until you add one",
+                      "If it stays slow, and the other disks have no similar IOPS limit, take it"
+                          + " out. They are in sync, but the array loses redundancy until you add"
+                          + " one",
                       HostCommand.FAIL_RAID_DISK,
                       "/dev/" + fault.part())
                   .fill("ARRAY", origin.apply(layer)));

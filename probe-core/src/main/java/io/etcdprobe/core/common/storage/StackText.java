@@ -12,8 +12,8 @@ import java.util.stream.Stream;
  * Describes a stack in one line, such as {@code ext4 on vg/etcd (thin, pool 97% full) on md0 (RAID
  * 1) on vdc, vdd}.
  *
- * @param timed whether the stack has the activity of a recent period, so that slow layers show
- *     their latency
+ * @param timed whether the stack has the activity of a recent period, so that the layers of a slow
+ *     one show their latency
  */
 public record StackText(StorageStack stack, boolean timed) {
 
@@ -40,7 +40,11 @@ public record StackText(StorageStack stack, boolean timed) {
   }
 
   private String describe(Layer layer) {
-    boolean slow = timed && layer.io().meanMillis() >= Layer.Io.SLOW_MILLIS;
+    boolean slow =
+        timed
+            && layer.io().writeMillis() > 0
+            && stack.layers().stream()
+                .anyMatch(each -> each.io().meanMillis() >= Layer.Io.SLOW_MILLIS);
     String facts =
         Stream.of(
                 kind(layer),
@@ -72,7 +76,7 @@ public record StackText(StorageStack stack, boolean timed) {
       case SNAPSHOT -> "classic snapshot";
       case CRYPT -> "dm-crypt";
       case RAID, LVM_RAID, MULTIPATH -> redundancy(layer);
-      case UNKNOWN -> "not checked";
+      case UNKNOWN -> "unknown kind";
     };
   }
 

@@ -2,6 +2,7 @@ package io.etcdprobe.core.watch.fact;
 
 import io.etcdprobe.core.common.storage.Headroom;
 import io.etcdprobe.core.common.storage.Headroom.Kind;
+import io.etcdprobe.core.common.storage.StorageStack;
 import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Remedies;
@@ -14,6 +15,7 @@ import io.etcdprobe.core.watch.sidecar.MemberVolumes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Lists what a member can run out of, according to one reading. */
 public final class Supplies {
@@ -86,9 +88,14 @@ public final class Supplies {
         all.add(new Headroom(Kind.INODES, use.name, total - free, total, FREE_INODES));
       }
     }
-    host.stacks()
-        .forEach(stack -> stack.pools().forEach(pool -> all.addAll(Headroom.ofPool(pool))));
-    MemberMemory memory = host.memory();
+    all.addAll(of(host.stacks(), host.memory()));
+    return all;
+  }
+
+  /** Returns the thin pools and the memory limit. */
+  public static List<Headroom> of(List<StorageStack> stacks, @Nullable MemberMemory memory) {
+    List<Headroom> all = new ArrayList<>();
+    stacks.forEach(stack -> stack.pools().forEach(pool -> all.addAll(Headroom.ofPool(pool))));
     if (memory != null && memory.limit() != null) {
       all.add(
           new Headroom(

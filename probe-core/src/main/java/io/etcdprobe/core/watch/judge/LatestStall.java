@@ -78,9 +78,11 @@ final class LatestStall {
               StackActivity.reason(member.local().host(), latest.fromNanos, latest.toNanos)
                   .orElse(reason);
         }
-        return reason == null
-            ? StallReasons.withoutReason(dated, member)
-            : StallReasons.apply(dated, reason);
+        return StallReasons.withHiddenPool(
+            reason == null
+                ? StallReasons.withoutReason(dated, member)
+                : StallReasons.apply(dated, reason),
+            member);
       }
     }
     return finding;

@@ -2,6 +2,7 @@ package io.etcdprobe.core.watch.judge;
 
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.WaitReason;
+import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
@@ -68,6 +69,24 @@ final class StallReasons {
                     ? load
                     : step)
             .toList());
+  }
+
+  /**
+   * A full pool holds writes without any other sign, so an unexplained stall above a hidden one
+   * points there.
+   */
+  static Finding withHiddenPool(Finding finding, MemberWindow member) {
+    HostReading host = Lookback.last(member.local().host());
+    if (finding.cause() != Cause.DISK_STALL
+        || (finding.reason() != null && finding.reason().kind() != WaitReason.DISK)
+        || host == null
+        || host.stacks().stream().allMatch(each -> each.hiddenPool().isEmpty())) {
+      return finding;
+    }
+    Step pool =
+        Step.run("See whether the thin pool is full, which needs root", HostCommand.LOGICAL_VOLUMES)
+            .on(member.name());
+    return finding.withAdvice(Step.concat(List.of(pool), finding.advice()));
   }
 
   private static Cause cause(Cause suspected, WaitReason reason) {

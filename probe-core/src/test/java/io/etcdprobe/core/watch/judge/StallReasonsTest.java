@@ -150,7 +150,7 @@ class StallReasonsTest {
     StallReason slow = new StallReason(WaitReason.DEVICE, WaitDetail.at("vda"), 1, waited);
     StallReason full =
         new StallReason(
-            WaitReason.DEVICE, new WaitDetail("vda", "", "", true, null, true), 1, waited);
+            WaitReason.DEVICE, new WaitDetail("vda", "", "", true, null, null, true), 1, waited);
 
     assertThat(slow.withBusyDevice(false).kind()).isEqualTo(WaitReason.DEVICE);
     assertThat(slow.withBusyDevice(true).kind()).isEqualTo(WaitReason.BUSY_DEVICE);

@@ -113,7 +113,7 @@ class AdviceTest {
   }
 
   @Test
-  void advisesReplacingVerySlowDiskInsteadOfMeasuringIt() {
+  void advisesAFasterDiskInsteadOfMeasuringAVerySlowOne() {
     Samples hopeless = follower("m2").healthy(10);
     for (int second = 0; second < 8; second++) {
       hopeless.fsync(0.3).fsync(0.3).fsync(0.3).second(2 * MS, 60 * MS, 4 * MS, MS);
@@ -121,7 +121,7 @@ class AdviceTest {
 
     assertThat(
             Steps.flat(only(leader().healthy(18), hopeless, follower("m3").healthy(18)).advice()))
-        .contains("replace the disk")
+        .contains("use a faster disk")
         .doesNotContain("--no-burst", "timeout");
   }
 

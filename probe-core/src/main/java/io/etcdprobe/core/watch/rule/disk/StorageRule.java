@@ -62,7 +62,7 @@ public final class StorageRule implements Rule {
                     .text(
                         "the usage of the thin pool "
                             + pool.name()
-                            + " is not visible, so the free space is unknown")
+                            + " is not visible (it needs root, or etcd-probe-dm-status.service)")
                     .evidence("pool_size_bytes", pool.sizeBytes(), "/sys/block")));
   }
 
