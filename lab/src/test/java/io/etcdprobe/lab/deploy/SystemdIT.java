@@ -31,7 +31,11 @@ class SystemdIT {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"systemd/etcd-probe.service", "rolling-restart/etcd-hold-shutdown.service"})
+      strings = {
+        "systemd/etcd-probe.service",
+        "systemd/etcd-probe-dm-status.service",
+        "rolling-restart/etcd-hold-shutdown.service"
+      })
   void systemdAcceptsUnitFile(String file, @TempDir Path directory) throws Exception {
     Require.programs("systemd-analyze");
     Path unit = directory.resolve(Path.of(file).getFileName());

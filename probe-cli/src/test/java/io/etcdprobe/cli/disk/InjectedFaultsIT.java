@@ -38,7 +38,7 @@ class InjectedFaultsIT {
     assertThat(result.status()).isEqualTo(2);
     assertThat(result.text())
         .startsWith("CRITICAL fdatasync failed with EIO (input/output error)")
-        .contains("Replace the disk");
+        .contains("See which device failed");
     assertThat(directory).isEmptyDirectory();
   }
 
@@ -157,7 +157,7 @@ class InjectedFaultsIT {
   void doesNotBlameTheDiskForAWriteErrorThatNoDiskReturns() throws Exception {
     Result result = runUntilError("write:error=EAGAIN:when=60+");
 
-    assertThat(result.out() + result.err()).doesNotContain("EIO", "Replace the disk");
+    assertThat(result.out() + result.err()).doesNotContain("EIO", "See which device failed");
     FaultsIT.oneLine(result, "cannot measure in " + directory);
   }
 
