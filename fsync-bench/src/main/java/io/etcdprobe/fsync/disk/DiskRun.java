@@ -123,7 +123,8 @@ public final class DiskRun implements AutoCloseable {
       boolean mayPass = inspector.warnings(target).stream().noneMatch(TargetWarning::judged);
       DiskOptions fitting =
           mayPass && SpaceCheck.hasRoom(options, workspace) ? options : options.shortened();
-      long segmentBytes = SpaceCheck.segmentBytes(fitting, workspace, target);
+      SpaceCheck.checkLayers(fitting, target);
+      long segmentBytes = SpaceCheck.segmentBytes(fitting, workspace);
       return new DiskRun(fitting, toolVersion, grace, workspace, target, segmentBytes);
     } catch (IOException failed) {
       workspace.close();

@@ -1,5 +1,6 @@
 package io.etcdprobe.fsync.disk;
 
+import io.etcdprobe.core.common.storage.StorageStack;
 import io.etcdprobe.core.disk.EarlyEnd;
 import io.etcdprobe.core.disk.TargetFacts;
 import io.etcdprobe.core.disk.WritePattern;
@@ -56,28 +57,23 @@ final class SpaceCheck {
     return volume.isKnown() ? segmentBytes(options, volume) : Wal.SEGMENT_BYTES;
   }
 
-  /**
-   * Does the same, but names a thin pool that is too full, and does not overflow a classic
-   * snapshot.
-   */
-  static long segmentBytes(DiskOptions options, Workspace workspace, TargetFacts target)
-      throws ProbeException {
-    long room =
-        target.stack() == null ? Long.MAX_VALUE : StackReader.SYSTEM.snapshotRoom(target.stack());
-    if (room < neededBytes(options)) {
+  /** Refuses a run that could fill a thin pool or a classic snapshot. */
+  static void checkLayers(DiskOptions options, TargetFacts target) throws ProbeException {
+    StorageStack stack = target.stack();
+    if (stack == null) {
+      return;
+    }
+    long snapshot = StackReader.SYSTEM.snapshotRoom(stack);
+    if (snapshot < neededBytes(options)) {
       throw new ProbeException(
           "%s has a classic LVM snapshot with %s left, which the test could fill and invalidate. Remove or extend the snapshot"
-              .formatted(options.directory(), mebibytes(room)));
+              .formatted(options.directory(), mebibytes(snapshot)));
     }
-    try {
-      return segmentBytes(options, workspace);
-    } catch (ProbeException full) {
-      throw target.limitedByPool()
-          ? new ProbeException(
-              "the thin pool under %s has only %s free. Extend it with lvextend"
-                  .formatted(options.directory(), mebibytes(target.freeBytes())),
-              full)
-          : full;
+    long pool = stack.freeBytes(Long.MAX_VALUE);
+    if (pool < neededBytes(options) + ReservedSpace.bytes(target.totalBytes())) {
+      throw new ProbeException(
+          "the thin pool under %s has only %s free. Extend it with lvextend"
+              .formatted(options.directory(), mebibytes(pool)));
     }
   }
 

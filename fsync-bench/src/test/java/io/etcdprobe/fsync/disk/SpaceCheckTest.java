@@ -3,13 +3,17 @@ package io.etcdprobe.fsync.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.etcdprobe.core.common.storage.Layer;
+import io.etcdprobe.core.common.storage.StorageStack;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.disk.DiskBounds;
+import io.etcdprobe.core.disk.TargetFacts;
 import io.etcdprobe.core.disk.WritePattern;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.fsync.pattern.wal.Wal;
 import io.etcdprobe.fsync.posix.Volume;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -96,5 +100,44 @@ class SpaceCheckTest {
         DiskBounds.defaults(TIMING),
         true,
         false);
+  }
+
+  @Test
+  void refusesARunThatCouldFillAThinPool() throws ProbeException {
+    DiskOptions usual =
+        DiskOptions.usual(Path.of("/data"), DiskOptions.DURATION, ElectionTiming.DEFAULT);
+
+    SpaceCheck.checkLayers(usual, onPool(9L << 30));
+    assertThatThrownBy(() -> SpaceCheck.checkLayers(usual, onPool(12L << 20)))
+        .hasMessageContaining("thin pool");
+  }
+
+  private static TargetFacts onPool(long free) {
+    long size = 10L << 30;
+    Layer.Pool state = new Layer.Pool(size, new Layer.PoolUsage(size - free, 1, 2, false, false));
+    Layer pool =
+        new Layer(
+            Layer.Kind.POOL,
+            "dm-2",
+            "vg/pool",
+            null,
+            "253:2",
+            size,
+            false,
+            Layer.Io.NONE,
+            state,
+            null,
+            List.of());
+    return new TargetFacts(
+        "/data",
+        "btrfs",
+        "/data",
+        "/dev/vg/etcd",
+        List.of(),
+        size,
+        free,
+        null,
+        null,
+        new StorageStack("btrfs", List.of(pool)));
   }
 }
