@@ -103,7 +103,7 @@ public final class Sidecar implements AutoCloseable {
   }
 
   /**
-   * Evaluates the cluster every second, or every two seconds while nothing is unusual, until a stop
+   * Evaluates the cluster every second, or less often while nothing is unusual, until a stop
    * signal arrives.
    */
   public void run() throws InterruptedException {

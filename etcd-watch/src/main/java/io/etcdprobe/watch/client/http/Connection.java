@@ -14,6 +14,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -139,6 +140,12 @@ final class Connection implements AutoCloseable {
           (SSLSocket) identity.getSocketFactory().createSocket(socket, host, port, true);
       SSLParameters parameters = secured.getSSLParameters();
       parameters.setEndpointIdentificationAlgorithm("HTTPS");
+      // Only the C2 compiler uses the CPU's AES instructions, and the launcher disables it. ChaCha20
+      // then takes a third of the CPU time. The member still chooses among the suites it allows.
+      parameters.setCipherSuites(
+          Stream.of(parameters.getCipherSuites())
+              .sorted(Comparator.comparing(suite -> !suite.contains("CHACHA20")))
+              .toArray(String[]::new));
       if (offersHttp2) {
         parameters.setApplicationProtocols(new String[] {"h2"});
       }
