@@ -140,7 +140,8 @@ final class Connection implements AutoCloseable {
           (SSLSocket) identity.getSocketFactory().createSocket(socket, host, port, true);
       SSLParameters parameters = secured.getSSLParameters();
       parameters.setEndpointIdentificationAlgorithm("HTTPS");
-      // Only the C2 compiler uses the CPU's AES instructions, and the launcher disables it. ChaCha20
+      // Only the C2 compiler uses the CPU's AES instructions, and the launcher disables it.
+      // ChaCha20
       // then takes a third of the CPU time. The member still chooses among the suites it allows.
       parameters.setCipherSuites(
           Stream.of(parameters.getCipherSuites())

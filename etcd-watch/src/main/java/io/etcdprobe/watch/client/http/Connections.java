@@ -10,10 +10,16 @@ import java.util.Set;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** Pools the connections to one member, both active and idle. */
+/**
+ * Pools the connections to one member, both active and idle. The Raft state has connections of its
+ * own. Otherwise it would need a handshake while another page is read, and look like a pause.
+ */
 final class Connections implements AutoCloseable {
 
-  private final Deque<Connection> idle = new ArrayDeque<>();
+  static final String RAFT_PATH = "/debug/vars";
+
+  private final Deque<Connection> idleForRaft = new ArrayDeque<>();
+  private final Deque<Connection> idleForOthers = new ArrayDeque<>();
   private final Set<Connection> open = new HashSet<>();
   private boolean closed;
 
@@ -21,8 +27,8 @@ final class Connections implements AutoCloseable {
    * Returns a usable idle connection with the given TLS context, or null if there is none. While
    * searching, it closes idle connections that are broken or use another TLS context.
    */
-  @Nullable Connection takeIdle(@Nullable SSLContext identity) {
-    for (Connection connection = poll(); connection != null; connection = poll()) {
+  @Nullable Connection takeIdle(@Nullable SSLContext identity, String path) {
+    for (Connection connection = poll(path); connection != null; connection = poll(path)) {
       if (connection.isOf(identity) && !connection.stale()) {
         return connection;
       }
@@ -31,8 +37,12 @@ final class Connections implements AutoCloseable {
     return null;
   }
 
-  private synchronized @Nullable Connection poll() {
-    return idle.pollLast();
+  private synchronized @Nullable Connection poll(String path) {
+    return idle(path).pollLast();
+  }
+
+  private Deque<Connection> idle(String path) {
+    return path.equals(RAFT_PATH) ? idleForRaft : idleForOthers;
   }
 
   /** Creates a connection that is not connected yet. */
@@ -46,17 +56,17 @@ final class Connections implements AutoCloseable {
   }
 
   /** Returns the connection to the pool if it is reusable, and closes it otherwise. */
-  void release(Connection connection) {
-    if (!keep(connection)) {
+  void release(Connection connection, String path) {
+    if (!keep(connection, path)) {
       close(connection);
     }
   }
 
-  private synchronized boolean keep(Connection connection) {
+  private synchronized boolean keep(Connection connection, String path) {
     if (closed || !connection.reusable()) {
       return false;
     }
-    idle.addLast(connection);
+    idle(path).addLast(connection);
     return true;
   }
 
@@ -71,7 +81,8 @@ final class Connections implements AutoCloseable {
   @Override
   public synchronized void close() {
     closed = true;
-    idle.clear();
+    idleForRaft.clear();
+    idleForOthers.clear();
     open.forEach(Connection::close);
     open.clear();
   }

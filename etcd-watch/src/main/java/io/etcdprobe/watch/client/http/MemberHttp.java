@@ -164,7 +164,7 @@ public final class MemberHttp implements AutoCloseable {
    */
   public RaftReading raftStatus() throws SourceException, InterruptedException {
     return get(
-        "/debug/vars",
+        Connections.RAFT_PATH,
         answer -> {
           requireOk(answer);
           RaftReading raft = variables.parse(answer.body());
@@ -266,7 +266,7 @@ public final class MemberHttp implements AutoCloseable {
   private <T> T answer(String path, Reading<T> reading, long deadline)
       throws SourceException, InterruptedException, IOException {
     SSLContext identity = endpoint.secure() ? tls.get() : null;
-    Connection kept = connections.takeIdle(identity);
+    Connection kept = connections.takeIdle(identity, path);
     if (kept != null) {
       try {
         return exchange(kept, false, path, reading, deadline);
@@ -414,7 +414,7 @@ public final class MemberHttp implements AutoCloseable {
         }
         throw limit.expired() ? timeoutFault(connection, failure) : fault(connection, failure);
       } finally {
-        connections.release(connection);
+        connections.release(connection, path);
       }
     }
   }

@@ -110,6 +110,26 @@ class MemberHttpTest {
   }
 
   @Test
+  void needsNoNewConnectionForTheRaftStateWhileAnotherPageIsRead() throws Exception {
+    try (RawServer server = new RawServer(RawServer.answering("404 Not Found", "", ""))) {
+      MemberHttp member = member(server, LONG);
+      assertThat(catchThrowableOfType(SourceException.class, member::raftStatus)).isNotNull();
+
+      int opened =
+          member.get(
+              "/metrics",
+              _ -> {
+                int before = server.accepted();
+                assertThat(catchThrowableOfType(SourceException.class, member::raftStatus))
+                    .isNotNull();
+                return server.accepted() - before;
+              });
+
+      assertThat(opened).isZero();
+    }
+  }
+
+  @Test
   void reusesConnectionAfterACompressedPage() throws Exception {
     ByteArrayOutputStream body = new ByteArrayOutputStream();
     try (GZIPOutputStream gzip = new GZIPOutputStream(body)) {
