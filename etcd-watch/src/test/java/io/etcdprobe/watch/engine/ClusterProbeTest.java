@@ -95,6 +95,21 @@ class ClusterProbeTest {
         .allMatch(member -> member.metricsReads >= 2 && member.metricsReads <= 4);
   }
 
+  @ParameterizedTest
+  @ValueSource(longs = {1300, 2000})
+  void readsTwoMetricsPagesBeforeAShortDurationEndsWithOk(long millis) throws Exception {
+    assertThat(verdict(Duration.ofMillis(millis)).status()).isEqualTo(Status.OK);
+    assertThat(members.values()).allMatch(member -> member.metricsReads >= 2);
+  }
+
+  @Test
+  void watchesLongEnoughToFindAMemberThatNeverSyncs() throws Exception {
+    member("2").syncs = false;
+
+    assertThat(verdict(null).findings())
+        .anyMatch(found -> found.member().equals("m2") && found.cause() == Cause.NOT_DURABLE);
+  }
+
   @Test
   void endsARequestedDurationEarlyIfTheClusterIsHealthy() throws Exception {
     long start = clock.nanoTime();

@@ -46,6 +46,8 @@ public final class ScriptedMember implements PollingOnlySource {
   /** Whether all requests time out instead of getting a response or being refused. */
   public volatile boolean hangs;
 
+  public volatile boolean syncs = true;
+
   /** No responses arrive before this time, which is a nanoTime value. */
   public volatile long silentUntil;
 
@@ -330,7 +332,7 @@ public final class ScriptedMember implements PollingOnlySource {
       return answered(pages.metrics(hangsForSeconds()));
     }
     double[] bounds = {0.001, 0.002, 0.512, 1.024, 2.048, Double.POSITIVE_INFINITY};
-    long fast = index();
+    long fast = syncs ? index() : 0;
     long all = fast + stalls;
     return answered(
         new MetricsReading(

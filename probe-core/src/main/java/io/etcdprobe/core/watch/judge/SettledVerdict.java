@@ -75,6 +75,7 @@ public final class SettledVerdict {
                 answered(member, written)
                     && answersNow(member, written, cluster.nowNanos() - 3 * intervalNanos / 2)
                     && inTime(member, facts)
+                    && (synced(member) || !committed(member, cluster) || facts.of(member).unsafe())
                     && fastDisk(member, cluster))
         && noSymptoms(facts);
   }
@@ -165,6 +166,12 @@ public final class SettledVerdict {
     Buckets syncs =
         last == null || first == null ? null : last.histogramGrowth(EtcdMetric.WAL_FSYNC, first);
     return syncs != null && syncs.count() > 0;
+  }
+
+  private static boolean committed(MemberWindow member, ClusterWindow cluster) {
+    return Lookback.growthOf(
+            member, EtcdMetric.PROPOSALS_COMMITTED, cluster.nowNanos(), Thresholds.FRESH_NANOS)
+        > 0;
   }
 
   private static <T> boolean enough(List<ReadResult<T>> results, int least) {
