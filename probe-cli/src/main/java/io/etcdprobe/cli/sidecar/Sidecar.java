@@ -103,8 +103,8 @@ public final class Sidecar implements AutoCloseable {
   }
 
   /**
-   * Evaluates the cluster every second, or less often while nothing is unusual, until a stop
-   * signal arrives.
+   * Evaluates the cluster every second, or less often while nothing is unusual, until a stop signal
+   * arrives.
    */
   public void run() throws InterruptedException {
     // Installs the signal handlers first. Otherwise, a stop signal during startup could leave files

@@ -8,7 +8,9 @@ import io.etcdprobe.core.finding.Protection;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.Alarm;
 import io.etcdprobe.core.member.MemberInfo;
+import io.etcdprobe.core.member.RaftReading;
 import io.etcdprobe.core.member.ReadResult;
+import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.history.ClusterHistory;
 import io.etcdprobe.core.watch.history.LongestStalls;
 import io.etcdprobe.core.watch.judge.AvailabilityFacts;
@@ -313,7 +315,7 @@ public final class Watch implements AutoCloseable {
 
   /**
    * Returns after how many nanoseconds the last evaluation should be repeated. That is a second, or
-   * less if a test request will have waited for a second by then. While nothing is unusual, it is
+   * less if a symptom will have lasted long enough to be reported. While nothing is unusual, it is
    * four seconds, or two beside a note or a suspicion, and the tasks registered with {@link
    * #whenUnusual} run if that changes. Call this from the thread that calls {@link #judge}.
    */
@@ -322,12 +324,24 @@ public final class Watch implements AutoCloseable {
       return (suspectsOnly(Cause::permanent) ? 4 : 2) * Lookback.SECOND;
     }
     return Stream.ofNullable(lastReadings)
-        .flatMap(readings -> readings.window().members().stream())
-        .map(MemberWindow::canary)
-        .flatMap(canary -> Stream.of(canary.putWaitingNanos(), canary.linearizableWaitingNanos()))
-        .filter(waiting -> waiting < Lookback.SECOND)
-        .map(waiting -> Lookback.SECOND - waiting + WAKE_UP_NANOS)
+        .map(WatchReadings::window)
+        .flatMap(all -> all.members().stream().flatMap(each -> timesLeft(each, all.nowNanos())))
+        .filter(left -> left > 0)
+        .map(left -> left + WAKE_UP_NANOS)
         .reduce(Lookback.SECOND, Math::min);
+  }
+
+  /** Returns the nanoseconds until a member's waiting requests and its outage can be reported. */
+  private static Stream<Long> timesLeft(MemberWindow member, long now) {
+    long outage =
+        member.raft().reversed().stream()
+            .takeWhile(each -> !(each.answer() instanceof RaftReading raft && raft.hasLeader()))
+            .mapToLong(each -> now - each.startNanos())
+            .reduce(0, Math::max);
+    return Stream.of(
+        Lookback.SECOND - member.canary().putWaitingNanos(),
+        Lookback.SECOND - member.canary().linearizableWaitingNanos(),
+        Thresholds.OUTAGE_NANOS - outage);
   }
 
   /**

@@ -6,6 +6,7 @@ import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.watch.timer.ScriptedClock;
 import java.net.URI;
 import java.time.Duration;
@@ -98,6 +99,20 @@ class StallByScriptTest {
 
       assertThat(first(reports, report -> report.status() != Status.OK))
           .isLessThanOrEqualTo(SECOND + 2 * STEP);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {60_000, 60_300, 60_600})
+  void reportsAKilledMemberAsSoonAsItsOutageIsLongEnough(long healthyMillis) {
+    try (Watch watch = sidecar("3", healthyMillis * MILLI)) {
+      members.get(url("3")).die();
+
+      NavigableMap<Long, WatchReport> reports = follow(watch, 4 * SECOND);
+
+      long noticed = first(reports, report -> report.status() != Status.OK);
+      assertThat(first(reports, report -> !report.findings().isEmpty()) - noticed)
+          .isLessThanOrEqualTo(Thresholds.OUTAGE_NANOS + 2 * STEP);
     }
   }
 

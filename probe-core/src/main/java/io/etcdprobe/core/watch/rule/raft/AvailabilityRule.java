@@ -160,6 +160,9 @@ public final class AvailabilityRule implements Rule {
       MemberWindow member, ClusterWindow cluster, ReadError error) {
     boolean reached = PeerReachability.of(member, cluster) == PeerReachability.REACHED;
     double since = Lookback.failing(member.raft(), cluster.nowNanos());
+    // A member that shuts down closes its client port first, and replicates a little longer.
+    boolean mayBeStopping =
+        reached && member.everAnswered() && error.kind() == ReadError.Kind.REFUSED;
     return Suspicion.of(member, Cause.NOT_REACHABLE, reached ? Severity.INFO : Severity.WARNING)
         .text(
             "no response for "
@@ -174,7 +177,7 @@ public final class AvailabilityRule implements Rule {
                             : "")
                     : "so it may be down, although the cluster works"))
         .evidence(Measure.UNREACHED_SECONDS, since / 1e9, "/debug/vars")
-        .after(Thresholds.LASTING_NANOS);
+        .after(mayBeStopping ? Thresholds.SUSTAINED_NANOS : Thresholds.LASTING_NANOS);
   }
 
   private static Suspicion unreachedByAll(MemberInfo member, Quorum quorum, String left) {
