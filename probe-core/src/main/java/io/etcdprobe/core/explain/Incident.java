@@ -11,6 +11,7 @@ import io.etcdprobe.core.common.json.Keyed;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.explain.event.ErrorSign;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.TimeRange;
@@ -481,7 +482,7 @@ public record Incident(
               .allMatch(event ->
                   event.peer().equals(member)
                       && (event.is(EventType.DISTRUSTED)
-                          || event.quote().contains("verify client")));
+                          || event.says(ErrorSign.CLIENT_UNVERIFIED)));
     }
 
     /**

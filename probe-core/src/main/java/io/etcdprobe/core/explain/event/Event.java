@@ -292,6 +292,11 @@ public record Event(
     return origin.quote == null ? "" : origin.quote;
   }
 
+  /** Returns whether the error text from the log line has a sign. */
+  public boolean says(ErrorSign sign) {
+    return sign.isIn(quote());
+  }
+
   /** Returns the earliest possible time of the event, in nanoseconds since the epoch. */
   public long fromNanos() {
     return time.fromNanos();
@@ -368,13 +373,13 @@ public record Event(
    * crashes, its peers log "unexpected EOF" instead.
    */
   public boolean closedCleanly() {
-    return is(EventType.CONNECTION_CLOSED) && quote().equals("EOF");
+    return is(EventType.CONNECTION_CLOSED) && says(ErrorSign.CLEAN_CLOSE);
   }
 
   /**
    * Returns whether a peer was unreachable because there was no route to its network (ENETUNREACH).
    */
   public boolean lacksRoute() {
-    return is(EventType.UNREACHABLE) && quote().equals("network is unreachable");
+    return is(EventType.UNREACHABLE) && says(ErrorSign.NO_ROUTE);
   }
 }

@@ -13,6 +13,9 @@ import java.util.List;
  */
 public record KnownError(Cause cause, String meaning, List<Step> fix) {
 
+  /** The placeholder, in an etcdctl command of a fix, for the ID of the member with the error. */
+  public static final String MEMBER_ID = "ID";
+
   public KnownError {
     fix = List.copyOf(fix);
   }

@@ -2,6 +2,7 @@ package io.etcdprobe.core.explain.scoring;
 
 import io.etcdprobe.core.common.quorum.Majority;
 import io.etcdprobe.core.explain.Incident.Kind;
+import io.etcdprobe.core.explain.event.ErrorSign;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.evidence.MemberCoverage;
@@ -259,7 +260,7 @@ final class IncidentEvidence extends ProcessEvidence {
     List<Event> failed =
         where(about(member, EventType.UNREACHABLE), event -> !event.quote().isEmpty());
     return several(failed)
-            && failed.stream().allMatch(event -> event.quote().equals("TLS handshake timeout"))
+            && failed.stream().allMatch(event -> event.says(ErrorSign.HANDSHAKE_TIMEOUT))
         ? failed
         : List.of();
   }

@@ -1,6 +1,7 @@
 package io.etcdprobe.core.explain.scoring;
 
 import io.etcdprobe.core.common.quorum.Majority;
+import io.etcdprobe.core.explain.event.ErrorSign;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.scoring.IncidentEvents.Surroundings;
@@ -206,7 +207,7 @@ class ProcessEvidence extends IncidentEvents {
                     && !wasLost(closed)
                     && !wasRemoved(closed)
                     && lasted(closed)
-                    && (!closed.quote().startsWith("unexpected")
+                    && (!closed.says(ErrorSign.ABRUPT_CLOSE)
                         || stayedAway(closed)
                         || !othersClosedToo(closed)));
   }

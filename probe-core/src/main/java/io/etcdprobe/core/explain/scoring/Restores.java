@@ -1,6 +1,7 @@
 package io.etcdprobe.core.explain.scoring;
 
 import io.etcdprobe.core.common.quorum.Majority;
+import io.etcdprobe.core.explain.event.ErrorSign;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.LineOrder;
@@ -77,7 +78,7 @@ record Restores(
    */
   private boolean clientWasAhead(List<Event> restore) {
     return controlPlane.stream()
-        .anyMatch(event -> soonAfter(restore, event) && event.quote().contains("future revision"));
+        .anyMatch(event -> soonAfter(restore, event) && event.says(ErrorSign.FUTURE_REVISION));
   }
 
   /**

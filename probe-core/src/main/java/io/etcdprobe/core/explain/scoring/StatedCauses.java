@@ -1,6 +1,7 @@
 package io.etcdprobe.core.explain.scoring;
 
 import io.etcdprobe.core.explain.Incident.Kind;
+import io.etcdprobe.core.explain.event.ErrorSign;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.Events;
@@ -46,12 +47,6 @@ record StatedCauses(IncidentEvidence incident, EvidenceSink taker) {
    * every 500ms (readIndexRetryTime in server/v3_server.go).
    */
   private static final long WAIT_NANOS = 1_000_000_000L;
-
-  /**
-   * The start of the error that a member logs when it rejects a membership change. The text is the
-   * same in all etcd versions (etcdserver/server.go).
-   */
-  private static final String NOT_ACCEPTED = "Validation on configuration change failed";
 
   /** The interval at which etcd probes the clocks of its peers (rafthttp/probing_status.go). */
   private static final long PROBE_NANOS = 5_000_000_000L;
@@ -251,8 +246,7 @@ record StatedCauses(IncidentEvidence incident, EvidenceSink taker) {
     List<Event> all = incident.course(EventType.DATA_DAMAGED);
     // Every member logs the alarm, whichever of them differs.
     boolean alarm =
-        all.stream().anyMatch(each -> each.quote().contains("alarm"))
-            && IncidentEvents.several(all);
+        all.stream().anyMatch(each -> each.says(ErrorSign.ALARM)) && IncidentEvents.several(all);
     for (Event event : all) {
       taker.add(
           event.peer().isEmpty() && !alarm ? event.member() : Finding.CLUSTER,
@@ -314,7 +308,7 @@ record StatedCauses(IncidentEvidence incident, EvidenceSink taker) {
           DECISIVE,
           IncidentEvents.where(
               incident.course(EventType.CHANGE_REFUSED),
-              event -> event.quote().startsWith(NOT_ACCEPTED)));
+              event -> event.says(ErrorSign.CHANGE_INVALID)));
     }
   }
 
@@ -326,7 +320,8 @@ record StatedCauses(IncidentEvidence incident, EvidenceSink taker) {
     List<Event> expired =
         IncidentEvents.where(
             incident.course(EventType.CERTIFICATE_REFUSED),
-            event -> event.quote().contains("expired") && !event.quote().contains(" is before "));
+            event ->
+                event.says(ErrorSign.OUTSIDE_VALIDITY) && !event.says(ErrorSign.NOT_YET_VALID));
     // Count addresses and names separately, because the same member appears under its address in
     // some lines and under its name in others.
     boolean several =
@@ -342,7 +337,7 @@ record StatedCauses(IncidentEvidence incident, EvidenceSink taker) {
 
   private static String holder(Event refused) {
     boolean itsOwn =
-        refused.quote().contains("remote error")
+        refused.says(ErrorSign.REJECTED_BY_PEER)
             || refused.peer().isEmpty()
             || LOOPBACK.matcher(refused.peer()).matches();
     return itsOwn ? refused.member() : refused.peer();

@@ -1,0 +1,39 @@
+package io.etcdprobe.core.explain.event;
+
+import java.util.regex.Pattern;
+
+/** What the error text of a log line can say. The words are those of etcd and Go. */
+public enum ErrorSign {
+  /** The line is about an alarm, which every member logs. */
+  ALARM("alarm"),
+  /** A membership change was rejected (etcdserver/server.go, in all versions). */
+  CHANGE_INVALID("^Validation on configuration change failed"),
+  /** A certificate has expired or is not yet valid. Go has one message for both. */
+  OUTSIDE_VALIDITY("expired"),
+  /** The present is before the start of a certificate. */
+  NOT_YET_VALID(" is before "),
+  /** The other side ended the TLS handshake. */
+  REJECTED_BY_PEER("remote error"),
+  /** The certificate of the connecting side was rejected. */
+  CLIENT_UNVERIFIED("verify client"),
+  /** The host accepted a connection, but its process did not respond. */
+  HANDSHAKE_TIMEOUT("^TLS handshake timeout$"),
+  /** The other side closed the connection in an orderly way. */
+  CLEAN_CLOSE("^EOF$"),
+  /** The connection ended within a message. */
+  ABRUPT_CLOSE("^unexpected"),
+  /** There is no route to the network (ENETUNREACH). */
+  NO_ROUTE("^network is unreachable$"),
+  /** A client asked for a revision that the member does not have yet. */
+  FUTURE_REVISION("future revision");
+
+  private final Pattern words;
+
+  ErrorSign(String words) {
+    this.words = Pattern.compile(words);
+  }
+
+  boolean isIn(String error) {
+    return words.matcher(error).find();
+  }
+}
