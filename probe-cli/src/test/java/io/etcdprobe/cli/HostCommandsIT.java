@@ -240,7 +240,7 @@ class HostCommandsIT {
             Shell.User.ROOT, name -> !name.equals("iptables"), "true", "", List.of(), Map.of());
     Step block =
         Installation.without(shell)
-            .fit(List.of(ClientPort.block("Block", "m1", "http://m1:2379").on(null)))
+            .fit(List.of(ClientPort.block("Block", "m1", "http://m1:2379").here()))
             .getFirst();
     String get = "curl -s -m 5 --retry-connrefused --retry %d http://127.0.0.1:2379/version";
     Files.writeString(

@@ -11,6 +11,7 @@ import io.etcdprobe.core.common.text.Argument;
 import io.etcdprobe.core.common.text.Argument.Trusted;
 import io.etcdprobe.core.common.text.Argument.Untrusted;
 import io.etcdprobe.core.common.text.OneLine;
+import io.etcdprobe.core.common.text.Where;
 import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.Buckets;
@@ -112,6 +113,8 @@ final class ValueCodecs {
                   : Instant.EPOCH.plus(micros, ChronoUnit.MICROS),
           whole,
           null);
+    } else if (type == Where.class) {
+      return new Converted<>(Where.class, Where::text, Where::restore, new Text(), null);
     } else if (type == ReadError.class) {
       return new Converted<>(
           ReadError.class,

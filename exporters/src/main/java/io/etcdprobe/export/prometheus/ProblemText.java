@@ -4,6 +4,8 @@ import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.common.text.Where;
+import io.etcdprobe.core.common.text.Where.Role;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
@@ -87,9 +89,9 @@ record ProblemText(Problem problem) {
    * @param local the name of the sidecar's member; empty if it has none
    */
   String next(String local) {
-    String here = local.isEmpty() ? "the member's node" : local;
+    Where here = local.isEmpty() ? Role.MEMBERS_NODE : new Where.Named(local);
     String member = lead().map(Finding::member).orElse(problem.id().member());
-    String there = member.equals(Finding.CLUSTER) ? here : member;
+    Where there = member.equals(Finding.CLUSTER) ? here : new Where.Named(member);
     List<Step> steps = new ArrayList<>();
     if (problem.id().kind() == Problem.Kind.AT_RISK) {
       // The finding's steps are for a stall that goes on.

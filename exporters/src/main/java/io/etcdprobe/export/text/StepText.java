@@ -26,7 +26,7 @@ public final class StepText {
     for (Step step : steps) {
       texts.add(step.text());
       if (!step.command().isEmpty()) {
-        String end = step.node() == null ? ":" : " (on " + step.node() + "):";
+        String end = step.node() == null ? ":" : " (on " + step.node().text() + "):";
         paragraphs.add(new Step(String.join(" ", texts) + end, step.command()));
         texts.clear();
       }

@@ -69,13 +69,23 @@ public record WaitText(StallReason reason) {
 
   /** Returns a sentence that names what has the limit, or an empty string if there is no limit. */
   public String limitOwner() {
+    return limitOwner("The");
+  }
+
+  private String limitOwner(String article) {
     WaitDetail detail = reason.detail();
     if (detail == null || detail.limit().isEmpty()) {
       return "";
     }
-    return (reason.kind() == WaitReason.CPU_WAIT ? "The weight of " + detail.limit() : "The limit")
+    return article
+        + (reason.kind() == WaitReason.CPU_WAIT ? " weight of " + detail.limit() : " limit")
         + " is set on "
         + owner(detail);
+  }
+
+  /** Returns {@link #limitOwner()} as a phrase that starts in lowercase. */
+  public String limitNote() {
+    return limitOwner("the");
   }
 
   /** Returns the container, pod, unit or cgroup that has a limit. */

@@ -9,6 +9,7 @@ import io.etcdprobe.core.common.json.Interval;
 import io.etcdprobe.core.common.json.Json;
 import io.etcdprobe.core.common.json.Keyed;
 import io.etcdprobe.core.common.json.MaybeUnknown;
+import io.etcdprobe.core.common.text.Where;
 import io.etcdprobe.core.disk.RunTimeline;
 import io.etcdprobe.core.finding.Evidence;
 import java.lang.reflect.AnnotatedParameterizedType;
@@ -87,6 +88,9 @@ final class SchemaBuilder {
       return Json.mapper()
           .getTypeFactory()
           .constructMapType(Map.class, String.class, Evidence.Value.class);
+    }
+    if (type.hasRawClass(Where.class)) {
+      return Json.mapper().constructType(String.class);
     }
     AnnotatedMember value = describe(type).findJsonValueAccessor();
     return value != null && value.getRawType().isRecord() && !type.hasRawClass(RunTimeline.class)

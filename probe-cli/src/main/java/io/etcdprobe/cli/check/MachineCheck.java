@@ -12,6 +12,7 @@ import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.common.text.Where.Role;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.disk.DiskObserver;
@@ -140,7 +141,7 @@ final class MachineCheck {
     }
     Step why = Step.readLog("Find out why etcd exited", null);
     Step start = Step.start("If it should run, start it.", null);
-    Step elsewhere = Step.check("Check the rest of the cluster", "another member");
+    Step elsewhere = Step.check("Check the rest of the cluster", Role.ANOTHER_MEMBER);
     return new CheckReport(
         tool,
         now,

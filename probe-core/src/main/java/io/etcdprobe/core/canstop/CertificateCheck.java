@@ -4,6 +4,7 @@ import io.etcdprobe.core.availability.ClusterAvailability;
 import io.etcdprobe.core.availability.MemberAvailability;
 import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.common.text.Where.Role;
 import io.etcdprobe.core.member.PeerCertificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -69,7 +70,7 @@ final class CertificateCheck {
         ? Optional.of(
             StopReason.no(
                 subject + " is not valid before " + certificate.notBefore(),
-                Step.run("Check the clock", HostCommand.TIME_STATUS).on(Step.EACH_MEMBER)))
+                Step.run("Check the clock", HostCommand.TIME_STATUS).on(Role.EACH_MEMBER)))
         : Optional.empty();
   }
 }

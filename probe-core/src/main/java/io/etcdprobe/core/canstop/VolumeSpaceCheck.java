@@ -46,9 +46,10 @@ final class VolumeSpaceCheck {
               ? List.of()
               : List.of(
                   Step.of(
-                      "To check it, run this command with sudo on "
-                          + Step.name(member.name())
-                          + "."));
+                          "To check it, run this command with sudo on "
+                              + Step.name(member.name())
+                              + ".")
+                      .as(Step.Action.RERUN_ON_NODE));
       // The free space is unknown. This matters only if a defragmentation has to copy a large
       // database. Otherwise, the member needs room for about one WAL segment, and a running member
       // normally has that.

@@ -10,6 +10,7 @@ import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.common.text.Where.Role;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.explain.Incident.Culprit;
@@ -317,9 +318,10 @@ public record Explanation(
     if (incidents.isEmpty() && members.isEmpty() && totals.isEmpty()) {
       return List.of(
           Step.readLog(
-              "Pass etcd's logs or metrics, and check --from and --to if you used them. Or let it"
-                  + " find the log",
-              "a member"));
+                  "Pass etcd's logs or metrics, and check --from and --to if you used them. Or let"
+                      + " it find the log",
+                  null)
+              .on(Role.ANY_MEMBER));
     }
     boolean measured =
         others.isEmpty() && members.stream().allMatch(member -> member.metrics() != null);

@@ -5,6 +5,8 @@ import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.common.storage.LayerSteps;
 import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.common.text.Where;
+import io.etcdprobe.core.common.text.Where.Role;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -143,21 +145,21 @@ public enum Cause implements Keyed {
   NO_LEADER(
       "no leader",
       Step.of("Start the members that are down, and check the network between the members."),
-      Step.check("See what is wrong", Step.EACH_MEMBER)),
+      Step.check("See what is wrong", Role.EACH_MEMBER)),
   /** Requests are waiting, and the cluster commits nothing. */
   WRITES_STALLED(
       "writes are not committing",
       Step.run(
               "Check the disks, and any storage that the members share. To see errors",
               HostCommand.KERNEL_ERRORS)
-          .on(Step.EACH_MEMBER)),
+          .on(Role.EACH_MEMBER)),
   /** The leader changes frequently. */
   LEADER_FLAPPING(
       "frequent leader elections",
       Step.run(
               "Fix the members' findings first. If there are none, see why each leader was lost",
               "sudo etcd-probe explain")
-          .on(Step.EACH_MEMBER)),
+          .on(Role.EACH_MEMBER)),
   /** The member's Raft loop is blocked. */
   RAFT_STUCK("Raft loop stuck", Felt.THROUGH_ALL, Step.check("See what etcd is waiting for", "%")),
   /** The member is far behind the leader. */
@@ -237,7 +239,7 @@ public enum Cause implements Keyed {
       Step.run(
               "Change one member at a time, and first ask whether that is safe",
               "sudo etcd-probe can-stop")
-          .on(Step.EACH_MEMBER),
+          .on(Role.EACH_MEMBER),
       Remedies.compactHourly("If yes, turn on hourly compaction").as(Step.Action.AUTO_COMPACT)),
   /** Members return different data. */
   DATA_DIVERGED(
@@ -254,7 +256,7 @@ public enum Cause implements Keyed {
               "Give all members the same version and flags, and restart one at a time. Ask before"
                   + " each restart",
               "sudo etcd-probe can-stop")
-          .on(Step.EACH_MEMBER)),
+          .on(Role.EACH_MEMBER)),
   /** The revision went back, so clients' watches and caches no longer match the data. */
   REVISION_WENT_BACK(
       "revision went back",
@@ -277,7 +279,7 @@ public enum Cause implements Keyed {
   OTHER_CLUSTER(
       "members belong to different clusters",
       Step.etcdctl("See which cluster has your data", "endpoint status -w fields")
-          .on(Step.EACH_MEMBER),
+          .on(Role.EACH_MEMBER),
       Step.of("For the other member, follow \"other-cluster\" in docs/runbook.md.")),
   /** The member's clock is wrong. */
   // CLOCK must be the last cause that the watch command reports, so add new causes above it. Only
@@ -617,14 +619,23 @@ public enum Cause implements Keyed {
     return forMember(advice, member);
   }
 
+  /** Returns the general advice for a node that has no name. */
+  public List<Step> advice(Role node) {
+    return forNode(advice, node);
+  }
+
   /**
    * Returns the steps with a member's name in place of each {@code %}, in texts and as the node.
    */
   public static List<Step> forMember(List<Step> templates, String member) {
-    String name = member.equals(Finding.CLUSTER) ? Step.EACH_MEMBER : Step.name(member);
+    return forNode(
+        templates, member.equals(Finding.CLUSTER) ? Role.EACH_MEMBER : new Where.Named(member));
+  }
+
+  static List<Step> forNode(List<Step> templates, Where node) {
     return templates.stream()
-        .map(step -> step.withText(step.text().replace("%", name)))
-        .map(step -> "%".equals(step.node()) ? step.on(name) : step)
+        .map(step -> step.withText(step.text().replace("%", node.text())))
+        .map(step -> step.isOn("%") ? step.on(node) : step)
         .toList();
   }
 }

@@ -6,6 +6,7 @@ import io.etcdprobe.core.common.stall.WaitDetail;
 import io.etcdprobe.core.common.storage.LayerSteps;
 import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.common.text.Where.Role;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -15,13 +16,17 @@ public final class Remedies {
 
   /** Returns the steps for a member's stall, or none if the reason is too general. */
   public static List<Step> of(String member, StallReason reason) {
+    return Cause.forMember(templates(reason), member);
+  }
+
+  private static List<Step> templates(StallReason reason) {
     WaitDetail detail = reason.detail();
-    return Cause.forMember(detail == null ? general(reason) : at(detail, reason), member);
+    return detail == null ? general(reason) : at(detail, reason);
   }
 
   /** Returns the steps for a stall of a test on this machine. */
   public static List<Step> here(StallReason reason) {
-    return of("this machine", reason).stream().map(step -> step.on(null)).toList();
+    return Cause.forNode(templates(reason), Role.THIS_MACHINE).stream().map(Step::here).toList();
   }
 
   /**
@@ -29,14 +34,16 @@ public final class Remedies {
    */
   public static Step compactHourly(String text) {
     return Step.changeFlags(
-        text,
-        Step.EACH_MEMBER,
-        List.of("--auto-compaction-mode=periodic", "--auto-compaction-retention=1h"));
+            text,
+            null,
+            List.of("--auto-compaction-mode=periodic", "--auto-compaction-retention=1h"))
+        .on(Role.EACH_MEMBER);
   }
 
   /** Returns the step that turns on auto-compaction if etcd does not have it yet. */
   public static Step autoCompact() {
-    return compactHourly("If etcd has no auto-compaction yet, turn it on" + Step.IN_TURN)
+    return compactHourly("If etcd has no auto-compaction yet, turn it on")
+        .on(Role.EACH_IN_TURN)
         .as(Step.Action.AUTO_COMPACT);
   }
 

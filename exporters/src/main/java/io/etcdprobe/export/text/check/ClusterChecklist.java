@@ -16,6 +16,7 @@ import io.etcdprobe.core.common.storage.StackText;
 import io.etcdprobe.core.common.storage.StorageStack;
 import io.etcdprobe.core.common.text.Plural;
 import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.common.text.Where.Role;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.finding.Cause;
@@ -156,7 +157,7 @@ public record ClusterChecklist(WatchReport watch) {
       return List.of(
           Step.check(
               "To see the disks, pass --metrics-endpoints, or check from the node",
-              Step.EACH_MEMBER));
+              Role.EACH_MEMBER));
     }
     return watch.findings().stream()
         .filter(found -> found.cause().permanent() || Measure.SWAPPED_BYTES.isIn(found.evidence()))

@@ -6,6 +6,8 @@ import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Plural;
 import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.common.text.Where;
+import io.etcdprobe.core.common.text.Where.Role;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.Incident.Culprit;
@@ -37,8 +39,9 @@ import java.util.function.Predicate;
  */
 record EpisodeText(Episode episode, Instant now) {
 
-  static final Step TIMELINE =
-      Step.run("See the evidence and the timeline", "sudo etcd-probe explain -v");
+  private static final Step TIMELINE =
+      Step.run("See the evidence and the timeline", "sudo etcd-probe explain -v")
+          .as(Step.Action.SHOW_TIMELINE);
 
   static final Step CONFIRM = Step.of("A minute after a fix, confirm it with --since 1m.");
 
@@ -190,7 +193,7 @@ record EpisodeText(Episode episode, Instant now) {
       return List.of(
           Step.check(
               "See whether the other members had a leader",
-              witnesses.isEmpty() ? Step.EACH_MEMBER : witnesses.getFirst()));
+              witnesses.isEmpty() ? Role.EACH_MEMBER : new Where.Named(witnesses.getFirst())));
     }
     if (episode.status() == Status.UNKNOWN) {
       return List.of(
@@ -224,11 +227,13 @@ record EpisodeText(Episode episode, Instant now) {
         && !local.isEmpty()
         && !read.test(Finding.CLUSTER)) {
       steps.add(
-          Step.check("This node's log does not show the reason. Look for it", "the other members"));
+          Step.check("This node's log does not show the reason. Look for it", Role.OTHER_MEMBERS));
       steps.add(Step.of("If they show none either, pass the logs of all members to explain."));
     } else if (!read.test(episode.member())) {
-      String where =
-          episode.member().equals(Finding.CLUSTER) ? "the other members" : episode.member();
+      Where where =
+          episode.member().equals(Finding.CLUSTER)
+              ? Role.OTHER_MEMBERS
+              : new Where.Named(episode.member());
       steps.add(Step.check("This node's log does not show the reason. Look for it", where));
     } else if (culprit().filter(each -> each.cause().affectsAllMembers()).isPresent()) {
       steps.add(HistoryText.WATCH);

@@ -41,12 +41,12 @@ public record PastText(CheckReport present) {
    * @param member the name of the sidecar's member
    */
   public CheckReport through(String page, String member) {
-    if (!present.next().contains(EpisodeText.CONFIRM)) {
+    if (present.lead() == Lead.PRESENT) {
       return present;
     }
     List<Step> next = new ArrayList<>();
     for (Step step : present.next()) {
-      if (step.text().equals(EpisodeText.TIMELINE.text())) {
+      if (step.action() == Step.Action.SHOW_TIMELINE) {
         next.add(Step.of("See " + page + " for the evidence and the timeline."));
       } else if (!step.command().isEmpty() && step.node() == null) {
         next.add(step.on(member));

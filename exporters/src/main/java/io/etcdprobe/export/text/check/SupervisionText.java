@@ -26,6 +26,7 @@ import io.etcdprobe.core.explain.Incident.Culprit;
 import io.etcdprobe.core.explain.MemberLog;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.FlagError;
+import io.etcdprobe.core.explain.event.KnownError;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.finding.Measure;
@@ -265,7 +266,7 @@ public record SupervisionText(CheckReport present, Supervision node, Installatio
     }
     String text =
         exit.how() == How.KILLED ? "If it ran out of memory, lift the limit" : "Lift the limit";
-    return List.of(Remedies.lift(text, limit).on(null));
+    return List.of(Remedies.lift(text, limit).here());
   }
 
   /** Without --no-block, systemctl would wait for a quorum, and fail after 90s. */
@@ -315,7 +316,7 @@ public record SupervisionText(CheckReport present, Supervision node, Installatio
   private List<Step> afterExit(Culprit reason) {
     List<Step> steps =
         reason.advice().stream()
-            .map(step -> reason.member().equals(step.node()) ? step.on(null) : step)
+            .map(step -> step.isOn(reason.member()) ? step.here() : step)
             .map(this::withUser)
             .map(this::throughOtherMember)
             .toList();
@@ -365,10 +366,8 @@ public record SupervisionText(CheckReport present, Supervision node, Installatio
     }
     List<MemberAvailability> self = cluster.find(installation.member());
     String id = self.size() == 1 ? self.getFirst().id() : null;
-    List<String> words = step.command();
-    String arguments = String.join(" ", words.subList(words.indexOf("etcdctl") + 1, words.size()));
-    return cluster.etcdctl(
-        step.text(), id == null ? arguments : arguments.replace("update ID", "update " + id));
+    Step sent = cluster.etcdctl(step.text(), String.join(" ", step.etcdctlArguments()));
+    return id == null ? sent : sent.fillReported(KnownError.MEMBER_ID, id);
   }
 
   private String noReason(MemberLog log) {

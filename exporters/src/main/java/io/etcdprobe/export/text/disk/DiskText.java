@@ -148,7 +148,7 @@ public final class DiskText {
       faint("waits", waits.division());
       faint("where", waits.where());
     } else {
-      faint("note", waits.limitOwner().replaceFirst("^The", "the"));
+      faint("note", waits.limitNote());
     }
   }
 

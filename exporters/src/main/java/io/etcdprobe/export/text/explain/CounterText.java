@@ -3,6 +3,8 @@ package io.etcdprobe.export.text.explain;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.text.Plural;
 import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.common.text.Where;
+import io.etcdprobe.core.common.text.Where.Role;
 import io.etcdprobe.core.explain.CountedProblem;
 import io.etcdprobe.core.finding.Cause;
 import java.time.Duration;
@@ -67,6 +69,9 @@ public final class CounterText {
         Step.run(
                 "Counters have no dates. To get the time and the cause from the log",
                 "sudo etcd-probe explain")
-            .on(problem.kind().blamesMember() ? problem.totals().member() : Step.EACH_MEMBER));
+            .on(
+                problem.kind().blamesMember()
+                    ? new Where.Named(problem.totals().member())
+                    : Role.EACH_MEMBER));
   }
 }

@@ -4,6 +4,7 @@ import static io.etcdprobe.export.text.explain.ScreenLayout.row;
 
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.common.text.Where.Role;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Incident;
@@ -50,7 +51,7 @@ record IncidentText(
   private static final List<Step> WHERE_LOGS_ARE =
       List.of(
           Step.run("Without arguments, explain finds the log", "sudo etcd-probe explain")
-              .on(Step.EACH_MEMBER));
+              .on(Role.EACH_MEMBER));
 
   /**
    * Returns the verdict line with the member, the cause and the confidence. An outage is mentioned

@@ -18,7 +18,7 @@ record EtcdctlCall(Installation here) {
   /** Returns the step with a command that runs here, or with words if there is no etcdctl. */
   Step fit(Step step) {
     List<String> words = step.command();
-    List<String> arguments = words.subList(words.indexOf(PROGRAM) + 1, words.size());
+    List<String> arguments = step.etcdctlArguments();
     Map<String, String> variables = new TreeMap<>(here.shell().etcdctl());
     words.stream()
         .filter(word -> word.startsWith(Step.ENDPOINTS))

@@ -1,6 +1,8 @@
 package io.etcdprobe.core.common.installation;
 
 import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.common.text.Where;
+import io.etcdprobe.core.common.text.Where.Role;
 import io.etcdprobe.core.common.text.WordList;
 import java.util.List;
 import java.util.Locale;
@@ -20,9 +22,7 @@ record FlagChange(Installation here, Step step) {
   List<Step> steps() {
     List<Flag> changes = step.command().stream().flatMap(each -> Flag.of(each).stream()).toList();
     boolean known =
-        here.isHere(step)
-            || Step.EACH_MEMBER.equals(step.node())
-            || here.kind() == InstallationKind.POD;
+        here.isHere(step) || step.node() == Role.EACH_MEMBER || here.kind() == InstallationKind.POD;
     return (known && changes.size() == step.command().size()
             ? commands(changes)
             : Optional.<List<Step>>empty())
@@ -83,10 +83,9 @@ record FlagChange(Installation here, Step step) {
   }
 
   private Step inWords() {
+    Where node = step.node();
     boolean present =
-        step.node() == null
-            || here.kind() == InstallationKind.POD
-            || (here.isHere(step) && here.shell().present());
+        here.kind() == InstallationKind.POD || (here.isHere(step) && here.shell().present());
     FlagFile file = here.isHere(step) ? here.flags() : null;
     String how =
         here.kind() == InstallationKind.DOCKER
@@ -96,7 +95,8 @@ record FlagChange(Installation here, Step step) {
                 : file == null ? "change etcd's settings" : "edit " + Step.name(file.path().text());
     return Step.of(
         "%s: %s%s, so that etcd starts %s."
-            .formatted(step.text(), how, present ? "" : " on " + step.node(), change()));
+            .formatted(
+                step.text(), how, node == null || present ? "" : " on " + node.text(), change()));
   }
 
   private String change() {

@@ -4,6 +4,8 @@ import io.etcdprobe.core.common.text.Argument;
 import io.etcdprobe.core.common.text.Argument.Trusted;
 import io.etcdprobe.core.common.text.Argument.Untrusted;
 import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.common.text.Where;
+import io.etcdprobe.core.common.text.Where.Role;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -133,7 +135,7 @@ public record Installation(
   }
 
   /** Returns the steps that renew a member's certificates, if they show who issued them. */
-  public static List<Step> renewal(InstallationKind kind, @Nullable String node) {
+  public static List<Step> renewal(InstallationKind kind, @Nullable Where node) {
     Step renew = Step.of("Renew the certificates").script(kind.renew()).on(node);
     return kind != InstallationKind.KUBEADM
         ? List.of(renew.withText("Renew the certificates, on one server at a time"))
@@ -201,12 +203,14 @@ public record Installation(
   }
 
   private Step forClusterSize(Step step) {
-    if (!traits.contains(Trait.SINGLE_MEMBER) || !Step.EACH_MEMBER.equals(step.node())) {
-      return step;
+    boolean inTurn = step.node() == Role.EACH_IN_TURN;
+    if (traits.contains(Trait.SINGLE_MEMBER) && (inTurn || step.node() == Role.EACH_MEMBER)) {
+      String only = kind == InstallationKind.POD ? statefulSet() + "-0" : member;
+      return only.isEmpty() ? step.on(Role.MEMBERS_NODE) : step.on(only);
     }
-    String only = kind == InstallationKind.POD ? statefulSet() + "-0" : member;
-    return step.withText(step.text().replace(Step.IN_TURN, ""))
-        .on(only.isEmpty() ? "the member's node" : only);
+    return inTurn
+        ? step.withText(step.text() + ", one member at a time").on(Role.EACH_MEMBER)
+        : step;
   }
 
   private static boolean repeats(Step step, Step earlier) {
@@ -218,7 +222,7 @@ public record Installation(
   private List<Step> lookUp(Step step) {
     return switch (step.action()) {
       case null -> List.of(step);
-      case MOVE_LEADER -> List.of(step);
+      case MOVE_LEADER, RERUN_ON_NODE, SHOW_TIMELINE -> List.of(step);
       case CHECK -> check(step);
       case FAIL_OVER ->
           List.of(ClientPort.forPrograms(step, isHere(step) ? shell.has() : _ -> true));
@@ -246,12 +250,12 @@ public record Installation(
   }
 
   boolean isHere(Step step) {
-    return step.node() == null || step.node().equals(member);
+    return step.node() == null || step.isOn(member);
   }
 
   private boolean isInPod(Step step) {
     return kind == InstallationKind.POD
-        && String.valueOf(step.node()).matches(Pattern.quote(statefulSet()) + "-\\d+(\\..*)?");
+        && memberOf(step).matches(Pattern.quote(statefulSet()) + "-\\d+(\\..*)?");
   }
 
   String namespace() {
@@ -264,10 +268,10 @@ public record Installation(
 
   private List<Step> check(Step step) {
     if (isInPod(step)) {
-      return List.of(readLog(step.withText("Read the log of " + step.node())));
+      return List.of(readLog(step.withText("Read the log of " + memberOf(step))));
     }
-    if (measured && Step.EACH_MEMBER.equals(step.node())) {
-      return List.of(step.on("each other member"));
+    if (measured && step.node() == Role.EACH_MEMBER) {
+      return List.of(step.on(Role.EACH_OTHER_MEMBER));
     }
     return measured && isHere(step) ? List.of() : List.of(step);
   }
@@ -280,7 +284,7 @@ public record Installation(
     Step words = Step.of(step.text());
     return isHere(step) || kind == InstallationKind.POD
         ? List.of(words)
-        : List.of(words, Step.check("To get the commands", String.valueOf(step.node())));
+        : List.of(words, Step.check("To get the commands", Objects.requireNonNull(step.node())));
   }
 
   private Step readLog(Step step) {
@@ -317,7 +321,7 @@ public record Installation(
   private Step start(Step step) {
     Step command = step.withText(step.text().replaceFirst("\\.$", "")).as(null);
     if (isInPod(step)) {
-      return run(command.on(null), kind.restart(), pod(step));
+      return run(command.here(), kind.restart(), pod(step));
     }
     if (!isHere(step) || kind.restart().isEmpty()) {
       return step;
@@ -330,9 +334,13 @@ public record Installation(
         : run(command, kind.restart(), member);
   }
 
+  private static String memberOf(Step step) {
+    return step.node() instanceof Where.Named(String name) ? name : "";
+  }
+
   /** Returns the pod of a step. A member that never started has only its DNS name. */
   private static String pod(Step step) {
-    return String.valueOf(step.node()).replaceFirst("\\..*", "");
+    return memberOf(step).replaceFirst("\\..*", "");
   }
 
   /**

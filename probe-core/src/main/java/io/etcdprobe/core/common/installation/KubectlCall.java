@@ -2,6 +2,8 @@ package io.etcdprobe.core.common.installation;
 
 import io.etcdprobe.core.common.text.Argument.Trusted;
 import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.common.text.Where;
+import io.etcdprobe.core.common.text.Where.Role;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,15 +22,15 @@ record KubectlCall(Installation here) {
 
   /** Returns the step as it runs there. Returns empty if nothing useful is left of it. */
   Optional<Step> fit(Step given) {
-    Step step =
-        given.withText(given.text().replace(" " + Shell.RUNBOOK, " " + here.shell().runbook()));
+    Step step = here.shell().fillRunbook(given);
     List<String> words = step.command().stream().dropWhile("sudo"::equals).toList();
     if (words.isEmpty()) {
       return Optional.of(step)
-          .filter(_ -> here.kind() != InstallationKind.POD || !step.text().contains(" with sudo "));
+          .filter(_ ->
+              here.kind() != InstallationKind.POD || step.action() != Step.Action.RERUN_ON_NODE);
     }
     if (words.getFirst().equals(KUBECTL)) {
-      return Optional.of(step.withCommand(inCluster(words)).on(null));
+      return Optional.of(step.withCommand(inCluster(words)).here());
     }
     boolean ours =
         words.size() > 1
@@ -47,7 +49,7 @@ record KubectlCall(Installation here) {
     }
     // The control plane's nodes can be logged in to, but those of an application often cannot.
     if (here.kind() == InstallationKind.KUBEADM) {
-      return Optional.of(step.node() == null ? step.on("a control-plane node") : step);
+      return Optional.of(step.node() == null ? step.on(Role.CONTROL_PLANE) : step);
     }
     return Shell.withoutCommand(step);
   }
@@ -60,12 +62,15 @@ record KubectlCall(Installation here) {
             word -> !words.contains("explain") || !word.matches("--(cacert|cert|server-name|user)"))
         .forEach(command::add);
     Step call = new Step(step.text(), command).as(step.action());
-    String node = step.node();
     boolean lacksMember =
         words.get(1).equals("can-stop")
             && words.stream().skip(2).allMatch(word -> word.startsWith("-"));
     if (lacksMember) {
-      call = call.reported(node == null || node.contains(" ") ? "MEMBER" : node);
+      call =
+          call.reported(
+              step.node() instanceof Where.Named(String name) && !name.contains(" ")
+                  ? name
+                  : "MEMBER");
     }
     return call.withCommand(Stream.concat(Stream.of(KUBECTL), call.command().stream()).toList());
   }

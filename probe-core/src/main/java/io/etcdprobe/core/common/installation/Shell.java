@@ -45,7 +45,7 @@ public record Shell(
     SERVICE
   }
 
-  /** How steps refer to the runbook before they are adapted. */
+  /** The placeholder for the runbook's path in a step's text. It is also the default path. */
   public static final String RUNBOOK = "docs/runbook.md";
 
   /** How steps call this program before they are adapted. */
@@ -101,7 +101,7 @@ public record Shell(
 
   /** Returns a step as it runs in this shell. Returns empty if nothing useful is left of it. */
   Optional<Step> fit(Step step) {
-    Step linked = step.withText(step.text().replace(" " + RUNBOOK, " " + runbook));
+    Step linked = fillRunbook(step);
     boolean here = step.node() == null;
     List<String> words = new ArrayList<>();
     for (List<String> command : commands(step.command())) {
@@ -128,6 +128,13 @@ public record Shell(
       words.addAll(rest);
     }
     return Optional.of(linked.withCommand(words));
+  }
+
+  /**
+   * Fills in {@link #RUNBOOK}. The space keeps a path that ends with it from being filled again.
+   */
+  Step fillRunbook(Step step) {
+    return step.withText(step.text().replace(" " + RUNBOOK, " " + runbook));
   }
 
   /** Adds the connection options to a command that connects, and returns whether there are any. */

@@ -24,11 +24,10 @@ import org.jspecify.annotations.Nullable;
  * @param node the member on whose node the command must run, or a phrase such as "each member";
  *     null if it runs where etcd-probe ran
  */
-public record Step(
-    String text, List<String> command, @Nullable Action action, @Nullable String node)
+public record Step(String text, List<String> command, @Nullable Action action, @Nullable Where node)
     implements Advice {
 
-  /** What a step does. The command of all but the first three depends on the installation. */
+  /** What a step does. Code selects and adapts steps by this, and not by their text. */
   public enum Action implements Keyed {
     /** Measures a member on its own node. */
     CHECK,
@@ -36,6 +35,10 @@ public record Step(
     MOVE_LEADER,
     /** Cuts the clients off from a member, so that they use another one. */
     FAIL_OVER,
+    /** Repeats the present command on a member's node. */
+    RERUN_ON_NODE,
+    /** Shows the evidence for a past incident. */
+    SHOW_TIMELINE,
     /** Runs etcdctl. */
     ETCDCTL,
     /** Shows a member's log. */
@@ -54,11 +57,14 @@ public record Step(
     RENEW_CERTIFICATES
   }
 
-  /** The {@link #node} of a step that is repeated on all nodes. */
-  public static final String EACH_MEMBER = "each member";
+  /** The label of an unnamed member that is the only one with a log. */
+  public static final String THIS_MEMBER = "this member";
 
-  /** Ends the text of a step for {@link #EACH_MEMBER} that must not run on all nodes at once. */
-  public static final String IN_TURN = ", one member at a time";
+  /** The label of an unnamed leader. */
+  public static final String THE_LEADER = "the leader";
+
+  /** The label of an unnamed member without a log. */
+  public static final String ANOTHER_MEMBER = "another member";
 
   /** The only words that a shell may interpret. All other words are literal. */
   public static final Set<String> OPERATORS = Set.of("|", "&&", ";", "</dev/null", "2>/dev/null");
@@ -68,11 +74,8 @@ public record Step(
 
   private static final Pattern WORD = Pattern.compile("'([^']*)'|;|[^ ;]+");
 
-  /** Matches the phrases that stand in place of a name, such as "the other members". */
-  private static final Pattern PLACES =
-      Pattern.compile(
-          "(an?|another|each|that|the|this) (other |etcd |control-plane |member's"
-              + " )?(members?|node|machine|leader|peer)");
+  /** The labels that {@code explain} uses as the name of a member that no log names. */
+  private static final Set<String> LABELS = Set.of(THIS_MEMBER, THE_LEADER, ANOTHER_MEMBER);
 
   /** Matches one name, or a list such as "m1, m2 and m3". A name may have its (host:port). */
   private static final Pattern NAMES =
@@ -84,7 +87,6 @@ public record Step(
                       + "(?: \\([\\w.:\\[\\]-]{1,253}:\\d+\\))?"));
 
   public Step {
-    node = node == null ? null : name(node);
     command = List.copyOf(command);
   }
 
@@ -110,6 +112,11 @@ public record Step(
 
   /** Creates a step that runs {@code check} on a node. It is left out if that is what just ran. */
   public static Step check(String text, String node) {
+    return check(text, new Where.Named(node));
+  }
+
+  /** Works like {@link #check(String, String)}, for a node that may have no name. */
+  public static Step check(String text, Where node) {
     return run(text, "sudo etcd-probe check").as(Action.CHECK).on(node);
   }
 
@@ -142,7 +149,7 @@ public record Step(
    * @param flags each {@code --name=value} to set it, or {@code --name} to remove it
    */
   public static Step changeFlags(String text, @Nullable String node, List<String> flags) {
-    return new Step(text, flags, Action.CHANGE_FLAGS, node);
+    return new Step(text, flags, Action.CHANGE_FLAGS, null).on(node);
   }
 
   /** Creates a step that starts a member. The text is a full sentence. */
@@ -161,7 +168,7 @@ public record Step(
    */
   public static String name(String untrusted) {
     Matcher names = NAMES.matcher(untrusted);
-    if (untrusted.isEmpty() || PLACES.matcher(untrusted).matches() || names.matches()) {
+    if (untrusted.isEmpty() || LABELS.contains(untrusted) || names.matches()) {
       return untrusted;
     }
     return (names.lookingAt() ? names.group() : "") + "...";
@@ -188,8 +195,23 @@ public record Step(
   }
 
   /** Returns a copy with another {@link #node}. */
-  public Step on(@Nullable String other) {
+  public Step on(@Nullable Where other) {
     return new Step(text, command, action, other);
+  }
+
+  /** Returns a copy that runs on a member's node, or where etcd-probe ran if the name is null. */
+  public Step on(@Nullable String member) {
+    return member == null ? here() : on(new Where.Named(member));
+  }
+
+  /** Returns a copy that runs where etcd-probe ran. */
+  public Step here() {
+    return new Step(text, command, action, null);
+  }
+
+  /** Returns whether the step names this member as its node. */
+  public boolean isOn(String member) {
+    return node instanceof Where.Named(String name) && name.equals(member);
   }
 
   /** Returns a copy with another text. */
@@ -274,6 +296,18 @@ public record Step(
       throw new IllegalStateException(command + " needs a trusted value");
     }
     return literal(untrusted);
+  }
+
+  /** Returns the words after {@code etcdctl} in a step whose action is {@link Action#ETCDCTL}. */
+  public List<String> etcdctlArguments() {
+    return command.subList(command.indexOf("etcdctl") + 1, command.size());
+  }
+
+  /** Fills in a placeholder that is a whole word, with the checks of {@link #reported}. */
+  public Step fillReported(String placeholder, String untrusted) {
+    String value = reported(untrusted).command.getLast();
+    return withCommand(
+        command.stream().map(word -> word.equals(placeholder) ? value : word).toList());
   }
 
   private Step literal(String value) {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.SecretNames;
 import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.common.text.Where.Role;
 import io.etcdprobe.core.finding.Cause;
 import java.util.List;
 import java.util.Optional;
@@ -92,8 +93,8 @@ public record ClientLogError(long line, @Nullable String address, String error) 
                       + " directory, and let it join again.")),
           rule(
               "^x509: .* is after ",
-              Step.renewCertificates(
-                  "If the server is etcd, renew its serving certificate.", "that member")),
+              Step.renewCertificates("If the server is etcd, renew its serving certificate.", null)
+                  .on(Role.THAT_MEMBER)),
           rule(
               "^x509: .* is before ",
               Step.run(
@@ -106,7 +107,7 @@ public record ClientLogError(long line, @Nullable String address, String error) 
                       + " member\" in docs/runbook.md.")),
           new Rule(
               Pattern.compile("^etcdserver: mvcc: database space exceeded"),
-              Cause.QUOTA.advice("an etcd node")),
+              Cause.QUOTA.advice(Role.ETCD_NODE)),
           rule(
               "^etcdserver: too many requests",
               Step.of(

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.explain.scoring;
 
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.explain.MissingInput;
 import io.etcdprobe.core.explain.MissingInput.Kind;
 import io.etcdprobe.core.explain.event.Event;
@@ -29,7 +30,6 @@ import org.jspecify.annotations.Nullable;
 record MissingSources(List<MemberCoverage> members, List<UnreadMember> others, long from, long to) {
 
   /** The placeholder name for the leader, if no log line shows which member it is. */
-  private static final String THE_LEADER = "the leader";
 
   /** The maximum number of logs to ask for, because users will not fetch more at once. */
   private static final int MAX_LOGS = 2;
@@ -123,7 +123,7 @@ record MissingSources(List<MemberCoverage> members, List<UnreadMember> others, l
       switch (event.type()) {
         case SLOW_READ_INDEX, SLOW_REQUEST -> {
           if (leader.isEmpty() && members.size() == 1 && !leaderRead) {
-            concerned.add(THE_LEADER);
+            concerned.add(Step.THE_LEADER);
           } else if (event.type() == EventType.SLOW_READ_INDEX && !event.member().equals(leader)) {
             concerned.addFirst(leader);
           }
@@ -140,8 +140,8 @@ record MissingSources(List<MemberCoverage> members, List<UnreadMember> others, l
             .noneMatch(event -> event.is(EventType.LEADER_FOUND, EventType.BECAME_LEADER))) {
       // The election produced no leader, so ask for the logs of the members that did not vote.
       others.forEach(other -> concerned.add(other.name()));
-      if (concerned.remove(THE_LEADER) && others.isEmpty()) {
-        concerned.add("another member");
+      if (concerned.remove(Step.THE_LEADER) && others.isEmpty()) {
+        concerned.add(Step.ANOTHER_MEMBER);
       }
     }
     concerned.remove("");

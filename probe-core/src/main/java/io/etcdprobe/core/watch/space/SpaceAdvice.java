@@ -1,6 +1,7 @@
 package io.etcdprobe.core.watch.space;
 
 import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.common.text.Where.Role;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.Remedies;
@@ -203,9 +204,8 @@ public record SpaceAdvice(
       return Step.of("etcd recommends no larger quota, so move data to another cluster.");
     }
     return Step.changeFlags(
-        opening + " the quota" + Step.IN_TURN,
-        Step.EACH_MEMBER,
-        List.of("--quota-backend-bytes=" + raised));
+            opening + " the quota", null, List.of("--quota-backend-bytes=" + raised))
+        .on(Role.EACH_IN_TURN);
   }
 
   private String andDisarm() {

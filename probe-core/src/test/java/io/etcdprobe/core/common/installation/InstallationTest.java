@@ -4,7 +4,7 @@ import static io.etcdprobe.core.common.installation.InstallationKind.K3S;
 import static io.etcdprobe.core.common.installation.InstallationKind.KUBEADM;
 import static io.etcdprobe.core.common.installation.InstallationKind.OTHER;
 import static io.etcdprobe.core.common.installation.InstallationKind.SYSTEMD;
-import static io.etcdprobe.core.common.text.Step.EACH_MEMBER;
+import static io.etcdprobe.core.common.text.Where.Role.EACH_MEMBER;
 import static java.util.function.Predicate.not;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;

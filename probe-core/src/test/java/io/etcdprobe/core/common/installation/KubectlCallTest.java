@@ -24,7 +24,8 @@ class KubectlCallTest {
     assertThat(pods.fit(fitted)).as("fitted again").isEqualTo(fitted);
     return fitted.stream()
         .map(step ->
-            String.join(" ", step.command()) + (step.node() == null ? "" : " on " + step.node()))
+            String.join(" ", step.command())
+                + (step.node() == null ? "" : " on " + step.node().text()))
         .toList();
   }
 
@@ -57,5 +58,14 @@ class KubectlCallTest {
     assertThat(commands("shop/etcd", space)).containsExactly("");
     assertThat(commands("", space, Step.check("Measure it", "cp-1")))
         .containsExactly("df -h on etcd-1", "sudo etcd-probe check on cp-1");
+  }
+
+  @Test
+  void dropsARerunOnTheNodeByItsActionAndNotByItsWords() {
+    Step rerun = Step.of("Repeat this there.").as(Step.Action.RERUN_ON_NODE);
+
+    assertThat(commands("shop/etcd", rerun)).isEmpty();
+    assertThat(commands("", rerun)).hasSize(1);
+    assertThat(commands("shop/etcd", Step.of("It ran with sudo before."))).hasSize(1);
   }
 }

@@ -3,6 +3,7 @@ package io.etcdprobe.core.watch.rule.disk;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.stall.WalStall;
 import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.common.text.Where.Role;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Measure;
@@ -119,7 +120,7 @@ public final class SharedStallRule implements Rule {
                     "Compact more often (kube-apiserver --etcd-compaction-interval), and measure"
                         + " the disk at a quiet time",
                     "sudo etcd-probe disk --no-burst")
-                .on(Step.EACH_MEMBER))
+                .on(Role.EACH_MEMBER))
         : suspicion;
   }
 

@@ -2,6 +2,7 @@ package io.etcdprobe.core.watch.rule.raft;
 
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.common.text.Where.Role;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Measure;
@@ -194,8 +195,9 @@ public final class AvailabilityRule implements Rule {
         .evidence(Measure.UNREACHED_SECONDS, since / 1e9, "Maintenance.Status")
         .advice(
             Step.of(
-                "Check --endpoints, --cacert, --cert, --key and --user, or run check with sudo on a"
-                    + " member's node."))
+                    "Check --endpoints, --cacert, --cert, --key and --user, or run check with sudo"
+                        + " on a member's node.")
+                .as(Step.Action.RERUN_ON_NODE))
         .after(Thresholds.LASTING_NANOS);
   }
 
@@ -270,8 +272,8 @@ public final class AvailabilityRule implements Rule {
                     "Start the members that are down until "
                         + quorum.needed()
                         + " are up. To see why one is down",
-                    "that member")
-                : Step.check("Check the disk and the network", Step.EACH_MEMBER));
+                    Role.THAT_MEMBER)
+                : Step.check("Check the disk and the network", Role.EACH_MEMBER));
   }
 
   /**

@@ -2,6 +2,7 @@ package io.etcdprobe.core.watch.rule.raft;
 
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.common.text.Where.Role;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.Severity;
@@ -106,7 +107,7 @@ public final class ServingRule implements Rule {
         .text("it runs but has not joined a quorum, and " + facts.quorum().text())
         .advice(
             waiting.peers().isEmpty()
-                ? Step.check("Test the peer ports", Step.EACH_MEMBER)
+                ? Step.check("Test the peer ports", Role.EACH_MEMBER)
                 : Step.of(
                     "The peer ports respond, so look in etcd's log for rejected peer certificates"
                         + " or a cluster ID mismatch."));

@@ -4,6 +4,7 @@ import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.installation.InstallationKind;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.common.text.Where;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
@@ -162,8 +163,8 @@ public final class CertificateRule implements Rule {
     return steps;
   }
 
-  private static @Nullable String node(CertificateChain chain) {
-    return chain.member().equals(Finding.CLUSTER) ? null : chain.member();
+  private static @Nullable Where node(CertificateChain chain) {
+    return chain.member().equals(Finding.CLUSTER) ? null : new Where.Named(chain.member());
   }
 
   /** Returns the advice for a certificate that kubeadm did not issue. */

@@ -1,0 +1,70 @@
+package io.etcdprobe.core.common.text;
+
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
+
+/** The node on which a step must run. A name is untrusted, and a role is our own text. */
+public sealed interface Where {
+
+  /** Returns the words that follow "on". They are safe to print. */
+  @JsonValue
+  String text();
+
+  /**
+   * Reads a stored {@link #text}. Use {@link Named} for a name, so that it cannot pose as a role.
+   */
+  @JsonCreator
+  static Where restore(String text) {
+    for (Role role : Role.values()) {
+      if (role.text().equals(text)) {
+        return role;
+      }
+    }
+    return new Named(text);
+  }
+
+  /** The node of a member, or those of a list of members. */
+  record Named(String text) implements Where {
+    /** Cuts off the text where it stops looking like a name. */
+    public Named {
+      text = Step.name(text);
+    }
+  }
+
+  /** Nodes that are described, because their names are unknown or do not matter. */
+  enum Role implements Where {
+    /** All members. */
+    EACH_MEMBER("each member"),
+    /** All members, but never two at once. */
+    EACH_IN_TURN("each member in turn"),
+    /** All members but the one that was just measured. */
+    EACH_OTHER_MEMBER("each other member"),
+    /** The members whose logs were not read. */
+    OTHER_MEMBERS("the other members"),
+    /** Any member but the local one. */
+    ANOTHER_MEMBER("another member"),
+    /** Any member. */
+    ANY_MEMBER("a member"),
+    /** The member that the step's text describes. */
+    THAT_MEMBER("that member"),
+    /** The only member in question. */
+    MEMBERS_NODE("the member's node"),
+    /** Any member, for the reader of a client's log. */
+    ETCD_NODE("an etcd node"),
+    /** Any member, for a user of kubectl. */
+    CONTROL_PLANE("a control-plane node"),
+    /** The machine that was tested, which may have no member. */
+    THIS_MACHINE("this machine");
+
+    private final String text;
+
+    Role(String text) {
+      this.text = text;
+    }
+
+    @Override
+    public String text() {
+      return text;
+    }
+  }
+}
