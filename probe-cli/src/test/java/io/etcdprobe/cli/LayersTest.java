@@ -40,6 +40,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -427,6 +428,23 @@ class LayersTest {
     }
 
     assertThat(found).containsExactly("Majority.java");
+  }
+
+  /** This cannot see an enum that is sorted through a generic method of the JDK. */
+  @Test
+  void enumsAreNotComparedByTheirPosition() {
+    noClasses()
+        .should()
+        .accessTargetWhere(
+            describe("uses the order of an enum instead of Ranked", LayersTest::usesEnumOrder))
+        .check(CLASSES);
+  }
+
+  /** Leaves out {@code ordinal}, which each switch calls. Error Prone's EnumOrdinal checks it. */
+  private static boolean usesEnumOrder(JavaAccess<?> access) {
+    JavaClass owner = access.getTargetOwner();
+    return (owner.isAssignableTo(Enum.class) && access.getName().equals("compareTo"))
+        || (owner.isEquivalentTo(EnumSet.class) && access.getName().equals("range"));
   }
 
   @Test

@@ -514,7 +514,7 @@ public final class ClusterProbe implements AutoCloseable {
    * latest, because trouble that ended during the watch belongs to the past too.
    */
   public Map<String, MetricsReading> pastMetrics() {
-    boolean problem = Finding.worst(latest.findings()).compareTo(Status.WARNING) >= 0;
+    boolean problem = Finding.worst(latest.findings()).atLeast(Status.WARNING);
     Map<String, MetricsReading> chosen = new HashMap<>();
     Evaluation evaluation = watch.evaluation();
     if (evaluation != null) {
@@ -566,7 +566,7 @@ public final class ClusterProbe implements AutoCloseable {
         // A hanging member that was discovered late looks like a new one at first.
         || latest.findings().stream().anyMatch(found -> found.cause() == Cause.NOT_SERVING)
         || lacksCause()
-        || Finding.worst(latest.unconfirmed()).compareTo(latest.status()) > 0
+        || Finding.worst(latest.unconfirmed()).above(latest.status())
         || (latest.status() == Status.OK && cluster != null && cluster.countingLinks());
   }
 

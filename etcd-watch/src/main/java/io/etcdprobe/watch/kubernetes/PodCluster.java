@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.installation.Shell;
+import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.MemberLog;
 import io.etcdprobe.core.member.ReadError;
@@ -149,7 +150,7 @@ public final class PodCluster implements AutoCloseable {
 
   /** Returns a pod that shows the settings, preferably a ready one. */
   private EtcdPod example() {
-    return Collections.max(pods, Comparator.comparing(EtcdPod::phase));
+    return Collections.max(pods, Ranked.by(EtcdPod::phase));
   }
 
   private PodCredentials credentials() {

@@ -1,5 +1,6 @@
 package io.etcdprobe.export.html;
 
+import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.HistoryInterval;
 import java.time.Duration;
@@ -10,7 +11,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -113,7 +113,7 @@ public record DayStrip(String name, String watched, String outside, List<Mark> m
       }
     }
     marks.sort(
-        Comparator.comparing((Mark mark) -> mark.card.incident().status())
+        Ranked.by((Mark mark) -> mark.card.incident().status())
             .thenComparingInt(mark -> -mark.length));
     return marks;
   }

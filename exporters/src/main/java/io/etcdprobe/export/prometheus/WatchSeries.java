@@ -124,7 +124,7 @@ final class WatchSeries {
             verdicts.merge(
                 LabelText.of(answer.member()),
                 answer.verdict(),
-                (one, other) -> one.compareTo(other) > 0 ? one : other));
+                (one, other) -> one.above(other) ? one : other));
     verdicts.forEach((name, verdict) -> {
       switch (verdict) {
         case YES -> families.put(MetricCatalog.MEMBER_CAN_STOP, 1, name);

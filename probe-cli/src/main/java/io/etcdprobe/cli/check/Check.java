@@ -269,7 +269,7 @@ final class Check {
       throws UsageException, ProbeException, InterruptedException {
     PastCheck past = past(target);
     CheckReport present = otherMembers(target);
-    if (past != null && present.status().compareTo(Status.WARNING) >= 0) {
+    if (past != null && present.status().atLeast(Status.WARNING)) {
       present = past.lookBack(present, "");
     }
     LogSource log = supervisedLog(target).orElse(target.local().log());

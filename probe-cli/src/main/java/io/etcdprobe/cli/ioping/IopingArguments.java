@@ -13,6 +13,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,45 +46,71 @@ final class IopingArguments {
    * are specific to etcd-probe.
    */
   enum Flag implements Getopt.Option {
-    ASYNC('A', "async", "use asynchronous I/O (io_submit)"),
-    CACHED('C', "cached", "use the page cache (no cache drop or fdatasync)"),
-    DIRECT('D', "direct", "bypass the page cache (O_DIRECT)"),
-    READ_WRITE('G', "read-write", "alternate between writes and reads"),
-    LINEAR('L', "linear", "use sequential offsets and 256k requests"),
-    NOWAIT('N', "nowait", "fail instead of waiting (RWF_NOWAIT)"),
-    HIPRI('H', "hipri", "use high priority (RWF_HIPRI)"),
-    WRITE('W', "write", "write (-WWW OVERWRITES a file or device)"),
-    SYNC('Y', "sync", "open the target with O_SYNC"),
-    DSYNC('y', "dsync", "open the target with O_DSYNC"),
-    RAPID('R', "rapid", "run at full speed for 3s (-q -i 0 -w 3 -S 64m)"),
-    KEEP('k', "keep", "keep and reuse ioping.tmp in the directory"),
+    ASYNC(Section.REQUEST, 'A', "async", "use asynchronous I/O (io_submit)"),
+    CACHED(Section.REQUEST, 'C', "cached", "use the page cache (no cache drop or fdatasync)"),
+    DIRECT(Section.REQUEST, 'D', "direct", "bypass the page cache (O_DIRECT)"),
+    READ_WRITE(Section.REQUEST, 'G', "read-write", "alternate between writes and reads"),
+    LINEAR(Section.REQUEST, 'L', "linear", "use sequential offsets and 256k requests"),
+    NOWAIT(Section.REQUEST, 'N', "nowait", "fail instead of waiting (RWF_NOWAIT)"),
+    HIPRI(Section.REQUEST, 'H', "hipri", "use high priority (RWF_HIPRI)"),
+    WRITE(Section.REQUEST, 'W', "write", "write (-WWW OVERWRITES a file or device)"),
+    SYNC(Section.REQUEST, 'Y', "sync", "open the target with O_SYNC"),
+    DSYNC(Section.REQUEST, 'y', "dsync", "open the target with O_DSYNC"),
+    RAPID(Section.REQUEST, 'R', "rapid", "run at full speed for 3s (-q -i 0 -w 3 -S 64m)"),
+    KEEP(Section.REQUEST, 'k', "keep", "keep and reuse ioping.tmp in the directory"),
 
-    WARMUP('a', "warmup", Value.COUNT, "initial requests to ignore (default: 1)"),
-    BURST('b', "burst", Value.COUNT, "requests to send without a pause (default: 0)"),
-    COUNT('c', "count", Value.COUNT, "stop after this many requests (default: no limit)"),
-    ENTROPY('e', "entropy", Value.SEED, "seed for offsets and data (default: random)"),
-    INTERVAL('i', "interval", Value.TIME, "time between requests (default: 1s)"),
-    SIZE('s', "size", Value.SIZE, "request size (default: 4k)"),
+    WARMUP(Section.AMOUNT, 'a', "warmup", Value.COUNT, "initial requests to ignore (default: 1)"),
+    BURST(
+        Section.AMOUNT, 'b', "burst", Value.COUNT, "requests to send without a pause (default: 0)"),
+    COUNT(
+        Section.AMOUNT,
+        'c',
+        "count",
+        Value.COUNT,
+        "stop after this many requests (default: no limit)"),
+    ENTROPY(
+        Section.AMOUNT, 'e', "entropy", Value.SEED, "seed for offsets and data (default: random)"),
+    INTERVAL(Section.AMOUNT, 'i', "interval", Value.TIME, "time between requests (default: 1s)"),
+    SIZE(Section.AMOUNT, 's', "size", Value.SIZE, "request size (default: 4k)"),
     WORK_SIZE(
+        Section.AMOUNT,
         'S',
         "work-size",
         Value.SIZE,
         "size of the working set (default: 1m in a\ndirectory, otherwise the whole target)"),
-    WORK_OFFSET('o', "work-offset", Value.SIZE, "offset of the working set (default: 0)"),
-    WORK_TIME('w', "work-time", Value.TIME, "stop after this time (default: no limit)"),
-    SPEED_LIMIT('l', "speed-limit", Value.SIZE, "maximum bytes per second"),
-    RATE_LIMIT('r', "rate-limit", Value.RATE, "maximum requests per second"),
-    MIN_TIME('t', "min-time", Value.TIME, "ignore requests faster than this (default: 0)"),
-    MAX_TIME('T', "max-time", Value.TIME, "ignore requests slower than this"),
+    WORK_OFFSET(
+        Section.AMOUNT, 'o', "work-offset", Value.SIZE, "offset of the working set (default: 0)"),
+    WORK_TIME(
+        Section.AMOUNT, 'w', "work-time", Value.TIME, "stop after this time (default: no limit)"),
+    SPEED_LIMIT(Section.AMOUNT, 'l', "speed-limit", Value.SIZE, "maximum bytes per second"),
+    RATE_LIMIT(Section.AMOUNT, 'r', "rate-limit", Value.RATE, "maximum requests per second"),
+    MIN_TIME(
+        Section.AMOUNT,
+        't',
+        "min-time",
+        Value.TIME,
+        "ignore requests faster than this (default: 0)"),
+    MAX_TIME(Section.AMOUNT, 'T', "max-time", Value.TIME, "ignore requests slower than this"),
 
-    BATCH('B', "batch", "print only the final raw statistics"),
-    TIME('I', "time", Value.FORMAT, "print timestamps (strftime format, such as -I%T)"),
-    JSON('J', "json", "print JSON"),
-    PRINT_COUNT('p', "print-count", Value.COUNT, "print raw statistics every <count> requests"),
-    PRINT_INTERVAL('P', "print-interval", Value.TIME, "print raw statistics every <time>"),
-    QUIET('q', "quiet", "do not print a line for each request"),
-    HELP('h', "help", "print this help"),
-    VERSION('v', "version", "print the compatible ioping version"),
+    BATCH(Section.OUTPUT, 'B', "batch", "print only the final raw statistics"),
+    TIME(
+        Section.OUTPUT,
+        'I',
+        "time",
+        Value.FORMAT,
+        "print timestamps (strftime format, such as -I%T)"),
+    JSON(Section.OUTPUT, 'J', "json", "print JSON"),
+    PRINT_COUNT(
+        Section.OUTPUT,
+        'p',
+        "print-count",
+        Value.COUNT,
+        "print raw statistics every <count> requests"),
+    PRINT_INTERVAL(
+        Section.OUTPUT, 'P', "print-interval", Value.TIME, "print raw statistics every <time>"),
+    QUIET(Section.OUTPUT, 'q', "quiet", "do not print a line for each request"),
+    HELP(Section.OUTPUT, 'h', "help", "print this help"),
+    VERSION(Section.OUTPUT, 'v', "version", "print the compatible ioping version"),
 
     PERCENTILES("percentiles", "add p50, p90, p99 and p99.9 to the output"),
     HISTOGRAM("histogram", "print the latency distribution"),
@@ -101,28 +128,34 @@ final class IopingArguments {
      */
     private static final String IOPINGS_ORDER = "hvkqBIJRLDCNHYyAWGsSocwiblratTpPe";
 
+    private final Section section;
     private final char letter;
     private final String longName;
     private final Value value;
     private final String help;
 
-    Flag(char letter, String longName, Value value, String help) {
+    Flag(Section section, char letter, String longName, Value value, String help) {
+      this.section = section;
       this.letter = letter;
       this.longName = longName;
       this.value = value;
       this.help = help;
     }
 
-    Flag(char letter, String longName, String help) {
-      this(letter, longName, Value.NOTHING, help);
+    Flag(Section section, char letter, String longName, String help) {
+      this(section, letter, longName, Value.NOTHING, help);
     }
 
     Flag(String longName, Value value, String help) {
-      this((char) 0, longName, value, help);
+      this(Section.OWN, (char) 0, longName, value, help);
     }
 
     Flag(String longName, String help) {
       this(longName, Value.NOTHING, help);
+    }
+
+    static List<Flag> in(Section section) {
+      return Stream.of(values()).filter(flag -> flag.section == section).toList();
     }
 
     static List<Flag> inIopingsOrder() {
@@ -366,5 +399,13 @@ final class IopingArguments {
 
   @Nullable Path hdr() {
     return hdr;
+  }
+
+  /** The part of the help that lists a flag. */
+  enum Section {
+    REQUEST,
+    AMOUNT,
+    OUTPUT,
+    OWN
   }
 }

@@ -1,8 +1,7 @@
 package io.etcdprobe.cli.ioping;
 
 import io.etcdprobe.cli.ioping.IopingArguments.Flag;
-import java.util.EnumSet;
-import java.util.Set;
+import io.etcdprobe.cli.ioping.IopingArguments.Section;
 
 /** Builds the help text of {@code ioping -h}. */
 final class IopingUsage {
@@ -39,15 +38,15 @@ final class IopingUsage {
     warm-up requests were slow, 2 others were slow, 3 failed or inconclusive.
     """
         .formatted(
-            lines(EnumSet.range(Flag.ASYNC, Flag.KEEP)),
-            lines(EnumSet.range(Flag.WARMUP, Flag.MAX_TIME)),
-            lines(EnumSet.range(Flag.BATCH, Flag.VERSION)),
-            lines(EnumSet.complementOf(EnumSet.range(Flag.ASYNC, Flag.VERSION))));
+            lines(Section.REQUEST),
+            lines(Section.AMOUNT),
+            lines(Section.OUTPUT),
+            lines(Section.OWN));
   }
 
-  private static String lines(Set<Flag> flags) {
+  private static String lines(Section section) {
     StringBuilder lines = new StringBuilder();
-    for (Flag flag : flags) {
+    for (Flag flag : Flag.in(section)) {
       String spelling = "  " + flag.spelling() + " ";
       lines
           .append(spelling)

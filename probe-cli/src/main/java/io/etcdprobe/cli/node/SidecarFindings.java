@@ -4,6 +4,7 @@ import io.etcdprobe.cli.common.Environment;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.settings.HistoryOption;
 import io.etcdprobe.cli.settings.SidecarAddress;
+import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Doubt;
@@ -29,7 +30,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -198,7 +198,7 @@ public record SidecarFindings(@Nullable WatchReport watch, String obstacle) {
       milder.ifPresent(all::remove);
       all.add(milder.map(ours -> theirs.withAdvice(ours.advice())).orElse(withUsualSteps(theirs)));
     }
-    all.sort(Comparator.comparing(Finding::severity).reversed());
+    all.sort(Ranked.by(Finding::severity).reversed());
     return all;
   }
 
@@ -208,7 +208,7 @@ public record SidecarFindings(@Nullable WatchReport watch, String obstacle) {
    */
   private static boolean covers(Finding ours, Finding theirs) {
     return ours.member().equals(theirs.member())
-        && ours.severity().compareTo(theirs.severity()) >= 0
+        && ours.severity().atLeast(theirs.severity())
         && (ours.cause() == theirs.cause()
             || (ours.cause().affectsAllMembers() && theirs.cause().affectsAllMembers()));
   }

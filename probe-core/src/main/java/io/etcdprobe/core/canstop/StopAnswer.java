@@ -1,10 +1,10 @@
 package io.etcdprobe.core.canstop;
 
 import io.etcdprobe.core.availability.StopHold;
+import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.text.Step;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -36,8 +36,7 @@ public record StopAnswer(
 
   /** Sorts the reasons, worst first. */
   public StopAnswer {
-    reasons =
-        reasons.stream().sorted(Comparator.comparing(StopReason::verdict).reversed()).toList();
+    reasons = reasons.stream().sorted(Ranked.by(StopReason::verdict).reversed()).toList();
   }
 
   /** Returns an UNKNOWN answer for a case where the required data is missing. */
@@ -105,7 +104,7 @@ public record StopAnswer(
         id,
         purpose,
         version,
-        reason.verdict().compareTo(verdict) > 0 ? reason.verdict() : verdict,
+        reason.verdict().above(verdict) ? reason.verdict() : verdict,
         all,
         successor,
         hold);

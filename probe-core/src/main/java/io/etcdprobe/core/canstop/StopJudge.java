@@ -3,6 +3,7 @@ package io.etcdprobe.core.canstop;
 import io.etcdprobe.core.availability.ClusterAvailability;
 import io.etcdprobe.core.availability.MemberAvailability;
 import io.etcdprobe.core.availability.StopHold;
+import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.timing.StallRanking;
 import java.time.Instant;
@@ -123,10 +124,7 @@ public final class StopJudge {
                           : " It is preferred, because " + successor.reason() + "."))));
     }
     StopVerdict verdict =
-        reasons.stream()
-            .map(StopReason::verdict)
-            .max(Comparator.naturalOrder())
-            .orElse(StopVerdict.YES);
+        reasons.stream().map(StopReason::verdict).max(Ranked.order()).orElse(StopVerdict.YES);
     if (verdict == StopVerdict.YES) {
       reasons.addFirst(StopReason.note(quorum.margin()));
     }

@@ -2,6 +2,7 @@ package io.etcdprobe.core.check;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.etcdprobe.core.common.json.Keyed;
+import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.explain.CountedProblem;
 import io.etcdprobe.core.explain.Incident;
@@ -50,25 +51,37 @@ public record Episode(
    * follow.
    */
   static final Comparator<Episode> WORST_FIRST =
-      Comparator.comparing(Episode::status, Comparator.reverseOrder())
+      Ranked.by(Episode::status)
+          .reversed()
           .thenComparing(each -> !each.foundedOrSevere())
           .thenComparing(Episode::incident, Comparator.nullsLast(Incident.WORST_FIRST))
           .thenComparing(each -> each.to == null);
 
   /** How a cause is known, from the weakest basis to the best. */
-  public enum Basis implements Keyed {
+  public enum Basis implements Keyed, Ranked<Basis> {
     /** The cause is unknown. */
-    NONE,
+    NONE(0),
     /** Other causes fit the evidence too. */
-    GUESSED,
+    GUESSED(1),
     /** The member counted it at some time since it started. */
-    COUNTED,
+    COUNTED(2),
     /** Several signs point to it. */
-    INFERRED,
+    INFERRED(3),
     /** etcd stated it. */
-    STATED,
+    STATED(4),
     /** A sidecar measured what etcd waited for. */
-    MEASURED
+    MEASURED(5);
+
+    private final int rank;
+
+    Basis(int rank) {
+      this.rank = rank;
+    }
+
+    @Override
+    public int rank() {
+      return rank;
+    }
   }
 
   /**
@@ -188,7 +201,7 @@ public record Episode(
 
   /** A count that names a member says more than slow requests without a cause. */
   private boolean foundedOrSevere() {
-    return basis.compareTo(Basis.COUNTED) >= 0
+    return basis.atLeast(Basis.COUNTED)
         || (incident != null && (incident.recorded() != null || !atMost(Harm.Kind.MEMBER_OUT)));
   }
 
@@ -203,7 +216,7 @@ public record Episode(
 
   /** Returns whether the harm is no worse than the given one, which is null for none. */
   boolean atMost(Harm.@Nullable Kind other) {
-    return harm == null || (other != null && harm.compareTo(other) <= 0);
+    return harm == null || (other != null && other.atLeast(harm));
   }
 
   /**

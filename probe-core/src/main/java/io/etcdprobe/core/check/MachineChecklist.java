@@ -88,9 +88,7 @@ public record MachineChecklist(DiskReport disk, @Nullable Boolean clockSynchroni
     List<Reason> reasons =
         disk.verdict().reasons().stream().filter(reason -> reason.bound() != Bound.TARGET).toList();
     Optional<Reason> problem =
-        reasons.stream()
-            .filter(reason -> reason.status().compareTo(Status.WARNING) >= 0)
-            .findFirst();
+        reasons.stream().filter(reason -> reason.status().atLeast(Status.WARNING)).findFirst();
     if (problem.isPresent()) {
       Status status = problem.get().status();
       String headline =

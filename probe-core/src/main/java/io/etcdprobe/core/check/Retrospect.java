@@ -195,7 +195,7 @@ public record Retrospect(
         .anyMatch(each ->
             episode.cause() == null
                 || (each.member().equals(episode.member())
-                    && each.basis().compareTo(Basis.COUNTED) >= 0))) {
+                    && each.basis().atLeast(Basis.COUNTED)))) {
       return Optional.empty();
     }
     return Optional.of(

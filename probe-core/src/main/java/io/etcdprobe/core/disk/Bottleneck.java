@@ -98,7 +98,7 @@ public record Bottleneck(Kind kind, double value) {
     return steady
         && !stalled
         && decision != null
-        && main.status().compareTo(Status.WARNING) >= 0
+        && main.status().atLeast(Status.WARNING)
         && (reason == null
             || reason.kind() == WaitReason.DISK
             || reason.kind() == WaitReason.DEVICE)

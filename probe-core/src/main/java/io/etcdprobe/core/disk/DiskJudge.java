@@ -2,13 +2,13 @@ package io.etcdprobe.core.disk;
 
 import io.etcdprobe.core.common.latency.LatencyProfile;
 import io.etcdprobe.core.common.limit.Limits;
+import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.timing.ElectionLaw;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.disk.forecast.Forecast;
 import io.etcdprobe.core.disk.forecast.StallForecaster;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -42,8 +42,7 @@ public final class DiskJudge {
     for (Reason reason : reasons) {
       status = status.worse(reason.status());
     }
-    reasons.sort(
-        Comparator.comparing(Reason::status).reversed().thenComparingInt(DiskJudge::urgency));
+    reasons.sort(Ranked.by(Reason::status).reversed().thenComparingInt(DiskJudge::urgency));
     return new DiskVerdict(status, confidence(status, reasons), summary(status, reasons), reasons);
   }
 
@@ -167,7 +166,7 @@ public final class DiskJudge {
    * problems.
    */
   private static int urgency(Reason reason) {
-    if (reason.status().compareTo(Status.WARNING) < 0) {
+    if (!reason.status().atLeast(Status.WARNING)) {
       return 0;
     }
     return switch (reason.bound()) {

@@ -84,8 +84,8 @@ public record DiskReport(
   public List<HostNoise.OtherWriter> neighbours() {
     boolean slow =
         verdict.reasons().stream()
-            .anyMatch(reason ->
-                reason.status().compareTo(Status.WARNING) >= 0 && reason.decision() != null);
+            .anyMatch(
+                reason -> reason.status().atLeast(Status.WARNING) && reason.decision() != null);
     return host.otherWriters().stream()
         .filter(writer -> slow && writer.bytes() >= workload.counts().writtenBytes())
         .filter(writer -> stallCount == 0 || writer.stalls() > 0)

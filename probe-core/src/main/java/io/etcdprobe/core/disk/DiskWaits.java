@@ -87,7 +87,7 @@ public final class DiskWaits {
   }
 
   private @Nullable StallReason reason(Reason main) {
-    if (main.bound() == Bound.STALL && main.status().compareTo(Status.WARNING) >= 0) {
+    if (main.bound() == Bound.STALL && main.status().atLeast(Status.WARNING)) {
       return ofStalls();
     }
     if (!main.slow()) {

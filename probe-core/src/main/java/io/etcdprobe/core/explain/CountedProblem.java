@@ -1,6 +1,7 @@
 package io.etcdprobe.core.explain;
 
 import io.etcdprobe.core.common.json.Keyed;
+import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.explain.evidence.ProcessTotals;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.timeline.Harm;
@@ -19,25 +20,36 @@ public record CountedProblem(
     Kind kind, @Nullable String peer, long count, boolean recent, ProcessTotals totals) {
 
   /** What was counted. Causes come before their effects. */
-  public enum Kind implements Keyed {
+  public enum Kind implements Keyed, Ranked<Kind> {
     /** WAL fsyncs or database commits that took over a second. */
-    DISK_STALLS,
+    DISK_STALLS(0),
     /** WAL fsyncs that took longer than half a heartbeat interval. */
-    SLOW_FSYNCS,
+    SLOW_FSYNCS(1),
     /** Late responses to all peers, which themselves responded in time. */
-    SLOW_TO_PEERS,
+    SLOW_TO_PEERS(2),
     /** Leader changes that no transfer or restart accounts for. */
-    ELECTIONS,
+    ELECTIONS(3),
     /** Losses of the leader that only this member counted, while a quorum kept it. */
-    LOST_LEADER,
+    LOST_LEADER(4),
     /** Lost connections to a peer that was running all the time, or that keeps restarting. */
-    DISCONNECTS,
+    DISCONNECTS(5),
     /** Client requests that failed at this member. */
-    FAILED_REQUESTS,
+    FAILED_REQUESTS(6),
     /** Reads that waited long for the leader. */
-    SLOW_READS,
+    SLOW_READS(7),
     /** A recent start while other members ran. It is only a note, because it may be planned. */
-    LATE_START;
+    LATE_START(8);
+
+    private final int rank;
+
+    Kind(int rank) {
+      this.rank = rank;
+    }
+
+    @Override
+    public int rank() {
+      return rank;
+    }
 
     /** Returns what clients lost. */
     public Harm.Kind harm() {

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.explain;
 
+import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.quorum.Majority;
 import io.etcdprobe.core.explain.CountedProblem.Kind;
 import io.etcdprobe.core.explain.evidence.ProcessTotals;
@@ -97,7 +98,7 @@ public final class CountedProblems {
         .ifPresent(problems::add);
     problems.sort(
         Comparator.comparing((CountedProblem problem) -> !problem.recent())
-            .thenComparing(CountedProblem::kind)
+            .thenComparing(Ranked.by(CountedProblem::kind))
             .thenComparingLong(problem -> -problem.count()));
     return problems;
   }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import io.etcdprobe.core.common.json.Keyed;
 import io.etcdprobe.core.common.json.Tool;
+import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.text.Step;
@@ -191,7 +192,7 @@ public record Explanation(
       Culprit surest =
           culprits.stream()
               .filter(each -> each.cause() == cause)
-              .max(Comparator.comparing(Culprit::confidence))
+              .max(Ranked.by(Culprit::confidence))
               .orElseThrow();
       return new Blame(
           member,

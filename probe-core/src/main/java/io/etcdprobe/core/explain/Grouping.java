@@ -1,5 +1,6 @@
 package io.etcdprobe.core.explain;
 
+import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.timeline.Harm;
@@ -94,7 +95,7 @@ final class Grouping {
 
   /** Adds each episode to the trouble that accounts for it. An outage needs none. */
   void add(List<Harm> harms) {
-    for (Harm harm : harms.stream().sorted(Comparator.comparing(Harm::kind).reversed()).toList()) {
+    for (Harm harm : harms.stream().sorted(Ranked.by(Harm::kind).reversed()).toList()) {
       TimeRange time = TimeRange.of(harm.from(), harm.to());
       List<Trouble> near =
           troubles.stream().filter(each -> each.time().gapNanos(time) <= NEAR_NANOS).toList();

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.etcdprobe.core.common.json.Keyed;
+import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.text.Step;
@@ -79,17 +80,18 @@ public record Incident(
   public static final Comparator<Incident> WORST_FIRST =
       Comparator.comparing((Incident each) ->
               each.statusAfterward() == Status.WARNING || each.phase == Phase.ONGOING)
-          .thenComparing(each ->
-              each.harms.isEmpty() || !each.decided() || each.phase == Phase.UNKNOWN
-                  ? Phase.OVER
-                  : each.phase)
+          .thenComparing(
+              Ranked.by(each ->
+                  each.harms.isEmpty() || !each.decided() || each.phase == Phase.UNKNOWN
+                      ? Phase.OVER
+                      : each.phase))
           .thenComparing(Incident::critical)
           .thenComparing(Incident::dataLost)
           .thenComparing(
               each -> each.has(Harm.Kind.NO_QUORUM, Harm.Kind.WRITES_REFUSED, Harm.Kind.NO_LEADER))
           .thenComparing(Incident::failing)
           .thenComparing(each -> each.recorded != null && each.has(Harm.Kind.SLOW_REQUESTS))
-          .thenComparing(Incident::kind)
+          .thenComparing(Ranked.by(Incident::kind))
           .thenComparingInt(Incident::elections)
           .thenComparing(each ->
               !each.course.stream()
@@ -112,15 +114,26 @@ public record Incident(
       EnumSet.of(Cause.STOPPED, Cause.MEMBER_REMOVED, Cause.NOT_STARTED, Cause.CHANGE_REFUSED);
 
   /** How recent an incident is, from the oldest to the present. */
-  public enum Phase implements Keyed {
+  public enum Phase implements Keyed, Ranked<Phase> {
     /** The sources were saved at an unknown time. */
-    UNKNOWN,
+    UNKNOWN(0),
     /** It ended some time ago. */
-    OVER,
+    OVER(1),
     /** It ended in the last minutes. */
-    JUST_ENDED,
+    JUST_ENDED(2),
     /** It goes on at the end of the sources. */
-    ONGOING
+    ONGOING(3);
+
+    private final int rank;
+
+    Phase(int rank) {
+      this.rank = rank;
+    }
+
+    @Override
+    public int rank() {
+      return rank;
+    }
   }
 
   /**
@@ -144,11 +157,22 @@ public record Incident(
       @Nullable Restart restart) {}
 
   /** Whether an incident put the leadership at risk. The milder kind comes first. */
-  public enum Kind implements Keyed {
+  public enum Kind implements Keyed, Ranked<Kind> {
     /** Members were slow or absent, but the leader did not change. */
-    SLOW,
+    SLOW(0),
     /** The leadership was lost or at risk. */
-    LEADERSHIP
+    LEADERSHIP(1);
+
+    private final int rank;
+
+    Kind(int rank) {
+      this.rank = rank;
+    }
+
+    @Override
+    public int rank() {
+      return rank;
+    }
   }
 
   /** Copies the lists. */

@@ -2,6 +2,7 @@ package io.etcdprobe.core.explain;
 
 import static java.util.function.Predicate.not;
 
+import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.Events;
@@ -167,7 +168,7 @@ record MergedClaims(List<Claim> claims, List<Harm> harms, TimeRange extent, Inst
                 ? new Harm(each.kind(), each.members(), each.to(), each.to(), each.ended())
                 : each)
         .distinct()
-        .sorted(Comparator.comparing(Harm::kind).thenComparing(Harm::length).reversed())
+        .sorted(Ranked.by(Harm::kind).thenComparing(Harm::length).reversed())
         .limit(MAX_HARMS)
         .sorted(Comparator.comparing(Harm::from))
         .toList();

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.explain;
 
+import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.explain.Incident.Culprit;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.TimeRange;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class Trouble {
 
   /** Orders troubles by how well their cause is founded. */
-  static final Comparator<Trouble> WEAKEST_FIRST = Comparator.comparing(Trouble::support);
+  static final Comparator<Trouble> WEAKEST_FIRST = Ranked.by(Trouble::support);
 
   /** The same trouble recurs if it comes back within this time. */
   private static final long RECURS_NANOS = Duration.ofSeconds(60).toNanos();
@@ -46,22 +47,33 @@ final class Trouble {
   }
 
   /** How well a claim's cause is founded, from the weakest to the best. */
-  private enum Support {
-    NONE,
-    GUESS,
-    SYMPTOM,
-    LOG,
-    RULE,
-    STATED_EXIT,
-    MEASURED
+  private enum Support implements Ranked<Support> {
+    NONE(0),
+    GUESS(1),
+    SYMPTOM(2),
+    LOG(3),
+    RULE(4),
+    STATED_EXIT(5),
+    MEASURED(6);
+
+    private final int rank;
+
+    Support(int rank) {
+      this.rank = rank;
+    }
+
+    @Override
+    public int rank() {
+      return rank;
+    }
   }
 
   private static final Comparator<Claim> BEST_FOUNDED =
       Comparator.comparing((Claim each) -> family(each) != Family.NOTE)
-          .thenComparing(Trouble::support)
+          .thenComparing(Ranked.by(Trouble::support))
           .thenComparing(each -> cause(each) != Cause.MEMBER_DOWN)
           .thenComparing(Claim::finding, Comparator.nullsFirst(RecordedFinding.BY_IMPORTANCE))
-          .thenComparing(Claim::kind)
+          .thenComparing(Ranked.by(Claim::kind))
           .thenComparingInt(Claim::elections)
           .thenComparingDouble(each -> each.time().nanos());
 
@@ -219,7 +231,7 @@ final class Trouble {
   /** Returns whether other trouble at the same time is only an effect of this, or a guess at it. */
   boolean accountsFor(Trouble other) {
     boolean sameMember = MemberDirectory.sameNode(member(), other.member());
-    if (!disrupts(other.time) || support().compareTo(other.support()) < 0) {
+    if (!disrupts(other.time) || !support().atLeast(other.support())) {
       return false;
     }
     if (other.polled() && other.cause() == Cause.OVERLOAD && family() != Family.UNKNOWN) {

@@ -1,6 +1,7 @@
 package io.etcdprobe.core.finding;
 
 import io.etcdprobe.core.common.json.Keyed;
+import io.etcdprobe.core.common.limit.Ranked;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,29 +15,40 @@ import org.jspecify.annotations.Nullable;
 public record Doubt(Kind kind, String member, @Nullable Finding suspected) {
 
   /** What is in doubt, with the most informative kind first. */
-  public enum Kind implements Keyed {
+  public enum Kind implements Keyed, Ranked<Kind> {
     /** The only endpoints are proxies or load balancers, which hide the members. */
-    PROXY,
+    PROXY(0),
     /** Responses through a port-forward are late or missing, and the tunnel may be the cause. */
-    TUNNEL,
+    TUNNEL(1),
     /** Requests to the member are slow or time out while etcd-probe itself is short of CPU. */
-    PROBE_STARVED,
+    PROBE_STARVED(2),
     /** Requests to the member fail, and no finding says why. */
-    NO_RESPONSE,
+    NO_RESPONSE(3),
     /** The member responds, but test requests through it fail. */
-    TESTS_FAIL,
+    TESTS_FAIL(4),
     /** Requests to the member keep being very slow, and no finding says why. */
-    TESTS_SLOW,
+    TESTS_SLOW(5),
     /** A problem has not yet lasted long enough to be a finding. */
-    UNCONFIRMED,
+    UNCONFIRMED(6),
     /** A voting member was added and has not started yet. */
-    NOT_STARTED,
+    NOT_STARTED(7),
     /** The member's first requests have neither succeeded nor failed yet. */
-    WAITING,
+    WAITING(8),
     /** The database grows fast, but not yet for long enough to forecast when it is full. */
-    GROWING,
+    GROWING(9),
     /** The measurement has only just begun. */
-    TOO_EARLY;
+    TOO_EARLY(10);
+
+    private final int rank;
+
+    Kind(int rank) {
+      this.rank = rank;
+    }
+
+    @Override
+    public int rank() {
+      return rank;
+    }
 
     /** Returns whether measuring for longer is certain to resolve the doubt. */
     public boolean temporary() {

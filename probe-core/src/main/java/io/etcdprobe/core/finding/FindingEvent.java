@@ -73,7 +73,7 @@ public record FindingEvent(
       identified.merge(
           new Identity(finding.member(), finding.cause()),
           finding,
-          (one, other) -> other.severity().compareTo(one.severity()) > 0 ? other : one);
+          (one, other) -> other.severity().above(one.severity()) ? other : one);
     }
     return identified;
   }
@@ -82,7 +82,7 @@ public record FindingEvent(
     if (was == null) {
       return Kind.BEGAN;
     }
-    int grown = finding.severity().compareTo(was.severity());
+    int grown = Integer.compare(finding.severity().rank(), was.severity().rank());
     if (grown != 0) {
       return grown > 0 ? Kind.WORSE : Kind.BETTER;
     }

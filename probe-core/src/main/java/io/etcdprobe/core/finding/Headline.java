@@ -1,11 +1,11 @@
 package io.etcdprobe.core.finding;
 
+import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.common.text.Plural;
 import io.etcdprobe.core.timeline.Harm;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
@@ -47,7 +47,7 @@ public record Headline(String title, Optional<Finding> finding) {
     Optional<Finding> outage =
         report.findings().stream()
             .filter(each -> each.harm().filter(Harm.Kind::outage).isPresent())
-            .max(Comparator.comparing(each -> each.harm().orElseThrow()));
+            .max(Ranked.by(each -> each.harm().orElseThrow()));
     List<List<Finding>> groups =
         byCause(
             Stream.concat(lead.stream(), report.findings().stream())
@@ -80,7 +80,7 @@ public record Headline(String title, Optional<Finding> finding) {
   private static boolean hasReached(Finding stall, Finding risk) {
     WaitReason reason = stall.reason() == null ? null : stall.reason().kind();
     return stall.member().equals(risk.member())
-        && stall.severity().compareTo(risk.severity()) >= 0
+        && stall.severity().atLeast(risk.severity())
         && ((risk.cause() == Cause.POOL_FULL
                 && risk.severity() == Severity.CRITICAL
                 && reason == WaitReason.BLOCKED_LAYER)
@@ -174,7 +174,7 @@ public record Headline(String title, Optional<Finding> finding) {
     return findings.stream()
         .filter(finding -> finding.severity() != Severity.INFO)
         .min(
-            Comparator.comparing(Finding::severity)
+            Ranked.by(Finding::severity)
                 .reversed()
                 .thenComparing(finding -> finding.member().equals(Finding.CLUSTER))
                 .thenComparing(Finding::onlySteal)

@@ -4,11 +4,11 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.etcdprobe.core.availability.ClusterAvailability;
 import io.etcdprobe.core.common.json.MaybeUnknown;
+import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.timing.StallRanking;
 import io.etcdprobe.core.member.ApiServer;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -108,7 +108,7 @@ public record WatchReport(
     members = List.copyOf(members);
     unwatched = List.copyOf(unwatched);
     findings = List.copyOf(findings);
-    doubts = doubts.stream().sorted(Comparator.comparing(Doubt::kind)).toList();
+    doubts = doubts.stream().sorted(Ranked.by(Doubt::kind)).toList();
     certificates = List.copyOf(certificates);
   }
 

@@ -2,6 +2,7 @@ package io.etcdprobe.core.timeline;
 
 import io.etcdprobe.core.common.json.Keyed;
 import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.text.WordList;
 import java.time.Duration;
@@ -23,28 +24,35 @@ import java.util.stream.Stream;
 public record Harm(Kind kind, List<String> members, Instant from, Instant to, boolean ended) {
 
   /** What clients can lose, from the mildest to the worst. */
-  public enum Kind implements Keyed {
+  public enum Kind implements Keyed, Ranked<Kind> {
     /** Requests were delayed. */
-    SLOW_REQUESTS("Slow requests"),
+    SLOW_REQUESTS(0, "Slow requests"),
     /** Requests failed or timed out. */
-    FAILED_REQUESTS("Failed requests"),
+    FAILED_REQUESTS(1, "Failed requests"),
     /** A member did not serve its clients. */
-    MEMBER_OUT("Member unavailable"),
+    MEMBER_OUT(2, "Member unavailable"),
     /** At least one member lost its leader. */
-    LEADER_LOST("Leader lost"),
+    LEADER_LOST(3, "Leader lost"),
     /** No write was committed for several seconds. */
-    WRITES_STALLED("Writes stalled"),
+    WRITES_STALLED(4, "Writes stalled"),
     /** No member had a leader. */
-    NO_LEADER("No leader"),
+    NO_LEADER(5, "No leader"),
     /** An alarm made etcd refuse writes. */
-    WRITES_REFUSED("Writes refused"),
+    WRITES_REFUSED(6, "Writes refused"),
     /** Too few members were left to commit a write. */
-    NO_QUORUM("No quorum");
+    NO_QUORUM(7, "No quorum");
 
+    private final int rank;
     private final String title;
 
-    Kind(String title) {
+    Kind(int rank, String title) {
+      this.rank = rank;
       this.title = title;
+    }
+
+    @Override
+    public int rank() {
+      return rank;
     }
 
     /** Returns the words that begin a headline. */
@@ -54,7 +62,10 @@ public record Harm(Kind kind, List<String> members, Instant from, Instant to, bo
 
     /** Returns whether no client could write. */
     public boolean outage() {
-      return compareTo(WRITES_STALLED) >= 0;
+      return switch (this) {
+        case WRITES_STALLED, NO_LEADER, WRITES_REFUSED, NO_QUORUM -> true;
+        case SLOW_REQUESTS, FAILED_REQUESTS, MEMBER_OUT, LEADER_LOST -> false;
+      };
     }
 
     /** Returns the mildest status that a result with this harm can have. */
@@ -102,7 +113,7 @@ public record Harm(Kind kind, List<String> members, Instant from, Instant to, bo
 
   /** Returns the worst kind of harm, and the longest of that kind. */
   public static Optional<Harm> worst(Stream<Harm> all) {
-    return all.max(Comparator.comparing(Harm::kind).thenComparing(Harm::length));
+    return all.max(Ranked.by(Harm::kind).thenComparing(Harm::length));
   }
 
   /**

@@ -121,7 +121,7 @@ public final class QuietPeriod {
       now.add(finding.member() + " " + finding.cause() + " " + finding.severity());
       // A warning about the setup can last for weeks, and faster polling adds no information.
       boolean urgent = !finding.cause().permanent() || finding.severity() == Severity.CRITICAL;
-      worst = urgent && finding.severity().compareTo(worst) > 0 ? finding.severity() : worst;
+      worst = urgent && finding.severity().above(worst) ? finding.severity() : worst;
     }
     nothingFound = findings.stream().allMatch(finding -> finding.cause().permanent());
     Set<String> before = known.getAndSet(now);

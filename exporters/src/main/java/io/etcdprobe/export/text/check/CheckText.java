@@ -127,7 +127,7 @@ public final class CheckText {
     boolean repeated =
         page.style().verbose()
             && report.watch() != null
-            && report.watch().status().compareTo(Status.WARNING) >= 0
+            && report.watch().status().atLeast(Status.WARNING)
             && report.items().stream().noneMatch(item -> item.topic() == Topic.LOG);
     if (repeated || (report.impact().isEmpty() && report.next().isEmpty())) {
       return;

@@ -12,6 +12,7 @@ import io.etcdprobe.core.check.TopicStatus;
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.latency.ValueText;
+import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.storage.StackText;
 import io.etcdprobe.core.common.storage.StorageStack;
 import io.etcdprobe.core.common.text.Plural;
@@ -446,7 +447,7 @@ public record ClusterChecklist(WatchReport watch) {
         responding()
             .map(MemberReport::timing)
             .filter(Objects::nonNull)
-            .min(Comparator.comparing(MemberTiming::origin));
+            .min(Ranked.by(MemberTiming::origin));
     String text = timing.map(ClusterChecklist::timing).orElse("timing not visible from here");
     return new Item(
         Topic.SETTINGS,

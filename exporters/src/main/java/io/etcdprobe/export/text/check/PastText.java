@@ -65,7 +65,7 @@ public record PastText(CheckReport present) {
    */
   public CheckReport describe(@Nullable MemberLog log, String local) {
     PastReport past = Objects.requireNonNull(present.earlier());
-    boolean problemNow = past.present().compareTo(Status.WARNING) >= 0;
+    boolean problemNow = past.present().atLeast(Status.WARNING);
     boolean warns = past.status() == Status.WARNING;
     List<Item> rows = new ArrayList<>();
     if (warns) {

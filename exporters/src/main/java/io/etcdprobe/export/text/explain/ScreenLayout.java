@@ -1,11 +1,11 @@
 package io.etcdprobe.export.text.explain;
 
+import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.export.text.Page;
 import io.etcdprobe.export.text.Style;
 import io.etcdprobe.export.text.TextWidth;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -19,16 +19,27 @@ import java.util.function.Consumer;
 final class ScreenLayout {
 
   /** The kinds of content on the screen, from the most important to the least important. */
-  enum Priority {
-    VERDICT,
-    FIRST_EVIDENCE,
-    NEXT_STEP,
-    IMPACT,
-    INPUT,
-    SPACING,
-    CONTEXT,
-    MORE_EVIDENCE,
-    DETAIL
+  enum Priority implements Ranked<Priority> {
+    VERDICT(0),
+    FIRST_EVIDENCE(1),
+    NEXT_STEP(2),
+    IMPACT(3),
+    INPUT(4),
+    SPACING(5),
+    CONTEXT(6),
+    MORE_EVIDENCE(7),
+    DETAIL(8);
+
+    private final int rank;
+
+    Priority(int rank) {
+      this.rank = rank;
+    }
+
+    @Override
+    public int rank() {
+      return rank;
+    }
   }
 
   /** The height of a 24-line screen, minus one line for the prompt. */
@@ -158,7 +169,7 @@ final class ScreenLayout {
       return;
     }
     int free = LINES - parts.stream().mapToInt(part -> lines(part.chosen)).sum();
-    for (Part part : parts.stream().sorted(Comparator.comparing(each -> each.priority)).toList()) {
+    for (Part part : parts.stream().sorted(Ranked.by(each -> each.priority)).toList()) {
       int room = free + lines(part.chosen);
       part.chosen =
           part.variants.stream()

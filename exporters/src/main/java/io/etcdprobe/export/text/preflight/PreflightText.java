@@ -1,6 +1,7 @@
 package io.etcdprobe.export.text.preflight;
 
 import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.timing.ElectionTiming;
@@ -17,7 +18,6 @@ import io.etcdprobe.export.text.TextWidth;
 import io.etcdprobe.export.text.preflight.PreflightSummary.Problem;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -237,7 +237,7 @@ public final class PreflightText {
     List<Problem> all =
         report.pairs().stream()
             .flatMap(link -> link.open().stream().map(check -> new Problem(link, check)))
-            .sorted(Comparator.comparing((Problem each) -> each.check().counted()).reversed())
+            .sorted(Ranked.by((Problem each) -> each.check().counted()).reversed())
             .toList();
     if (all.isEmpty()) {
       return;

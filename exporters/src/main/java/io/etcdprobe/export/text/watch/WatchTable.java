@@ -1,6 +1,7 @@
 package io.etcdprobe.export.text.watch;
 
 import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
@@ -225,7 +226,7 @@ final class WatchTable {
     return report.findings().stream()
         .filter(finding -> finding.severity() != Severity.INFO)
         .filter(finding -> finding.member().equals(member.name()) && causes.test(finding.cause()))
-        .max(Comparator.comparing(Finding::severity));
+        .max(Ranked.by(Finding::severity));
   }
 
   private String sparkline(MemberReport member, WatchHistory history, int samples) {

@@ -197,7 +197,9 @@ public final class WaitReader {
             thread.directory(), same ? before.getOrDefault(thread.directory(), found) : found);
       }
     }
-    return diskWaits.values().stream().max(Comparator.comparing(Found::reason)).orElse(null);
+    return diskWaits.values().stream()
+        .max(Comparator.comparingInt(each -> each.reason().diskRank()))
+        .orElse(null);
   }
 
   /** Returns why a thread waits for a data file, or null if it does not. */

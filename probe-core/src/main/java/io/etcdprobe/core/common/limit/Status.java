@@ -6,21 +6,32 @@ import io.etcdprobe.core.common.json.Keyed;
  * The status of a measurement, a member or a cluster, from best to worst. A known problem ranks
  * worse than an unknown result.
  */
-public enum Status implements Keyed {
+public enum Status implements Keyed, Ranked<Status> {
   /** Enough was measured, and nothing needs action. */
-  OK,
+  OK(0),
 
   /** The measurements are missing or inconclusive. */
-  UNKNOWN,
+  UNKNOWN(1),
 
   /** A problem should be investigated. */
-  WARNING,
+  WARNING(2),
 
   /** A problem needs action now. */
-  CRITICAL;
+  CRITICAL(3);
 
-  /** Returns the worse of the two statuses. A constant that is declared later is worse. */
+  private final int rank;
+
+  Status(int rank) {
+    this.rank = rank;
+  }
+
+  @Override
+  public int rank() {
+    return rank;
+  }
+
+  /** Returns the worse of the two statuses. */
   public Status worse(Status other) {
-    return compareTo(other) >= 0 ? this : other;
+    return atLeast(other) ? this : other;
   }
 }

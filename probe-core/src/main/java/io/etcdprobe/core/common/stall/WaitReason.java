@@ -54,6 +54,32 @@ public enum WaitReason implements Keyed {
 
   /** Returns whether this is a wait for a write or sync of a data file. */
   public boolean ofDisk() {
-    return compareTo(FROZEN_FILESYSTEM) <= 0;
+    return diskRank() > 0;
+  }
+
+  /**
+   * Returns 0 if this is not a wait for the disk. Of several such waits, the highest is reported.
+   */
+  public int diskRank() {
+    return switch (this) {
+      case CPU_LIMIT,
+          CPU_WAIT,
+          MEMORY_LIMIT,
+          PAGE_FAULT,
+          SWAP,
+          DATABASE_READ,
+          STOPPED,
+          FROZEN_CGROUP,
+          LOG_OUTPUT ->
+          0;
+      case DISK -> 1;
+      case DEVICE -> 2;
+      case BUSY_DEVICE -> 3;
+      case DISCARDS -> 4;
+      case IO_LIMIT -> 5;
+      case SLOW_LAYER -> 6;
+      case BLOCKED_LAYER -> 7;
+      case FROZEN_FILESYSTEM -> 8;
+    };
   }
 }

@@ -3,6 +3,7 @@ package io.etcdprobe.core.common.timing;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 import io.etcdprobe.core.common.json.Keyed;
+import io.etcdprobe.core.common.limit.Ranked;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -41,25 +42,36 @@ public record MemberTiming(ElectionTiming timing, Origin origin) {
     return new Summary(timing.heartbeat(), timing.election(), origin);
   }
 
-  /** The source of the heartbeat interval and election timeout. */
-  public enum Origin implements Keyed {
+  /** The source of the heartbeat interval and election timeout, with the most reliable first. */
+  public enum Origin implements Keyed, Ranked<Origin> {
     /**
      * The values come from the configuration of this member or another member of its cluster.
      * etcd's tuning guide requires the same values on all members.
      */
-    CONFIGURED,
+    CONFIGURED(0),
     /** The values come from the user's options. */
-    GIVEN,
+    GIVEN(1),
     /**
      * The election timeout was derived from the minimum lease TTL that the members grant. The
      * heartbeat interval is assumed to be a tenth of the election timeout.
      */
-    MEASURED,
+    MEASURED(2),
     /**
      * The member's heartbeat interval and election timeout are unknown, so etcd's defaults are
      * assumed.
      */
-    ASSUMED
+    ASSUMED(3);
+
+    private final int rank;
+
+    Origin(int rank) {
+      this.rank = rank;
+    }
+
+    @Override
+    public int rank() {
+      return rank;
+    }
   }
 
   /** etcd's defaults, for a member whose timing is unknown. */

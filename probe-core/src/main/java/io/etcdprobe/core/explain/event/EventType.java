@@ -1,6 +1,7 @@
 package io.etcdprobe.core.explain.event;
 
 import io.etcdprobe.core.common.json.Keyed;
+import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.timeline.Harm;
 import java.util.Collections;
 import java.util.Comparator;
@@ -220,24 +221,35 @@ public enum EventType implements Keyed {
   /** The {@code watch} command of etcd-probe raised a warning for the member. */
   WARNED_OF(Weight.ANCHOR, "had a warning from etcd-probe:{peer}{times}");
 
-  /** The role of an event type in incident detection. */
-  private enum Weight {
+  /** The role of an event type in incident detection, from the least relevant to the most. */
+  private enum Weight implements Ranked<Weight> {
     /** An event with this weight adds detail to an incident, but does not start one. */
-    HINT,
+    HINT(0),
     /**
      * An event with this weight starts an incident only if the event is severe. Mild events of
      * these types are common in a busy cluster.
      */
-    FREQUENT,
+    FREQUENT(1),
     /** A single event with this weight is enough to start an incident. */
-    ANCHOR,
+    ANCHOR(2),
     /**
      * An event with this weight comes from Kubernetes rather than an etcd member. It shows the
      * impact of an incident, but is never evidence for a cause.
      */
-    CONTROL_PLANE,
+    CONTROL_PLANE(3),
     /** An event with this weight starts an incident and shows that the leadership was at risk. */
-    LEADERSHIP
+    LEADERSHIP(4);
+
+    private final int rank;
+
+    Weight(int rank) {
+      this.rank = rank;
+    }
+
+    @Override
+    public int rank() {
+      return rank;
+    }
   }
 
   private static final Set<EventType> STATED =
@@ -260,7 +272,7 @@ public enum EventType implements Keyed {
 
   /** Orders event types by their relevance to an incident's timeline, most relevant first. */
   public static final Comparator<EventType> MOST_RELEVANT_FIRST =
-      Comparator.<EventType, Weight>comparing(type -> type.weight).reversed();
+      Ranked.by((EventType type) -> type.weight).reversed();
 
   private final Weight weight;
   private final String text;

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.alert;
 
+import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Measure;
@@ -98,7 +99,7 @@ final class FoundProblems {
   private static Comparator<Streak> mostTellingFirst() {
     return Comparator.comparing((Streak each) -> each.finding().reason() != null)
         .thenComparing(each -> !Moment.mayBeEffect(each.finding()))
-        .thenComparing(each -> each.finding().severity())
+        .thenComparing(Ranked.by(each -> each.finding().severity()))
         .reversed();
   }
 

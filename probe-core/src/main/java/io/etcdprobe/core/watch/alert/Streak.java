@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.alert;
 
+import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.timeline.Timeline;
@@ -49,7 +50,7 @@ final class Streak {
       since = now;
     }
     Comparator<Finding> byWeight =
-        Comparator.comparing(Finding::severity)
+        Ranked.by(Finding::severity)
             .thenComparing(each -> each.reason() != null)
             .thenComparingLong(Finding::stallNanos);
     if (again || byWeight.compare(report.findings().getFirst(), finding()) > 0) {

@@ -1,9 +1,9 @@
 package io.etcdprobe.core.watch.heatmap;
 
+import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Severity;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -39,10 +39,7 @@ public record FindingTimes(String member, Cause cause, Severity severity, List<I
     return new FindingTimes(
         first.member(),
         first.cause(),
-        group.stream()
-            .map(PastFinding::severity)
-            .max(Comparator.naturalOrder())
-            .orElse(first.severity()),
+        group.stream().map(PastFinding::severity).max(Ranked.order()).orElse(first.severity()),
         group.stream().map(PastFinding::since).toList());
   }
 

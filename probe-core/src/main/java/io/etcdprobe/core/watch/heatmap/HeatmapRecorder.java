@@ -134,7 +134,7 @@ public final class HeatmapRecorder {
   private void keep(PastFinding finding) {
     PastFinding known =
         findings.stream().filter(each -> isSame(each, finding)).findFirst().orElse(null);
-    if (known != null && known.severity().compareTo(finding.severity()) >= 0) {
+    if (known != null && known.severity().atLeast(finding.severity())) {
       return;
     }
     if (known != null) {

@@ -1,6 +1,7 @@
 package io.etcdprobe.core.watch.history;
 
 import io.etcdprobe.core.common.json.MaybeUnknown;
+import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.timeline.MemberPeriod;
 import io.etcdprobe.core.timeline.MemberPeriod.State;
@@ -88,7 +89,7 @@ public record HistoryRecord(
             || periods.stream().anyMatch(each -> each.is(State.STALLED, State.DOWN));
     return findings.stream()
         .map(each -> each.finding().severity())
-        .reduce(harm ? Severity.WARNING : Severity.INFO, BinaryOperator.maxBy(Severity::compareTo));
+        .reduce(harm ? Severity.WARNING : Severity.INFO, BinaryOperator.maxBy(Ranked.order()));
   }
 
   /** Returns whether one of its findings was over when it was last updated. */

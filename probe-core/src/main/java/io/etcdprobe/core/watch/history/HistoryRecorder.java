@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.history;
 
+import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.stall.StallOrigin;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
@@ -305,7 +306,7 @@ public final class HistoryRecorder {
     Comparator<HistoryRecord> byValue =
         Comparator.comparing((HistoryRecord each) -> each.to().isAfter(now.minus(History.WEEK)))
             .thenComparing(each -> each.to().isAfter(now.minus(HistoryInterval.LENGTH)))
-            .thenComparing(HistoryRecord::severity)
+            .thenComparing(Ranked.by(HistoryRecord::severity))
             .thenComparing(HistoryRecord::id);
     while (records.size() > MAX_RECORDS) {
       records.remove(Collections.min(records.values(), byValue).id());

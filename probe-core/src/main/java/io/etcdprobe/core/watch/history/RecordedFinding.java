@@ -1,6 +1,7 @@
 package io.etcdprobe.core.watch.history;
 
 import io.etcdprobe.core.common.latency.ValueText;
+import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Culprit;
@@ -49,7 +50,7 @@ public record RecordedFinding(Finding finding, Instant from, Instant to) {
   public static final Comparator<RecordedFinding> BY_IMPORTANCE =
       Comparator.comparing(RecordedFinding::explains)
           .thenComparing(RecordedFinding::disrupted)
-          .thenComparing(each -> each.finding.severity())
+          .thenComparing(Ranked.by(each -> each.finding.severity()))
           .thenComparing(RecordedFinding::withoutQuorum)
           .thenComparing(each -> !each.finding.member().equals(Finding.CLUSTER))
           .thenComparingLong(each -> each.finding.stallNanos());
@@ -92,10 +93,10 @@ public record RecordedFinding(Finding finding, Instant from, Instant to) {
   RecordedFinding and(RecordedFinding later) {
     boolean better =
         later.lengthNanos() < lengthNanos()
-            || later.finding.severity().compareTo(finding.severity()) < 0;
+            || !later.finding.severity().atLeast(finding.severity());
     boolean longer = later.lengthNanos() > lengthNanos();
     // Without a measured length, the first description is the best, because later ones fade.
-    boolean worse = longer || later.finding.severity().compareTo(finding.severity()) > 0;
+    boolean worse = longer || later.finding.severity().above(finding.severity());
     worse |= later.withoutQuorum();
     Finding kept = worse ? later.finding : finding;
     Finding other = worse ? finding : later.finding;

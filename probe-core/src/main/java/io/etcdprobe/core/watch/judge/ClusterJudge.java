@@ -104,7 +104,7 @@ public final class ClusterJudge {
   private boolean corrects(Finding newer, Finding old) {
     return LINK_FAULTS.containsAll(List.of(newer.cause(), old.cause()))
         && (newer.cause() == old.cause() || newer.member().equals(old.member()))
-        && newer.severity().compareTo(old.severity()) >= 0
+        && newer.severity().atLeast(old.severity())
         && suspicion(newer).measured()
         && tracker.suspectedNanos(newer) - tracker.suspectedNanos(old) > 0;
   }
@@ -112,7 +112,7 @@ public final class ClusterJudge {
   private boolean explains(Finding cause, Finding effect, Facts facts) {
     boolean ofCluster = effect.member().equals(Finding.CLUSTER);
     boolean near = ofCluster || cause.member().equals(effect.member());
-    return cause.severity().compareTo(effect.severity()) >= 0
+    return cause.severity().atLeast(effect.severity())
         && SuppressionTable.ROWS.stream()
             .filter(row -> near || row.scope() == Suppression.Scope.BEHIND_LINK)
             .anyMatch(row -> row.applies(suspicion(cause), suspicion(effect), facts));

@@ -169,7 +169,7 @@ final class Doubts {
             findings.stream()
                 .noneMatch(found ->
                     found.member().equals(suspicion.member())
-                        && found.severity().compareTo(suspicion.severity()) >= 0))
+                        && found.severity().atLeast(suspicion.severity())))
         .map(suspicion ->
             ClusterJudge.unprovable(suspicion, evaluation.facts())
                 ? new Doubt(Doubt.Kind.PROBE_STARVED, suspicion.member())

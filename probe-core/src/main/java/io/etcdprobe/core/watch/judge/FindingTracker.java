@@ -1,12 +1,12 @@
 package io.etcdprobe.core.watch.judge;
 
+import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -86,7 +86,7 @@ public final class FindingTracker {
     }
     ended.values().removeIf(state -> now - state.seenNanos > memoryNanos);
     List<Finding> findings = reported(states);
-    findings.sort(Comparator.comparing(Finding::severity).reversed().thenComparing(Finding::since));
+    findings.sort(Ranked.by(Finding::severity).reversed().thenComparing(Finding::since));
     return findings;
   }
 
@@ -178,8 +178,7 @@ public final class FindingTracker {
     state.seenNanos = now;
     // Keep the highest severity that any rule has recently reported for this problem. A severity
     // expires after lingerNanos.
-    if (suspicion.severity().compareTo(state.severity) >= 0
-        || now - state.severeNanos > lingerNanos) {
+    if (suspicion.severity().atLeast(state.severity) || now - state.severeNanos > lingerNanos) {
       state.severity = suspicion.severity();
       state.severeNanos = now;
       state.suspicion = suspicion;

@@ -60,7 +60,7 @@ final class ImpactJudge {
       return suspicion;
     }
     Severity damage = new ImpactJudge(suspicion.member(), suspicion.cause(), facts).damage();
-    return damage.compareTo(suspicion.severity()) > 0 ? suspicion.withSeverity(damage) : suspicion;
+    return damage.above(suspicion.severity()) ? suspicion.withSeverity(damage) : suspicion;
   }
 
   /** Returns the finding with its current or expected impact on clients. */

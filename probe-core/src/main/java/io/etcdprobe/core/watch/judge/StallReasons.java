@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.judge;
 
+import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.common.text.HostCommand;
@@ -14,7 +15,6 @@ import io.etcdprobe.core.watch.sidecar.HostReading;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -115,10 +115,7 @@ final class StallReasons {
   static List<Finding> merge(List<Finding> findings, ClusterWindow cluster) {
     Map<Map.Entry<String, Cause>, Finding> merged = new LinkedHashMap<>();
     findings.stream()
-        .sorted(
-            Comparator.comparing(Finding::severity)
-                .reversed()
-                .thenComparing(each -> ended(each, cluster)))
+        .sorted(Ranked.by(Finding::severity).reversed().thenComparing(each -> ended(each, cluster)))
         .forEach(each ->
             merged.merge(Map.entry(each.member(), each.cause()), each, StallReasons::keepFailover));
     String leader = cluster.leader().map(MemberWindow::name).orElse("");

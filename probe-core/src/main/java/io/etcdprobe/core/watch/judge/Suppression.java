@@ -68,8 +68,8 @@ public record Suppression(
     private boolean holds(Suspicion cause, Suspicion effect) {
       return switch (this) {
         case CAUSE_IS_WARNING -> cause.severity() != Severity.INFO;
-        case CAUSE_IS_AS_SEVERE -> cause.severity().compareTo(effect.severity()) >= 0;
-        case CAUSE_IS_MORE_SEVERE -> cause.severity().compareTo(effect.severity()) > 0;
+        case CAUSE_IS_AS_SEVERE -> cause.severity().atLeast(effect.severity());
+        case CAUSE_IS_MORE_SEVERE -> cause.severity().above(effect.severity());
         case CAUSE_DISTORTS_FSYNC_TIMES -> !cause.unrelatedToDisk();
         case CAUSE_IS_MEASURED -> cause.measured();
         case NO_WARNING_IS_LOST ->
@@ -136,7 +136,7 @@ public record Suppression(
    */
   private static boolean severeEnough(Suspicion cause, Suspicion effect) {
     Severity needed = effect.measured() ? Severity.CRITICAL : Severity.WARNING;
-    return effect.severity() != Severity.CRITICAL || cause.severity().compareTo(needed) >= 0;
+    return effect.severity() != Severity.CRITICAL || cause.severity().atLeast(needed);
   }
 
   private static boolean behindLink(String cause, Suspicion effect, Facts facts) {

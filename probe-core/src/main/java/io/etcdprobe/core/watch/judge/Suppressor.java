@@ -112,7 +112,7 @@ final class Suppressor {
         .anyMatch(found ->
             found.member().equals(suspicion.member())
                 && found.cause() == suspicion.cause()
-                && found.severity().compareTo(least) >= 0);
+                && found.severity().atLeast(least));
   }
 
   private static Severity severity(Suspicion suspicion, Facts facts) {

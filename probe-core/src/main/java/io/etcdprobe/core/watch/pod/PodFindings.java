@@ -2,6 +2,7 @@ package io.etcdprobe.core.watch.pod;
 
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.latency.ValueText;
+import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.quorum.Majority;
 import io.etcdprobe.core.common.text.Plural;
@@ -125,7 +126,7 @@ public record PodFindings(PodReadings readings, ClusterWindow window, Duration l
     }
     scaledDown(report, findings);
     findings.replaceAll(this::withoutKeys);
-    findings.sort(Comparator.comparing(Finding::severity).reversed());
+    findings.sort(Ranked.by(Finding::severity).reversed());
     return report.judgedAgain(findings, doubts);
   }
 
@@ -218,7 +219,7 @@ public record PodFindings(PodReadings readings, ClusterWindow window, Duration l
 
   /** Returns the finding for a member that is down, with the reason that Kubernetes knows. */
   private Finding absent(PodState pod, String name, List<Finding> own, WatchReport report) {
-    Optional<Finding> seen = own.stream().max(Comparator.comparing(Finding::severity));
+    Optional<Finding> seen = own.stream().max(Ranked.by(Finding::severity));
     boolean critical =
         quorumLost(report) || seen.filter(each -> each.severity() == Severity.CRITICAL).isPresent();
     PodAdvice advice = new PodAdvice(readings, pod);
@@ -344,7 +345,7 @@ public record PodFindings(PodReadings readings, ClusterWindow window, Duration l
 
   /** A sidecar's report can be a few seconds old, so it never makes a finding milder. */
   private static boolean replaces(Finding measured, Finding ours) {
-    return measured.severity().compareTo(ours.severity()) >= 0
+    return measured.severity().atLeast(ours.severity())
         && (measured.cause() == ours.cause()
             || (measured.reason() != null && ours.cause().stalls()));
   }
@@ -369,7 +370,7 @@ public record PodFindings(PodReadings readings, ClusterWindow window, Duration l
     }
     List<Finding> effects =
         take(own, each -> each.cause().stalls() || Evidence.timed(each.evidence()));
-    Optional<Finding> worst = effects.stream().max(Comparator.comparing(Finding::severity));
+    Optional<Finding> worst = effects.stream().max(Ranked.by(Finding::severity));
     Finding finding =
         new Finding(
             member.name(),

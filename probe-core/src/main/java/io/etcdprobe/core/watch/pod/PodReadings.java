@@ -58,7 +58,7 @@ public record PodReadings(
   /** Rates the pods. If the cluster has no problem, an unready pod has just not been probed yet. */
   public Status status(Status cluster) {
     boolean down =
-        cluster.compareTo(Status.WARNING) >= 0
+        cluster.atLeast(Status.WARNING)
             && pods.stream().anyMatch(pod -> pod.phase() != PodState.Phase.READY);
     return down || ephemeral() || !crowded().isEmpty() ? Status.WARNING : Status.OK;
   }

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.pod;
 
+import io.etcdprobe.core.common.limit.Ranked;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -33,18 +34,29 @@ public record PodState(
     Limits limits,
     @Nullable Volume volume) {
 
-  /** The state of etcd's container. */
-  public enum Phase {
+  /** The state of etcd's container, from the least available to the most. */
+  public enum Phase implements Ranked<Phase> {
     /** The StatefulSet should have this pod, but it does not exist. */
-    MISSING,
+    MISSING(0),
     /** The container has never started. */
-    PENDING,
+    PENDING(1),
     /** The container has exited, and waits for its restart. */
-    EXITED,
+    EXITED(2),
     /** The container runs, but fails its readiness probe, or its node is not ready. */
-    NOT_READY,
+    NOT_READY(3),
     /** The container runs and is ready. */
-    READY;
+    READY(4);
+
+    private final int rank;
+
+    Phase(int rank) {
+      this.rank = rank;
+    }
+
+    @Override
+    public int rank() {
+      return rank;
+    }
 
     /** Returns whether there is a process to connect to. */
     public boolean runs() {

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.rule.disk;
 
+import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.disk.TargetWarning;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Severity;
@@ -10,7 +11,6 @@ import io.etcdprobe.core.watch.sidecar.HostReading;
 import io.etcdprobe.core.watch.sidecar.MemberVolumes;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
-import java.util.Comparator;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +37,7 @@ public final class FileSystemRule implements MemberRule {
             each.judged()
                 ? !ELSEWHERE.contains(each.code())
                 : each.code().equals(TargetWarning.NO_FLUSHES))
-        .max(Comparator.comparing(FileSystemRule::severity))
+        .max(Ranked.by(FileSystemRule::severity))
         .map(each ->
             Suspicion.of(member, Cause.FILE_SYSTEM, severity(each))
                 .text(each.text())

@@ -58,7 +58,7 @@ public final class SharedStallRule implements Rule {
     Severity worst = Severity.INFO;
     for (List<SharedStalls.Share> shares : byMember.values()) {
       Severity severity = severity(shares, cluster);
-      worst = severity.compareTo(worst) > 0 ? severity : worst;
+      worst = severity.above(worst) ? severity : worst;
     }
     SharedStalls.Meeting longest =
         shared.recent().stream()

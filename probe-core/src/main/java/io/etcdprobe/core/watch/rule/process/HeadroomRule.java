@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.rule.process;
 
+import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.storage.Headroom;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Measure;
@@ -43,7 +44,7 @@ public final class HeadroomRule implements Rule {
 
   /** A member has one finding for each cause, which must be about what runs out first. */
   private static final Comparator<Suspicion> URGENCY =
-      Comparator.comparing(Suspicion::severity)
+      Ranked.by(Suspicion::severity)
           .thenComparing(each -> Measure.SECONDS_UNTIL_FULL.isIn(each.evidence()))
           .thenComparingDouble(each -> -Measure.SECONDS_UNTIL_FULL.of(each.evidence()));
 
@@ -110,7 +111,7 @@ public final class HeadroomRule implements Rule {
             Stream.of(Severity.WARNING, Severity.CRITICAL)
                 .filter(each -> each.status() == room.status()),
             growth.map(each -> each.imminent() ? Severity.CRITICAL : Severity.WARNING).stream())
-        .max(Comparator.naturalOrder())
+        .max(Ranked.order())
         .map(severity ->
             describe(member, room, severity)
                 .after(severity == Severity.CRITICAL && !ofProcess ? 0 : Thresholds.LASTING_NANOS))
