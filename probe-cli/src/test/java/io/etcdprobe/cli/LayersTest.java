@@ -208,10 +208,6 @@ class LayersTest {
               List.of("core.attribution", "fsync.host.usage"),
               "findings name the processes and keys that cause the load"),
           new Allowed(
-              Feature.WATCH,
-              List.of("core.disk.TargetWarning"),
-              "the sidecar reports unsafe mounts"),
-          new Allowed(
               Feature.ATTRIBUTION,
               List.of("watch.live", "watch.engine.CarrierWatchdog"),
               "top reads a running member"),
@@ -225,13 +221,8 @@ class LayersTest {
               "explain groups slow requests by key and reads the processes that a sidecar logged"),
           new Allowed(
               Feature.PREFLIGHT,
-              List.of(
-                  "core.disk.DiskReport",
-                  "core.disk.TargetFacts",
-                  "core.disk.TargetWarning",
-                  "core.disk.forecast"),
-              "preflight checks the data directory and includes disk results in its timing"
-                  + " advice"));
+              List.of("core.disk.DiskReport", "core.disk.forecast"),
+              "preflight --disk reads a saved result of disk"));
 
   @Test
   void architectureChecksCoverAllShippedModules() {

@@ -1,12 +1,12 @@
 package io.etcdprobe.fsync.disk;
 
+import io.etcdprobe.core.common.storage.TargetFacts;
+import io.etcdprobe.core.common.storage.TargetWarning;
 import io.etcdprobe.core.disk.Bottleneck;
 import io.etcdprobe.core.disk.DiskBounds;
 import io.etcdprobe.core.disk.DiskObserver;
 import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.disk.DiskWaits;
-import io.etcdprobe.core.disk.TargetFacts;
-import io.etcdprobe.core.disk.TargetWarning;
 import io.etcdprobe.core.disk.WritePattern;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.fsync.host.facts.TargetInspector;

@@ -1,8 +1,8 @@
 package io.etcdprobe.fsync.disk;
 
 import io.etcdprobe.core.common.storage.StorageStack;
+import io.etcdprobe.core.common.storage.TargetFacts;
 import io.etcdprobe.core.disk.EarlyEnd;
-import io.etcdprobe.core.disk.TargetFacts;
 import io.etcdprobe.core.disk.WritePattern;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.fsync.host.facts.StackReader;

@@ -1,7 +1,7 @@
 package io.etcdprobe.fsync.disk;
 
+import io.etcdprobe.core.common.storage.TargetWarning;
 import io.etcdprobe.core.common.text.Step;
-import io.etcdprobe.core.disk.TargetWarning;
 import io.etcdprobe.fsync.posix.Errno;
 import io.etcdprobe.fsync.posix.PosixException;
 import io.etcdprobe.fsync.posix.Volume;

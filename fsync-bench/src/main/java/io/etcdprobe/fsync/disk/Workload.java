@@ -1,6 +1,6 @@
 package io.etcdprobe.fsync.disk;
 
-import io.etcdprobe.core.disk.TargetFacts;
+import io.etcdprobe.core.common.storage.TargetFacts;
 import io.etcdprobe.fsync.pattern.bolt.Backend;
 import io.etcdprobe.fsync.pattern.bolt.CommitStream;
 import io.etcdprobe.fsync.pattern.wal.Preallocation;

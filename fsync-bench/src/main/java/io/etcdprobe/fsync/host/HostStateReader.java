@@ -1,7 +1,7 @@
 package io.etcdprobe.fsync.host;
 
+import io.etcdprobe.core.common.storage.TargetFacts;
 import io.etcdprobe.core.disk.FileSystemState;
-import io.etcdprobe.core.disk.TargetFacts;
 import io.etcdprobe.core.watch.sidecar.HostReading;
 import io.etcdprobe.fsync.host.facts.Mount;
 import io.etcdprobe.fsync.host.facts.StackReader;

@@ -1,6 +1,6 @@
 package io.etcdprobe.fsync.host;
 
-import io.etcdprobe.core.disk.TargetWarning;
+import io.etcdprobe.core.common.storage.TargetWarning;
 import io.etcdprobe.core.watch.sidecar.HostReading;
 import io.etcdprobe.core.watch.sidecar.MemberVolumes;
 import io.etcdprobe.core.watch.sidecar.MemberVolumes.Storage;

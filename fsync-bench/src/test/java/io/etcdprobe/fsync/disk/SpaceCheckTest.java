@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.etcdprobe.core.common.storage.Layer;
 import io.etcdprobe.core.common.storage.StorageStack;
+import io.etcdprobe.core.common.storage.TargetFacts;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.disk.DiskBounds;
-import io.etcdprobe.core.disk.TargetFacts;
 import io.etcdprobe.core.disk.WritePattern;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.fsync.pattern.wal.Wal;

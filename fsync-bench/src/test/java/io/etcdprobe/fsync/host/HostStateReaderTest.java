@@ -3,7 +3,7 @@ package io.etcdprobe.fsync.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.etcdprobe.core.disk.TargetWarning;
+import io.etcdprobe.core.common.storage.TargetWarning;
 import io.etcdprobe.core.watch.sidecar.HostReading;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package io.etcdprobe.cli.sidecar;
 
-import io.etcdprobe.core.disk.TargetWarning;
+import io.etcdprobe.core.common.storage.TargetWarning;
 import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
 import io.etcdprobe.core.watch.sidecar.HostReading;
 import io.etcdprobe.core.watch.sidecar.ProbeState;

@@ -8,6 +8,7 @@ import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.WaitReason;
+import io.etcdprobe.core.common.storage.TargetWarning;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import org.jspecify.annotations.Nullable;

@@ -10,6 +10,8 @@ import io.etcdprobe.core.common.latency.Phase;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stall.Stall;
 import io.etcdprobe.core.common.stall.StallReason;
+import io.etcdprobe.core.common.storage.TargetFacts;
+import io.etcdprobe.core.common.storage.TargetWarning;
 import io.etcdprobe.core.disk.forecast.Forecast;
 import java.time.Instant;
 import java.util.Collections;

@@ -6,6 +6,7 @@ import io.etcdprobe.core.common.stall.StallOrigin;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.Wait;
 import io.etcdprobe.core.common.stall.WaitReason;
+import io.etcdprobe.core.common.storage.TargetWarning;
 import io.etcdprobe.core.common.text.OneLine;
 import java.time.Duration;
 import java.util.Comparator;

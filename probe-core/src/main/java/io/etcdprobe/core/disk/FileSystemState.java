@@ -1,5 +1,6 @@
 package io.etcdprobe.core.disk;
 
+import io.etcdprobe.core.common.storage.TargetWarning;
 import io.etcdprobe.core.common.text.Step;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import io.etcdprobe.core.common.latency.LatencyProfile;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.latency.ValueText;
+import io.etcdprobe.core.common.storage.TargetWarning;
 import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.timing.CpuSteal;

@@ -2,6 +2,7 @@ package io.etcdprobe.core.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.common.storage.TargetWarning;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -2,6 +2,7 @@ package io.etcdprobe.core.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.common.storage.TargetWarning;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.testing.RecordBuilder;
 import org.junit.jupiter.api.Test;

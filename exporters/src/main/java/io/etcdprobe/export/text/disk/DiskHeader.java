@@ -2,8 +2,8 @@ package io.etcdprobe.export.text.disk;
 
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.storage.StackText;
+import io.etcdprobe.core.common.storage.TargetFacts;
 import io.etcdprobe.core.disk.EarlyEnd;
-import io.etcdprobe.core.disk.TargetFacts;
 import io.etcdprobe.core.disk.WritePattern;
 import io.etcdprobe.export.text.Page;
 import io.etcdprobe.export.text.Quantity;

@@ -3,11 +3,11 @@ package io.etcdprobe.export.text.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.latency.LatencyRecorder;
+import io.etcdprobe.core.common.storage.TargetWarning;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.disk.DiskProgress;
 import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.disk.HostNoise.OtherWriter;
-import io.etcdprobe.core.disk.TargetWarning;
 import io.etcdprobe.core.disk.WorkloadFacts;
 import io.etcdprobe.core.disk.WritePattern;
 import io.etcdprobe.export.Golden;

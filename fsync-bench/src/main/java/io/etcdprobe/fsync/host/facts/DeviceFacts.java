@@ -1,7 +1,7 @@
 package io.etcdprobe.fsync.host.facts;
 
 import io.etcdprobe.core.common.storage.Layer;
-import io.etcdprobe.core.disk.TargetFacts.BlockDevice;
+import io.etcdprobe.core.common.storage.TargetFacts.BlockDevice;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;

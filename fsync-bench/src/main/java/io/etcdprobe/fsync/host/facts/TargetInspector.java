@@ -1,12 +1,12 @@
 package io.etcdprobe.fsync.host.facts;
 
 import io.etcdprobe.core.common.storage.StorageStack;
+import io.etcdprobe.core.common.storage.TargetFacts;
+import io.etcdprobe.core.common.storage.TargetFacts.BlockDevice;
+import io.etcdprobe.core.common.storage.TargetWarning;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.disk.FileSystemState;
 import io.etcdprobe.core.disk.StackWarnings;
-import io.etcdprobe.core.disk.TargetFacts;
-import io.etcdprobe.core.disk.TargetFacts.BlockDevice;
-import io.etcdprobe.core.disk.TargetWarning;
 import io.etcdprobe.fsync.posix.FileStatus;
 import io.etcdprobe.fsync.posix.Volume;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package io.etcdprobe.fsync.host.noise;
 
 import io.etcdprobe.core.common.latency.LatencyProfile;
 import io.etcdprobe.core.common.stall.StallOrigin;
+import io.etcdprobe.core.common.storage.TargetFacts;
 import io.etcdprobe.core.disk.HostNoise;
-import io.etcdprobe.core.disk.TargetFacts;
 import io.etcdprobe.fsync.host.facts.Disks;
 import io.etcdprobe.fsync.host.facts.SmallFile;
 import java.nio.file.Path;

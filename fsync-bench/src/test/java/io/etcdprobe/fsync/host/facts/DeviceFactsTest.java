@@ -2,7 +2,7 @@ package io.etcdprobe.fsync.host.facts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.core.disk.TargetFacts.BlockDevice;
+import io.etcdprobe.core.common.storage.TargetFacts.BlockDevice;
 import io.etcdprobe.testing.RecordBuilder;
 import java.io.IOException;
 import java.nio.file.Files;

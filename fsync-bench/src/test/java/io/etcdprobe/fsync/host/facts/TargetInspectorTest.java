@@ -2,9 +2,9 @@ package io.etcdprobe.fsync.host.facts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.core.disk.TargetFacts;
-import io.etcdprobe.core.disk.TargetFacts.BlockDevice;
-import io.etcdprobe.core.disk.TargetWarning;
+import io.etcdprobe.core.common.storage.TargetFacts;
+import io.etcdprobe.core.common.storage.TargetFacts.BlockDevice;
+import io.etcdprobe.core.common.storage.TargetWarning;
 import io.etcdprobe.testing.RecordBuilder;
 import io.etcdprobe.testing.Steps;
 import java.nio.charset.StandardCharsets;

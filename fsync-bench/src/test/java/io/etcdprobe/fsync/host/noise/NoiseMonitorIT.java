@@ -4,8 +4,8 @@ import static io.etcdprobe.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.stall.StallOrigin;
+import io.etcdprobe.core.common.storage.TargetFacts;
 import io.etcdprobe.core.disk.HostNoise;
-import io.etcdprobe.core.disk.TargetFacts;
 import io.etcdprobe.testing.Nightly;
 import io.etcdprobe.testing.RecordBuilder;
 import org.junit.jupiter.api.Test;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.latency.LatencyProfile;
 import io.etcdprobe.core.common.stall.StallOrigin;
+import io.etcdprobe.core.common.storage.TargetFacts;
+import io.etcdprobe.core.common.storage.TargetFacts.BlockDevice;
 import io.etcdprobe.core.disk.HostNoise;
 import io.etcdprobe.core.disk.HostNoise.OtherWriter;
-import io.etcdprobe.core.disk.TargetFacts;
-import io.etcdprobe.core.disk.TargetFacts.BlockDevice;
 import io.etcdprobe.testing.RecordBuilder;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;

@@ -1,6 +1,6 @@
 package io.etcdprobe.lab.bench.figures;
 
-import io.etcdprobe.core.disk.TargetFacts;
+import io.etcdprobe.core.common.storage.TargetFacts;
 import io.etcdprobe.fsync.host.facts.TargetInspector;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.etcdprobe.core.watch.sidecar;
 
 import io.etcdprobe.core.common.storage.StorageStack;
-import io.etcdprobe.core.disk.TargetWarning;
+import io.etcdprobe.core.common.storage.TargetWarning;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

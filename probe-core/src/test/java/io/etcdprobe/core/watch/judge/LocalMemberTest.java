@@ -13,7 +13,7 @@ import io.etcdprobe.core.common.latency.LatencyRecorder;
 import io.etcdprobe.core.common.latency.Phase;
 import io.etcdprobe.core.common.stall.Stall;
 import io.etcdprobe.core.common.stall.StallOrigin;
-import io.etcdprobe.core.disk.TargetWarning;
+import io.etcdprobe.core.common.storage.TargetWarning;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.Severity;

@@ -1,7 +1,7 @@
 package io.etcdprobe.core.watch.rule.disk;
 
 import io.etcdprobe.core.common.limit.Ranked;
-import io.etcdprobe.core.disk.TargetWarning;
+import io.etcdprobe.core.common.storage.TargetWarning;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.watch.fact.Facts;

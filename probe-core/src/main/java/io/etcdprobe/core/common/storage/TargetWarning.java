@@ -1,4 +1,4 @@
-package io.etcdprobe.core.disk;
+package io.etcdprobe.core.common.storage;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
@@ -53,7 +53,7 @@ public record TargetWarning(
   public static final String NO_FLUSHES = "no-flushes";
 
   /** The codes of what can slow the writes down although the device is fast. */
-  static final Set<String> OUTSIDE_DEVICE =
+  public static final Set<String> OUTSIDE_DEVICE =
       Set.of(CPU_CONTENTION, CPU_LIMIT, IO_LIMIT, RAID, "unseen-writers");
 
   public TargetWarning {

@@ -1,6 +1,5 @@
-package io.etcdprobe.core.disk;
+package io.etcdprobe.core.common.storage;
 
-import io.etcdprobe.core.common.storage.StorageStack;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
