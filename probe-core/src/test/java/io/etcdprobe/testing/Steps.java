@@ -16,7 +16,7 @@ public final class Steps {
             step.command().isEmpty()
                 ? step.text()
                 : step.text()
-                    + (step.node() == null ? "" : " (on " + step.node() + ")")
+                    + (step.node() == null ? "" : " (on " + step.node().text() + ")")
                     + ": `"
                     + String.join(" ", step.command())
                     + "`")
