@@ -62,8 +62,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Watches one etcd cluster. It finds and polls the members, measures the local member's machine,
- * names the processes and keys behind a problem, and decides when enough has been measured. All
- * commands use it, so they agree.
+ * names the processes and keys behind a problem, and decides when enough has been measured. Its
+ * reports cover only the time that it has watched. For earlier problems, see {@code Assessment}.
  *
  * {@snippet :
  * try (ClusterProbe probe = ClusterProbe.local().start()) {

@@ -1,8 +1,9 @@
 /**
- * The result of {@code explain}: past incidents and their likely causes. The classes that read logs
- * and metrics turn them into events (package {@code event}). They also record what each input
- * covers (package {@code evidence}). The {@code scoring} package groups the events into incidents
- * and ranks the causes.
+ * Past incidents and their likely causes, for {@code explain}, {@code check}, {@code can-stop} and
+ * the status page. The classes that read logs and metrics turn them into events (package {@code
+ * event}). They also record what each input covers (package {@code evidence}). The {@code scoring}
+ * package groups the events into claims and ranks the causes. {@code Assessment} makes incidents
+ * from the {@code Observations} of all sources.
  *
  * <p>The {@code explain} command does not use the rules of the {@code watch} command, because those
  * rules need new metrics every few seconds. Logs and stored metrics are less detailed, so {@code

@@ -4,7 +4,10 @@ import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.timeline.Harm;
 import java.util.stream.Stream;
 
-/** Decides the status of a cluster, in the present and in the past (decision 0073). */
+/**
+ * Decides the status of a {@link WatchReport}, which covers only the present (decision 0073). A
+ * past incident has its own status, and {@code CheckReport} combines the two.
+ */
 public final class Verdict {
 
   private Verdict() {}

@@ -17,7 +17,8 @@ import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /**
- * What the periods of all sources show together (decision 0080). It knows nothing about causes.
+ * What the periods of all sources show together (decision 0080). It counts the voters over time to
+ * find what clients lost. It knows nothing about causes, which {@code Assessment} adds.
  *
  * @param harms what clients lost, oldest first
  * @param doubts the times in which the quorum may have been lost, oldest first

@@ -1,4 +1,4 @@
-/** Merges what the sources saw of each member, and concludes when the quorum was lost. */
+/** Merges what the sources saw of each member, and concludes what clients lost and when. */
 @NullMarked
 package io.etcdprobe.core.timeline;
 

@@ -1,4 +1,6 @@
-/** Soft and hard limits, and the status of a value compared with them. */
+/**
+ * Soft and hard limits, the status of a value compared with them, and the ranking of such scales.
+ */
 @NullMarked
 package io.etcdprobe.core.common.limit;
 

@@ -1,4 +1,7 @@
-/** The block devices under a file system, and what can be wrong with them (decision 0083). */
+/**
+ * A directory's file system, the block devices under it, and what can be wrong with them (decision
+ * 0083).
+ */
 @NullMarked
 package io.etcdprobe.core.common.storage;
 

@@ -1,4 +1,7 @@
-/** Text from users, files and the network, made safe for output. */
+/**
+ * Text from users, files and the network, made safe for output, and the steps that tell the user
+ * what to do.
+ */
 @NullMarked
 package io.etcdprobe.core.common.text;
 

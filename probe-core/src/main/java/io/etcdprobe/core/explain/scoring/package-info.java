@@ -1,5 +1,5 @@
 /**
- * Groups events into incidents and ranks the causes of each incident. The entry point is {@link
+ * Groups events into claims and ranks the causes of each claim. The entry point is {@link
  * io.etcdprobe.core.explain.scoring.IncidentFinder}.
  */
 @NullMarked
