@@ -29,8 +29,6 @@ import org.jspecify.annotations.Nullable;
  */
 record MissingSources(List<MemberCoverage> members, List<UnreadMember> others, long from, long to) {
 
-  /** The placeholder name for the leader, if no log line shows which member it is. */
-
   /** The maximum number of logs to ask for, because users will not fetch more at once. */
   private static final int MAX_LOGS = 2;
 
