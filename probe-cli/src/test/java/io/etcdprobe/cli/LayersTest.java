@@ -40,6 +40,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -207,10 +208,6 @@ class LayersTest {
               List.of("core.attribution", "fsync.host.usage"),
               "findings name the processes and keys that cause the load"),
           new Allowed(
-              Feature.WATCH,
-              List.of("core.disk.TargetWarning"),
-              "the sidecar reports unsafe mounts"),
-          new Allowed(
               Feature.ATTRIBUTION,
               List.of("watch.live", "watch.engine.CarrierWatchdog"),
               "top reads a running member"),
@@ -224,13 +221,8 @@ class LayersTest {
               "explain groups slow requests by key and reads the processes that a sidecar logged"),
           new Allowed(
               Feature.PREFLIGHT,
-              List.of(
-                  "core.disk.DiskReport",
-                  "core.disk.TargetFacts",
-                  "core.disk.TargetWarning",
-                  "core.disk.forecast"),
-              "preflight checks the data directory and includes disk results in its timing"
-                  + " advice"));
+              List.of("core.disk.DiskReport", "core.disk.forecast"),
+              "preflight --disk reads a saved result of disk"));
 
   @Test
   void architectureChecksCoverAllShippedModules() {
@@ -427,6 +419,23 @@ class LayersTest {
     }
 
     assertThat(found).containsExactly("Majority.java");
+  }
+
+  /** This cannot see an enum that is sorted through a generic method of the JDK. */
+  @Test
+  void enumsAreNotComparedByTheirPosition() {
+    noClasses()
+        .should()
+        .accessTargetWhere(
+            describe("uses the order of an enum instead of Ranked", LayersTest::usesEnumOrder))
+        .check(CLASSES);
+  }
+
+  /** Leaves out {@code ordinal}, which each switch calls. Error Prone's EnumOrdinal checks it. */
+  private static boolean usesEnumOrder(JavaAccess<?> access) {
+    JavaClass owner = access.getTargetOwner();
+    return (owner.isAssignableTo(Enum.class) && access.getName().equals("compareTo"))
+        || (owner.isEquivalentTo(EnumSet.class) && access.getName().equals("range"));
   }
 
   @Test

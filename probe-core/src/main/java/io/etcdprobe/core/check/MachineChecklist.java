@@ -11,6 +11,8 @@ import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.storage.StackText;
 import io.etcdprobe.core.common.storage.StorageStack;
+import io.etcdprobe.core.common.storage.TargetFacts;
+import io.etcdprobe.core.common.storage.TargetWarning;
 import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.disk.Bound;
@@ -18,8 +20,6 @@ import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.disk.DiskWaits;
 import io.etcdprobe.core.disk.HostNoise;
 import io.etcdprobe.core.disk.Reason;
-import io.etcdprobe.core.disk.TargetFacts;
-import io.etcdprobe.core.disk.TargetWarning;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -88,9 +88,7 @@ public record MachineChecklist(DiskReport disk, @Nullable Boolean clockSynchroni
     List<Reason> reasons =
         disk.verdict().reasons().stream().filter(reason -> reason.bound() != Bound.TARGET).toList();
     Optional<Reason> problem =
-        reasons.stream()
-            .filter(reason -> reason.status().compareTo(Status.WARNING) >= 0)
-            .findFirst();
+        reasons.stream().filter(reason -> reason.status().atLeast(Status.WARNING)).findFirst();
     if (problem.isPresent()) {
       Status status = problem.get().status();
       String headline =

@@ -8,6 +8,7 @@ import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.WaitReason;
+import io.etcdprobe.core.common.storage.TargetWarning;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import org.jspecify.annotations.Nullable;
@@ -98,7 +99,7 @@ public record Bottleneck(Kind kind, double value) {
     return steady
         && !stalled
         && decision != null
-        && main.status().compareTo(Status.WARNING) >= 0
+        && main.status().atLeast(Status.WARNING)
         && (reason == null
             || reason.kind() == WaitReason.DISK
             || reason.kind() == WaitReason.DEVICE)

@@ -10,6 +10,8 @@ import io.etcdprobe.core.common.latency.Phase;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stall.Stall;
 import io.etcdprobe.core.common.stall.StallReason;
+import io.etcdprobe.core.common.storage.TargetFacts;
+import io.etcdprobe.core.common.storage.TargetWarning;
 import io.etcdprobe.core.disk.forecast.Forecast;
 import java.time.Instant;
 import java.util.Collections;
@@ -84,8 +86,8 @@ public record DiskReport(
   public List<HostNoise.OtherWriter> neighbours() {
     boolean slow =
         verdict.reasons().stream()
-            .anyMatch(reason ->
-                reason.status().compareTo(Status.WARNING) >= 0 && reason.decision() != null);
+            .anyMatch(
+                reason -> reason.status().atLeast(Status.WARNING) && reason.decision() != null);
     return host.otherWriters().stream()
         .filter(writer -> slow && writer.bytes() >= workload.counts().writtenBytes())
         .filter(writer -> stallCount == 0 || writer.stalls() > 0)

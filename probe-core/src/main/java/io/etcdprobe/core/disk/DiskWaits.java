@@ -6,6 +6,7 @@ import io.etcdprobe.core.common.stall.StallOrigin;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.Wait;
 import io.etcdprobe.core.common.stall.WaitReason;
+import io.etcdprobe.core.common.storage.TargetWarning;
 import io.etcdprobe.core.common.text.OneLine;
 import java.time.Duration;
 import java.util.Comparator;
@@ -87,7 +88,7 @@ public final class DiskWaits {
   }
 
   private @Nullable StallReason reason(Reason main) {
-    if (main.bound() == Bound.STALL && main.status().compareTo(Status.WARNING) >= 0) {
+    if (main.bound() == Bound.STALL && main.status().atLeast(Status.WARNING)) {
       return ofStalls();
     }
     if (!main.slow()) {

@@ -7,9 +7,11 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import io.etcdprobe.core.common.json.Keyed;
 import io.etcdprobe.core.common.json.Tool;
+import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.common.text.Where.Role;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.explain.Incident.Culprit;
@@ -190,7 +192,7 @@ public record Explanation(
       Culprit surest =
           culprits.stream()
               .filter(each -> each.cause() == cause)
-              .max(Comparator.comparing(Culprit::confidence))
+              .max(Ranked.by(Culprit::confidence))
               .orElseThrow();
       return new Blame(
           member,
@@ -317,9 +319,10 @@ public record Explanation(
     if (incidents.isEmpty() && members.isEmpty() && totals.isEmpty()) {
       return List.of(
           Step.readLog(
-              "Pass etcd's logs or metrics, and check --from and --to if you used them. Or let it"
-                  + " find the log",
-              "a member"));
+                  "Pass etcd's logs or metrics, and check --from and --to if you used them. Or let"
+                      + " it find the log",
+                  null)
+              .on(Role.ANY_MEMBER));
     }
     boolean measured =
         others.isEmpty() && members.stream().allMatch(member -> member.metrics() != null);

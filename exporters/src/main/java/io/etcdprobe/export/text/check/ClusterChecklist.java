@@ -12,10 +12,12 @@ import io.etcdprobe.core.check.TopicStatus;
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.latency.ValueText;
+import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.storage.StackText;
 import io.etcdprobe.core.common.storage.StorageStack;
 import io.etcdprobe.core.common.text.Plural;
 import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.common.text.Where.Role;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.finding.Cause;
@@ -156,7 +158,7 @@ public record ClusterChecklist(WatchReport watch) {
       return List.of(
           Step.check(
               "To see the disks, pass --metrics-endpoints, or check from the node",
-              Step.EACH_MEMBER));
+              Role.EACH_MEMBER));
     }
     return watch.findings().stream()
         .filter(found -> found.cause().permanent() || Measure.SWAPPED_BYTES.isIn(found.evidence()))
@@ -445,7 +447,7 @@ public record ClusterChecklist(WatchReport watch) {
         responding()
             .map(MemberReport::timing)
             .filter(Objects::nonNull)
-            .min(Comparator.comparing(MemberTiming::origin));
+            .min(Ranked.by(MemberTiming::origin));
     String text = timing.map(ClusterChecklist::timing).orElse("timing not visible from here");
     return new Item(
         Topic.SETTINGS,

@@ -7,14 +7,14 @@ import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stall.Stall;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.storage.StackText;
+import io.etcdprobe.core.common.storage.TargetFacts;
+import io.etcdprobe.core.common.storage.TargetWarning;
 import io.etcdprobe.core.common.text.Plural;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.disk.Bound;
 import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.disk.Reason;
-import io.etcdprobe.core.disk.TargetFacts;
-import io.etcdprobe.core.disk.TargetWarning;
 import io.etcdprobe.core.disk.WorkloadFacts;
 import io.etcdprobe.core.disk.forecast.Forecast;
 import io.etcdprobe.export.text.LatencyChart;
@@ -148,7 +148,7 @@ public final class DiskText {
       faint("waits", waits.division());
       faint("where", waits.where());
     } else {
-      faint("note", waits.limitOwner().replaceFirst("^The", "the"));
+      faint("note", waits.limitNote());
     }
   }
 
