@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.etcdprobe.core.preflight.PathRecord;
 import io.etcdprobe.preflight.wire.PreflightException;
 import io.etcdprobe.preflight.wire.Token;
+import io.etcdprobe.testing.FreePorts;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Clock;
@@ -28,7 +29,7 @@ class MeshTest {
   @BeforeEach
   void listen() throws Exception {
     token = Token.of("a secret of all members");
-    stays = open("127.0.0.1", 0);
+    stays = open("127.0.0.1", FreePorts.one());
     ends = open("127.0.0.2", stays.ports().getFirst());
   }
 

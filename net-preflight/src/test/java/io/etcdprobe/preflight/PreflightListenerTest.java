@@ -14,6 +14,7 @@ import io.etcdprobe.preflight.wire.DatagramCodec;
 import io.etcdprobe.preflight.wire.Message;
 import io.etcdprobe.preflight.wire.PreflightException;
 import io.etcdprobe.preflight.wire.Token;
+import io.etcdprobe.testing.FreePorts;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -55,7 +56,7 @@ class PreflightListenerTest {
   @BeforeEach
   void listen() throws Exception {
     token = Token.of(SECRET);
-    listener = open(new InetSocketAddress("127.0.0.1", 0));
+    listener = open(new InetSocketAddress("127.0.0.1", FreePorts.one()));
     address = new InetSocketAddress("127.0.0.1", listener.ports().getFirst());
   }
 

@@ -2,6 +2,7 @@ package io.etcdprobe.testing;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.DatagramSocket;
 import java.net.ServerSocket;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -46,18 +47,18 @@ public final class FreePorts {
     }
   }
 
-  /** Returns a port that is currently free. */
+  /** Returns a port that is currently free for both TCP and UDP. */
   public static int one() {
     try {
       // Files.readString would read only one character of this file (see
       // findings/sysctl-in-java.sh).
       String range = Files.readAllLines(EPHEMERAL).getFirst();
       int end = Integer.parseInt(range.strip().split("\\s+", -1)[0]);
-      if (end <= MIN_PORT) {
-        return bindable(0);
-      }
       for (int i = 0; i < ATTEMPTS; i++) {
         try {
+          if (end <= MIN_PORT) {
+            return bindable(0);
+          }
           int port = ThreadLocalRandom.current().nextInt(MIN_PORT, end);
           if (RESERVED.tryLock(port, 1, false) != null) {
             return bindable(port);
@@ -82,8 +83,9 @@ public final class FreePorts {
   }
 
   private static int bindable(int port) throws IOException {
-    try (ServerSocket socket = new ServerSocket(port, 1)) {
-      return socket.getLocalPort();
+    try (ServerSocket socket = new ServerSocket(port, 1);
+        DatagramSocket twin = new DatagramSocket(socket.getLocalPort())) {
+      return twin.getLocalPort();
     }
   }
 }
