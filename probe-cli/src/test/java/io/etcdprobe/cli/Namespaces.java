@@ -1,5 +1,6 @@
 package io.etcdprobe.cli;
 
+import io.etcdprobe.testing.Mounts;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -23,7 +24,10 @@ public final class Namespaces {
         "--mount-proc",
         "sh",
         "-c",
-        "mount --bind \"$0\"/var /var && mount --bind \"$0\"/etc /etc && exec \"$@\"",
+        Mounts.over("/var", "--bind \"$0\"/var")
+            + " && "
+            + Mounts.over("/etc", "--bind \"$0\"/etc")
+            + " && exec \"$@\"",
         root.toString());
   }
 }

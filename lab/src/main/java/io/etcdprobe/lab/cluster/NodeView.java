@@ -1,5 +1,6 @@
 package io.etcdprobe.lab.cluster;
 
+import io.etcdprobe.testing.Mounts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,8 +20,11 @@ public final class NodeView {
   private static final long START_WITHIN_NANOS = TimeUnit.SECONDS.toNanos(30);
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
   private static final String MOUNTS =
-      "mount -t overlay -o \"lowerdir=$0/etc:/etc\" overlay /etc && mount --bind \"$0/log\""
-          + " /var/log && mount --bind \"$0/lib\" /var/lib && exec \"$@\"";
+      "mount -t overlay -o \"lowerdir=$0/etc:/etc\" overlay /etc && "
+          + Mounts.over("/var/log", "--bind \"$0\"/log")
+          + " && "
+          + Mounts.over("/var/lib", "--bind \"$0\"/lib")
+          + " && exec \"$@\"";
 
   /** etcd needs the namespace's /proc, because its metrics read its start time from there. */
   private static final String START = "unshare --mount-proc \"$@\" & wait 2>/dev/null";

@@ -48,10 +48,10 @@ class BootedSystemdIT {
   private static final String BOOT =
       """
       set -eu
-      home=$1 unit=$2 scratch=$3 root=$3/root
-      mount -t tmpfs none /mnt
-      mkdir /mnt/upper /mnt/work
-      mount -t overlay none -o lowerdir=/,upperdir=/mnt/upper,workdir=/mnt/work "$root"
+      home=$1 unit=$2 scratch=$3 root=$3/root layers=$3/layers
+      mount --mkdir -t tmpfs none "$layers"
+      mkdir "$layers/upper" "$layers/work"
+      mount -t overlay none -o "lowerdir=/,upperdir=$layers/upper,workdir=$layers/work" "$root"
       mount -t proc proc "$root/proc"
       mount --bind "$root/proc/sys" "$root/proc/sys"
       mount -o remount,bind,ro "$root/proc/sys"

@@ -18,6 +18,7 @@ import io.etcdprobe.testing.EtcdCluster;
 import io.etcdprobe.testing.EtcdMember;
 import io.etcdprobe.testing.FreePorts;
 import io.etcdprobe.testing.MemoryDirectory;
+import io.etcdprobe.testing.Mounts;
 import io.etcdprobe.testing.Nightly;
 import io.etcdprobe.testing.Programs;
 import io.etcdprobe.testing.Require;
@@ -503,7 +504,7 @@ class CanStopIT {
             "--mount-proc",
             "sh",
             "-c",
-            "mount --bind \"$0\" /var/lib && exec \"$@\"",
+            Mounts.over("/var/lib", "--bind \"$0\"") + " && exec \"$@\"",
             data.resolve("lib").toString());
     try (EtcdCluster cluster = new EtcdCluster(build, etcd, 3)) {
       await("the database lists all members")

@@ -10,6 +10,7 @@ import io.etcdprobe.testing.Concurrent;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdCluster;
 import io.etcdprobe.testing.EtcdMember;
+import io.etcdprobe.testing.Mounts;
 import io.etcdprobe.testing.Nightly;
 import io.etcdprobe.testing.Require;
 import io.etcdprobe.testing.Smoke;
@@ -200,7 +201,8 @@ class CheckIT {
       Result result =
           afterMounts(
               "--mount",
-              "mount --bind \"$0\"/lib /var/lib && mount --bind \"$0\"/default /etc/default",
+              Mounts.over("/var/lib", "--bind \"$0\"/lib")
+                  + " && mount --bind \"$0\"/default /etc/default",
               scratch,
               "check",
               "--verbose");
@@ -220,7 +222,8 @@ class CheckIT {
       Result result =
           afterMounts(
               "--net",
-              "mount -t tmpfs -o size=1m full /var/lib && mkdir -p /var/lib/etcd/default/member"
+              Mounts.over("/var/lib", "-t tmpfs -o size=1m full")
+                  + " && mkdir -p /var/lib/etcd/default/member"
                   + " && cp -r \"$0\"/m1/member/snap /var/lib/etcd/default/member",
               scratch,
               "check");
@@ -268,7 +271,7 @@ class CheckIT {
   }
 
   private Result inNamespaces(String namespace, Path varLib, String... arguments) throws Exception {
-    return afterMounts(namespace, "mount --bind \"$0\" /var/lib", varLib, arguments);
+    return afterMounts(namespace, Mounts.over("/var/lib", "--bind \"$0\""), varLib, arguments);
   }
 
   /** Runs a command after a script, in which {@code $0} is the given directory. */

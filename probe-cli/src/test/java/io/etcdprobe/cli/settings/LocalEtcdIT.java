@@ -9,6 +9,7 @@ import io.etcdprobe.cli.ProbeProcess.Result;
 import io.etcdprobe.testing.Concurrent;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdCluster;
+import io.etcdprobe.testing.Mounts;
 import io.etcdprobe.testing.Nightly;
 import io.etcdprobe.testing.Require;
 import java.io.IOException;
@@ -26,18 +27,19 @@ import org.junit.jupiter.api.io.TempDir;
 class LocalEtcdIT {
 
   private static final String MACHINE =
-      """
-      set -e
-      ip link set lo up
-      mount -t sysfs sysfs /sys
-      mount -t tmpfs -o mode=755 tmpfs /var/lib
-      mkdir /var/lib/bin
-      cp "$ETCD" /var/lib/bin/etcd
-      start() {
-        "$@" >/var/lib/log 2>&1 &
-        until grep -qs 'ready to serve client requests' /var/lib/log; do kill -0 $!; sleep 0.1; done
-      }
-      """;
+      "set -e\n"
+          + Mounts.over("/var/lib", "-t tmpfs -o mode=755 tmpfs")
+          + "\n"
+          + """
+          ip link set lo up
+          mount -t sysfs sysfs /sys
+          mkdir /var/lib/bin
+          cp "$ETCD" /var/lib/bin/etcd
+          start() {
+            "$@" >/var/lib/log 2>&1 &
+            until grep -qs 'ready to serve client requests' /var/lib/log; do kill -0 $!; sleep 0.1; done
+          }
+          """;
 
   /**
    * A script that starts etcd in the same way as Debian's etcd.service. It uses a system account

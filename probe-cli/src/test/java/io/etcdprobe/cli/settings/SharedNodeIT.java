@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.etcdprobe.cli.ProbeProcess;
 import io.etcdprobe.cli.ProbeProcess.Result;
 import io.etcdprobe.testing.Concurrent;
+import io.etcdprobe.testing.Mounts;
 import io.etcdprobe.testing.Nightly;
 import io.etcdprobe.testing.Require;
 import java.nio.file.Path;
@@ -18,63 +19,64 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class SharedNodeIT {
   private static final String NODE =
-      """
-      set -e
-      ip link set lo up
-      mount -t tmpfs -o mode=755 tmpfs /var/lib
-      mkdir -m 1777 /var/lib/tmp
-      cd /var/lib/tmp
-      cp "$(command -v etcd)" etcd
-      ln etcd remote
-      program=("$@")
-      probe() { "${program[@]}" "$@" 2>&1 || echo "exit $?"; }
-      stranger='setpriv --reuid=61001 --regid=61001 --clear-groups'
-      await() {
-        local deadline=$((SECONDS + 180))
-        until "$@" >/dev/null 2>&1; do
-          [ $SECONDS -lt $deadline ] || { echo "timed out: $*"; cat sidecar.log status; exit 1; }
-          sleep 0.2
-        done
-      }
-      # member NUMBER COMMAND...: starts a member at 127.0.0.NUMBER.
-      member() {
-        local url=http://127.0.0.$1
-        "${@:2}" --listen-client-urls $url:2379 --advertise-client-urls $url:2379 \\
-          --listen-peer-urls $url:2380 --initial-advertise-peer-urls $url:2380 >/dev/null 2>&1 &
-        pid[$1]=$!
-        await etcdctl --endpoints $url:2379 endpoint health
-      }
-      own() { member 1 ./etcd --name m1 --data-dir /var/lib/etcd "$@"; }
-      peers=m1=http://127.0.0.1:2380
-      join() {
-        peers=$peers,m$1=http://127.0.0.$1:2380
-        await etcdctl member add m$1 --peer-urls http://127.0.0.$1:2380
-        member $1 ./remote --name m$1 --initial-cluster $peers --initial-cluster-state existing
-      }
-      in_other_network() {
-        unshare --net sh -ec '
+      "set -e\n"
+          + Mounts.over("/var/lib", "-t tmpfs -o mode=755 tmpfs")
+          + "\n"
+          + """
           ip link set lo up
-          ip link add eth0 up type veth peer name pod netns 1
-          ip address add 192.0.2.2/24 dev eth0
-          exec ./etcd --listen-client-urls http://0.0.0.0:2379 --advertise-client-urls http://192.0.2.2:2379' 2>/dev/null &
-        await ip address add 192.0.2.1/24 dev pod
-        ip link set pod up
-        await etcdctl --endpoints 192.0.2.2:2379 endpoint health
-      }
-      stop() { kill -KILL ${pid[$1]}; wait ${pid[$1]} 2>/dev/null || true; }
-      sidecar() { "${program[@]}" sidecar --interval 1s "$@" >sidecar.log 2>&1 & sidecar=$!; }
-      # Four nodes start at once, so the default timeout of 2s can expire on two cores.
-      ask_sidecar() { probe check --sidecar 127.0.0.1:9579 --timeout 30s; }
-      says() { curl -s --noproxy '*' -o status 127.0.0.1:9579/api/v1/status && grep -q "$1" status; }
-      watch_two_members_then_stop_them() {
-        own; join 2
-        for _ in {1..100}; do curl -s --noproxy '*' -d '{"key": "YQ=="}' 127.0.0.1:2379/v3/kv/put; done >/dev/null
-        sidecar "$@"
-        await says '"endpoint" *: *"http://127.0.0.2'
-        await says '"role" *: *"leader"'
-        stop 1; stop 2
-      }
-      """;
+          mkdir -m 1777 /var/lib/tmp
+          cd /var/lib/tmp
+          cp "$(command -v etcd)" etcd
+          ln etcd remote
+          program=("$@")
+          probe() { "${program[@]}" "$@" 2>&1 || echo "exit $?"; }
+          stranger='setpriv --reuid=61001 --regid=61001 --clear-groups'
+          await() {
+            local deadline=$((SECONDS + 180))
+            until "$@" >/dev/null 2>&1; do
+              [ $SECONDS -lt $deadline ] || { echo "timed out: $*"; cat sidecar.log status; exit 1; }
+              sleep 0.2
+            done
+          }
+          # member NUMBER COMMAND...: starts a member at 127.0.0.NUMBER.
+          member() {
+            local url=http://127.0.0.$1
+            "${@:2}" --listen-client-urls $url:2379 --advertise-client-urls $url:2379 \\
+              --listen-peer-urls $url:2380 --initial-advertise-peer-urls $url:2380 >/dev/null 2>&1 &
+            pid[$1]=$!
+            await etcdctl --endpoints $url:2379 endpoint health
+          }
+          own() { member 1 ./etcd --name m1 --data-dir /var/lib/etcd "$@"; }
+          peers=m1=http://127.0.0.1:2380
+          join() {
+            peers=$peers,m$1=http://127.0.0.$1:2380
+            await etcdctl member add m$1 --peer-urls http://127.0.0.$1:2380
+            member $1 ./remote --name m$1 --initial-cluster $peers --initial-cluster-state existing
+          }
+          in_other_network() {
+            unshare --net sh -ec '
+              ip link set lo up
+              ip link add eth0 up type veth peer name pod netns 1
+              ip address add 192.0.2.2/24 dev eth0
+              exec ./etcd --listen-client-urls http://0.0.0.0:2379 --advertise-client-urls http://192.0.2.2:2379' 2>/dev/null &
+            await ip address add 192.0.2.1/24 dev pod
+            ip link set pod up
+            await etcdctl --endpoints 192.0.2.2:2379 endpoint health
+          }
+          stop() { kill -KILL ${pid[$1]}; wait ${pid[$1]} 2>/dev/null || true; }
+          sidecar() { "${program[@]}" sidecar --interval 1s "$@" >sidecar.log 2>&1 & sidecar=$!; }
+          # Four nodes start at once, so the default timeout of 2s can expire on two cores.
+          ask_sidecar() { probe check --sidecar 127.0.0.1:9579 --timeout 30s; }
+          says() { curl -s --noproxy '*' -o status 127.0.0.1:9579/api/v1/status && grep -q "$1" status; }
+          watch_two_members_then_stop_them() {
+            own; join 2
+            for _ in {1..100}; do curl -s --noproxy '*' -d '{"key": "YQ=="}' 127.0.0.1:2379/v3/kv/put; done >/dev/null
+            sidecar "$@"
+            await says '"endpoint" *: *"http://127.0.0.2'
+            await says '"role" *: *"leader"'
+            stop 1; stop 2
+          }
+          """;
 
   @TempDir Path scratch;
 
