@@ -37,7 +37,6 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -77,10 +76,11 @@ final class CaseRun {
 
   private static final String OTHER_NODE = "other-node";
 
-  private static final Path RECORDINGS = Path.of("target", "recordings");
+  static final Path RECORDINGS = Path.of("target", "recordings");
 
   private final Case drawn;
-  private final LabOptions options;
+  private final Setting setting;
+  private final CaseOptions options;
   private final List<Observation.Injected> injected = new CopyOnWriteArrayList<>();
   private final List<Member> ranks = new ArrayList<>();
   private final Map<String, ClientLoad> writers = new HashMap<>();
@@ -88,25 +88,32 @@ final class CaseRun {
   private final CountDownLatch checked = new CountDownLatch(1);
   private long begin;
 
-  CaseRun(Case drawn, LabOptions options) {
-    this.drawn = drawn;
-    this.options = options;
+  /**
+   * The settings that all cases of a run share.
+   *
+   * @param traces the directory for recordings
+   * @param baseline whether the cases belong to the baseline, which records every case
+   */
+  record Setting(CaseOptions options, Path traces, boolean baseline) {
+    RecordedCase recording(Case drawn) {
+      return new RecordedCase(traces, drawn.name());
+    }
   }
 
-  /** Returns the files that a case gets if it has a violation or belongs to the baseline. */
-  static RecordedCase recording(Case drawn, LabOptions options) {
-    return new RecordedCase(
-        Objects.requireNonNullElse(options.output().traces(), RECORDINGS), drawn.name());
+  CaseRun(Case drawn, Setting setting) {
+    this.drawn = drawn;
+    this.setting = setting;
+    options = setting.options();
   }
 
   Observation run() throws IOException, InterruptedException {
-    Path etcd = drawn.newer() && options.next() != null ? options.next() : options.etcd();
+    Path etcd = drawn.newer() && options.next != null ? options.next : options.lab.etcd;
     Layout layout = drawn.layout();
     if (layout.httpApart()
         && !Shell.run(etcd.toString(), "--help").contains(Layout.CLIENT_HTTP_URLS)) {
       layout = Layout.KUBEADM;
     }
-    try (Testbed testbed = new Testbed(options.disks(), etcd);
+    try (Testbed testbed = new Testbed(options.lab.disks, etcd);
         MachineRecorder machine = new MachineRecorder();
         Cleanup cleanup = new Cleanup("lab")) {
       Testbed.Running running =
@@ -159,8 +166,8 @@ final class CaseRun {
               stopped == null ? null : survives(stopped),
               other);
       Tally.Judged judged = new Tally.Judged(drawn, seen);
-      if (options.baseline() || !judged.violations().isEmpty()) {
-        recording(drawn, options).save(judged, directory);
+      if (setting.baseline() || !judged.violations().isEmpty()) {
+        setting.recording(drawn).save(judged, directory);
       }
       return seen;
     }
@@ -169,7 +176,7 @@ final class CaseRun {
   /** Runs check on the node of the next member, unless the case has only one or is recorded. */
   private Observation.@Nullable Other checkElsewhere(Cluster cluster, Group helpers, Path directory)
       throws IOException, InterruptedException {
-    if (options.baseline() || drawn.size() == 1) {
+    if (setting.baseline() || drawn.size() == 1) {
       return null;
     }
     int rank = (drawn.node() == Case.OUTSIDE ? drawn.seed() : drawn.node() + 1) % drawn.size();
@@ -215,7 +222,7 @@ final class CaseRun {
 
   private List<String> command(NodeView view, List<String> words, List<String> access) {
     List<String> plugin = drawn.source() == Case.Source.PODS ? List.of("kubectl") : List.of();
-    return Stream.of(view.prefix(), List.of(options.earlier().probe()), plugin, words, access)
+    return Stream.of(view.prefix(), List.of(options.lab.probe), plugin, words, access)
         .flatMap(List::stream)
         .toList();
   }
@@ -390,7 +397,7 @@ final class CaseRun {
     }
 
     Answer canStop(Member member) throws IOException, InterruptedException {
-      if (!options.baseline()) {
+      if (!setting.baseline()) {
         return ask(
             List.of("can-stop", "--duration=0s", member.name(), "--format=json"), out("can-stop"));
       }
@@ -494,10 +501,10 @@ final class CaseRun {
   }
 
   private void keep(Path directory, List<Path> logs) throws IOException {
-    if (options.output().keep() == null) {
+    if (options.keep == null) {
       return;
     }
-    Path kept = Files.createDirectories(options.output().keep().resolve(drawn.name()));
+    Path kept = Files.createDirectories(options.keep.resolve(drawn.name()));
     try (Stream<Path> output = Files.walk(directory, 2).filter(Files::isRegularFile)) {
       for (Path file : Stream.concat(output, logs.stream()).toList()) {
         String prefix = file.startsWith(directory.resolve(OTHER_NODE)) ? OTHER_NODE + "-" : "";

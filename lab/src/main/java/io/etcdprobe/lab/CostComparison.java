@@ -33,13 +33,12 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Compares packaged builds side by side, on idle clusters of three nodes with TLS. */
-@Command(name = "lab/run cost", mixinStandardHelpOptions = true, showDefaultValues = true)
+@Command(name = "cost", description = "Compares the cost and detection time of builds.")
 @SuppressWarnings("SystemOut") // This is a command-line program.
 public final class CostComparison implements Callable<Integer> {
 
@@ -90,14 +89,6 @@ public final class CostComparison implements Callable<Integer> {
 
   /** A cluster, the cgroup of what runs beside it, and a directory for their files. */
   private record Site(Cluster cluster, Group group, Path directory) {}
-
-  /** Runs the comparison. It needs root. */
-  public static void main(String[] arguments) {
-    System.exit(
-        new CommandLine(new CostComparison())
-            .setCaseInsensitiveEnumValuesAllowed(true)
-            .execute(arguments));
-  }
 
   @Override
   public Integer call() throws IOException, InterruptedException {

@@ -70,17 +70,23 @@ final class NightRun {
   private final List<Client> clients = new ArrayList<>();
 
   /** Runs a night, and saves it in an empty directory. */
-  static void record(Night night, LabOptions options, Path directory)
+  static void record(Night night, LabOptions options, Alerting alerting, Path directory)
       throws IOException, InterruptedException {
-    try (Testbed testbed = new Testbed(options.disks(), options.etcd());
+    try (Testbed testbed = options.testbed();
         Cleanup cleanup = new Cleanup("lab")) {
       Testbed.Running running = testbed.start(PLAN);
-      new NightRun(night, options, running, new Journal(directory, night.seed()), cleanup).run();
+      new NightRun(night, options, alerting, running, new Journal(directory, night.seed()), cleanup)
+          .run();
     }
   }
 
   private NightRun(
-      Night night, LabOptions options, Testbed.Running running, Journal journal, Cleanup cleanup)
+      Night night,
+      LabOptions options,
+      Alerting alerting,
+      Testbed.Running running,
+      Journal journal,
+      Cleanup cleanup)
       throws IOException {
     this.night = night;
     this.journal = journal;
@@ -88,9 +94,9 @@ final class NightRun {
     Group helpers = cleanup.own(new Group(running.scratch().name(), "helpers"));
     // The commands need more CPU time than the cluster, and must not become a fault of their own.
     helpers.weighRun(CPU_WEIGHT);
-    Group login = cleanup.own(new Group(cleanup.own(new Scratch(options.disks())).name(), "users"));
+    Group login = cleanup.own(new Group(cleanup.own(new Scratch(options.disks)).name(), "users"));
     login.weighRun(cluster.members().size());
-    injector = new Injector(cluster, helpers, running.scratch().directory(), options.etcd());
+    injector = new Injector(cluster, helpers, running.scratch().directory(), options.etcd);
     leaders =
         cleanup.own(
             new LeaderRecorder(cluster.members(), cluster.credentials(), Duration.ofSeconds(1)));
@@ -99,7 +105,7 @@ final class NightRun {
       // Separate cgroups, so that each gets as much of a busy CPU as a member.
       Group service = cleanup.own(new Group(running.scratch().name(), member.name() + "-sidecar"));
       SidecarService sidecar =
-          cleanup.own(new SidecarService(member, options.earlier().probe(), service, journal));
+          cleanup.own(new SidecarService(member, options.probe, service, journal));
       sidecars.put(member.name(), sidecar);
       users.add(new OnCall(sidecar, login, journal));
       for (boolean writes : List.of(true, false)) {
@@ -110,20 +116,12 @@ final class NightRun {
       }
     }
     cleanup.own(ClientLoad.churn(cluster.gateway(), cluster.gateways(), CHURN_KEYS));
-    pager = cleanup.own(new Pager(helpers, journal, example(options, "alertmanager.yml")));
-    Path programs = Objects.requireNonNullElse(options.output().prometheus(), Path.of(""));
-    pager.watch(programs.resolve("prometheus"), rules(options), sidecars.values());
+    pager = cleanup.own(new Pager(helpers, journal, alerting.routes()));
+    pager.watch(alerting.prometheus(), alerting.rules(), sidecars.values());
   }
 
-  private static Path example(LabOptions options, String file) throws IOException {
-    return options.scenarios().resolve("../../examples/prometheus").resolve(file).toRealPath();
-  }
-
-  private static List<Path> rules(LabOptions options) throws IOException {
-    Path ours = example(options, "alerts.rules.yml");
-    Path mixin = options.output().alertRules();
-    return mixin == null ? List.of(ours) : List.of(ours, mixin);
-  }
+  /** The Prometheus program, its rule files, and Alertmanager's configuration. */
+  record Alerting(Path prometheus, List<Path> rules, Path routes) {}
 
   private static void keepFiles(Member member, Path logs) throws IOException {
     Files.copy(member.log(), logs.resolve(member.name() + ".log"));

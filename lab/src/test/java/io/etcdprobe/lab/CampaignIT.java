@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
 
 /** Runs a few cases of the random campaign, and checks what must hold even on a busy machine. */
 @Nightly
@@ -36,14 +37,16 @@ class CampaignIT {
       throws Exception {
     Require.root();
     Require.programs("losetup", "mkfs.ext4", "mkfs.xfs", "openssl", "unshare", "nsenter");
-    Optional<String> missing = Lab.missing();
+    Optional<String> missing = LabOptions.missing();
     assumeTrue(missing.isEmpty(), () -> missing.orElse(""));
     EtcdBuild.onPath().require();
     String probe = Tool.distribution().resolve("bin/etcd-probe").toString();
-    LabOptions options =
-        LabOptions.parse(new String[] {"--probe", probe, "--disks", disks.toString()});
+    CaseOptions options =
+        CommandLine.populateCommand(
+            new CaseOptions(), "--probe", probe, "--disks", disks.toString());
+    CaseRun.Setting setting = new CaseRun.Setting(options, CaseRun.RECORDINGS, false);
 
-    Tally.Judged judged = new Tally().add(new CaseRun(Case.draw(seed), options).run());
+    Tally.Judged judged = new Tally().add(new CaseRun(Case.draw(seed), setting).run());
 
     assertThat(judged.violations())
         .as("%s%n%s", judged.text(), judged.seen())

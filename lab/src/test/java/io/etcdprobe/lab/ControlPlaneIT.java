@@ -45,7 +45,7 @@ class ControlPlaneIT {
         "Kubernetes on the path or in "
             + ControlPlane.DIRECTORY
             + " (see build/unpack-test-tools)");
-    Optional<String> missing = Lab.missing();
+    Optional<String> missing = LabOptions.missing();
     assumeTrue(missing.isEmpty(), () -> missing.orElse(""));
     EtcdBuild etcd = EtcdBuild.all().getLast();
     etcd.require();
@@ -62,6 +62,7 @@ class ControlPlaneIT {
             "-cp",
             System.getProperty("java.class.path"),
             Lab.class.getName(),
+            "scenario",
             "--scenarios",
             directory.toString(),
             "--disks",
@@ -70,8 +71,8 @@ class ControlPlaneIT {
             directory.toString(),
             "--etcd",
             etcd.etcd().getParent().toString(),
-            "--watch",
-            "'" + probe + "' watch --format json --endpoints {endpoints} {access}");
+            "--probe",
+            probe.toString());
 
     assertThat(lab.status()).as(lab.output()).isZero();
     assertThat(TraceCase.in(directory)).as(lab.output()).hasSize(1);

@@ -40,7 +40,7 @@ class ScenarioRunIT {
   void pausesLeaderThenRecordsElectionAndCleansUp(@TempDir Path directory) throws Exception {
     Require.root();
     Require.programs("losetup", "mkfs.ext4", "mkfs.xfs", "strace", "fio", "openssl");
-    Optional<String> missing = Lab.missing();
+    Optional<String> missing = LabOptions.missing();
     assumeTrue(missing.isEmpty(), () -> missing.orElse(""));
     EtcdBuild build = EtcdBuild.onPath();
     build.require();

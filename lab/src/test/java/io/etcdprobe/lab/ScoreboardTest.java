@@ -1,25 +1,17 @@
 package io.etcdprobe.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Severity;
-import io.etcdprobe.lab.scenario.Scenario;
-import io.etcdprobe.lab.scenario.ScenarioFile;
-import io.etcdprobe.lab.scenario.ScenarioFileTest;
 import io.etcdprobe.lab.score.Expectation;
 import io.etcdprobe.lab.score.PlayResult;
 import io.etcdprobe.lab.score.Scoreboard;
 import io.etcdprobe.lab.score.Scoring;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class ScoreboardTest {
 
@@ -76,64 +68,5 @@ class ScoreboardTest {
   @Test
   void reportsWhyRunFailed() {
     assertThat(Scoreboard.line(PlayResult.failed("b", 2, "no disk"))).contains("no disk");
-  }
-
-  @Test
-  void selectsScenariosByName() {
-    LabOptions options =
-        LabOptions.parse(
-            new String[] {
-              "--scenario", "b", "a", "--plays", "3", "--scenario", "c", "--grace", "0"
-            });
-
-    assertThat(options.names()).containsExactly("b", "a", "c");
-    assertThat(options.plays()).isEqualTo(3);
-    assertThatThrownBy(() -> options.chosen(List.of())).hasMessageContaining("no scenario b");
-  }
-
-  @Test
-  void explainsWhyScenarioCannotRun(@TempDir Path directory) throws IOException {
-    Path old = Files.writeString(directory.resolve("etcd"), "#!/bin/sh\necho --name\n");
-    assertThat(old.toFile().setExecutable(true)).isTrue();
-    List<Scenario> all = ScenarioFile.readAll(ScenarioFileTest.SCENARIOS);
-    String etcd = directory.toString();
-    LabOptions one = LabOptions.parse(new String[] {"--etcd", etcd});
-    LabOptions two = LabOptions.parse(new String[] {"--etcd", etcd, "--etcd-next", etcd});
-
-    assertThat(cannot(all, "rolling-upgrade", one)).contains("--etcd-next");
-    assertThat(cannot(all, "rolling-upgrade", two)).isEmpty();
-    assertThat(cannot(all, "k3s-ports", two)).contains("does not know --listen-client-http-urls");
-    assertThat(cannot(all, "healthy-idle", one)).isEmpty();
-  }
-
-  private static String cannot(List<Scenario> all, String name, LabOptions options)
-      throws IOException {
-    Scenario scenario =
-        all.stream().filter(each -> each.name().equals(name)).findFirst().orElseThrow();
-    return Lab.skipReason(scenario, options).orElse("");
-  }
-
-  @Test
-  void explainOptionAcceptsSeveralFiles() {
-    LabOptions options = LabOptions.parse(new String[] {"--explain", "a.json", "b.json", "--list"});
-
-    assertThat(options.earlier().explained()).containsExactly(Path.of("a.json"), Path.of("b.json"));
-    assertThat(options.list()).isTrue();
-  }
-
-  @Test
-  void rejectsInvalidCommandLine() {
-    assertThatThrownBy(() -> LabOptions.parse(new String[] {"--plays", "0"}))
-        .hasMessageContaining("--plays");
-    assertThatThrownBy(() -> LabOptions.parse(new String[] {"--plays"}))
-        .hasMessageContaining("--plays");
-    assertThatThrownBy(() -> LabOptions.parse(new String[] {"--protect", "on"}))
-        .hasMessageContaining("--keep");
-    assertThatThrownBy(() -> LabOptions.parse(new String[] {"--speed", "9"}))
-        .hasMessageContaining("--speed");
-    assertThatThrownBy(() -> LabOptions.parse(new String[] {"--etcd", "/nowhere"}))
-        .hasMessageContaining("/nowhere");
-    assertThatThrownBy(() -> LabOptions.parse(new String[] {"--etcd-next", "/nowhere"}))
-        .hasMessageContaining("/nowhere");
   }
 }

@@ -55,7 +55,7 @@ class SidecarAlertIT {
   void firesAlertWhenMemberDiskBecomesSlow(@TempDir Path directory) throws Exception {
     Require.root();
     Require.programs("losetup", "mkfs.ext4", "mkfs.xfs", "strace", "fio", "openssl");
-    Optional<String> missing = Lab.missing();
+    Optional<String> missing = LabOptions.missing();
     assumeTrue(missing.isEmpty(), () -> missing.orElse(""));
     Require.programs("etcd", "openssl");
     Path program = Tool.distribution().resolve("bin/etcd-probe");

@@ -5,42 +5,62 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /**
- * Implements the {@code lab/replay} command. It must run in the root directory of the repository.
+ * Implements {@code lab/run replay}, in the root of the repository. It has its own main method, so
+ * that it compiles without the rest of the lab.
  */
+@Command(
+    name = "lab/run replay",
+    description = "Replays the traces, and shows the findings that differ from the expected ones.")
 @SuppressWarnings("SystemOut") // This command writes its output to the console.
-public final class ReplayCommand {
+public final class ReplayCommand implements Callable<Integer> {
 
   static final Path TRACES = Path.of("lab/traces");
 
+  @Option(
+      names = {"-h", "--help"},
+      usageHelp = true,
+      description = "show this help")
+  boolean help;
+
+  @Option(names = "--rewrite", description = "accept them, and update the scoreboards")
+  boolean rewrite;
+
+  @Option(
+      names = "--thresholds",
+      arity = "0..*",
+      paramLabel = "NAME",
+      description = "halve and double thresholds, and update docs/development/thresholds.md")
+  @Nullable List<String> thresholds;
+
   private ReplayCommand() {}
 
-  /**
-   * Runs the command. The exit code is:
-   *
-   * <ul>
-   *   <li>0 if the findings match the expected findings, or if {@code --rewrite} saved them
-   *   <li>1 if the findings differ from the expected findings
-   *   <li>3 if an error occurred
-   * </ul>
-   */
+  /** Exits with 1 if findings differ and were not rewritten, and with 3 if a file is unusable. */
   public static void main(String[] arguments) {
+    System.exit(new CommandLine(new ReplayCommand()).execute(arguments));
+  }
+
+  @Override
+  public Integer call() {
     try {
-      switch (arguments.length == 0 ? "" : arguments[0]) {
-        case "" -> System.exit(replay(false) ? 0 : 1);
-        case "--rewrite" -> replay(true);
-        case "--thresholds" ->
-            Sensitivity.run(List.of(arguments).subList(1, arguments.length), System.out);
-        default -> throw new IOException("unknown option " + arguments[0] + ". See --help");
+      if (thresholds != null) {
+        Sensitivity.run(thresholds, System.out);
+        return 0;
       }
+      return replay() || rewrite ? 0 : 1;
     } catch (IOException failed) {
-      System.err.println("replay: " + failed.getMessage());
-      System.exit(3);
+      System.err.println("lab: " + failed.getMessage());
+      return 3;
     }
   }
 
-  private static boolean replay(boolean rewrite) throws IOException {
+  private boolean replay() throws IOException {
     List<TraceCase> cases = TraceCase.in(TRACES);
     List<Outcome> outcomes = Corpus.replay(cases);
     int changed = 0;
@@ -68,7 +88,7 @@ public final class ReplayCommand {
         changed,
         rewrite
             ? "rewritten"
-            : changed == 0 ? "changed" : "changed. If that is right, run lab/replay --rewrite");
+            : changed == 0 ? "changed" : "changed. If that is right, run lab/run replay --rewrite");
     return changed == 0;
   }
 

@@ -2,6 +2,7 @@ package io.etcdprobe.lab.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.lab.Lab;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
 
 class BenchTest {
 
@@ -29,7 +31,6 @@ class BenchTest {
           fidelity . --rates 150,x     | is not an int
           fidelity . --rates 150,0     | --rates must be at least 1
           fidelity-cells . --seconds 0 | --seconds must be at least 1
-          footprint . --probe /no/such | /no/such
           forecast . --settings x      | unknown setting x
           past . --megabytes 0         | --megabytes must be at least 1
           verdict --disks 1            | --disks must be at least 10
@@ -37,17 +38,20 @@ class BenchTest {
   void rejectsInvalidArgumentsWithOneLineError(String arguments, String message) {
     StringWriter errors = new StringWriter();
 
-    int status = Bench.commandLine().setErr(new PrintWriter(errors)).execute(arguments.split(" "));
+    int status =
+        Lab.commandLine()
+            .setErr(new PrintWriter(errors))
+            .execute(("bench " + arguments).split(" "));
 
-    assertThat(status).isEqualTo(3);
-    assertThat(errors.toString()).hasLineCount(1).startsWith("bench: ").contains(message);
+    assertThat(status).isEqualTo(2);
+    assertThat(errors.toString()).hasLineCount(1).startsWith("lab: ").contains(message);
   }
 
   @Test
   void documentsEveryBenchmark() throws IOException {
     String readme = Files.readString(Path.of("bench/README.md"));
 
-    assertThat(Bench.commandLine().getSubcommands().keySet())
-        .allSatisfy(name -> assertThat(readme).contains("lab/bench/run " + name + " "));
+    assertThat(new CommandLine(new Bench()).getSubcommands().keySet())
+        .allSatisfy(name -> assertThat(readme).contains("lab/run bench " + name + " "));
   }
 }

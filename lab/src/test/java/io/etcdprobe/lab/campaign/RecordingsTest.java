@@ -83,7 +83,7 @@ class RecordingsTest {
     assertThat(Baseline.cases()).extracting(Case::name).doesNotHaveDuplicates();
     assertThat(RecordedCase.in(RECORDINGS))
         .extracting(RecordedCase::name)
-        .as("record it with lab/run --record lab/recordings")
+        .as("record it with lab/run record lab/recordings")
         .containsAll(Baseline.cases().stream().map(Case::name).toList());
   }
 

@@ -8,9 +8,9 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the scripts that build and then run the lab and the benchmarks. */
+/** Tests the script that builds and then runs the lab and the benchmarks. */
 @Nightly
 class RunScriptIT {
 
@@ -27,12 +27,11 @@ class RunScriptIT {
       """;
 
   @ParameterizedTest
-  @CsvSource({"lab, run, --plays=1", "bench, bench/run, fidelity"})
-  void reportsBuildFailureWithoutColorCodes(
-      String name, String file, String argument, @TempDir Path clone) throws Exception {
-    Path script = clone.resolve("lab").resolve(file);
+  @ValueSource(strings = {"scenario", "bench"})
+  void reportsBuildFailureWithoutColorCodes(String argument, @TempDir Path clone) throws Exception {
+    Path script = clone.resolve("lab/run");
     Files.createDirectories(script.getParent());
-    Files.copy(Path.of(file), script);
+    Files.copy(Path.of("run"), script);
     Files.createDirectory(clone.resolve("build"));
     Files.copy(Path.of("../build/tools.sh"), clone.resolve("build/tools.sh"));
     Path programs = Files.createDirectory(clone.resolve("bin"));
@@ -46,8 +45,7 @@ class RunScriptIT {
     Tool.Result result = Tool.run(command);
 
     assertThat(result.output())
-        .isEqualTo(
-            "%1$s: building\nno such module\n%1$s: Maven could not build it\n".formatted(name));
-    assertThat(result.status()).isEqualTo(2);
+        .isEqualTo("lab: building\nno such module\nlab: Maven could not build it\n");
+    assertThat(result.status()).isEqualTo(3);
   }
 }

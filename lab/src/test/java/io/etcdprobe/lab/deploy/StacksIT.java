@@ -29,7 +29,8 @@ class StacksIT {
     String output =
         Programs.run(
             new ProcessBuilder(
-                "stacks/run",
+                "./run",
+                "stacks",
                 kernel.toString(),
                 EtcdBuild.all().getLast().etcd().toString(),
                 Tool.distribution().toString(),

@@ -20,7 +20,7 @@ class SourceMessageTest {
         return fmt.Errorf("not logged")
         """;
 
-    assertThat(LogsCommand.missing(SourceMessage.in("a.go", source)))
+    assertThat(MessagesCommand.missing(SourceMessage.in("a.go", source)))
         .containsExactly(
             new SourceMessage("warn", "slow fdatasync of a shard", "a.go:2"),
             new SourceMessage("error", "shard * is 90% full (*)", "a.go:4"));

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CorpusTest {
 
   private static final Path TRACES = Path.of("traces");
-  private static final String REWRITE = "if the change is right, run lab/replay --rewrite";
+  private static final String REWRITE = "if the change is right, run lab/run replay --rewrite";
 
   /**
    * The maximum length of a finding's text, in characters. Most texts fit on two lines of 60
@@ -163,7 +163,7 @@ class CorpusTest {
   @Test
   void everyScenarioHasATrace() throws IOException {
     assertThat(cases.stream().map(trace -> trace.name().replaceFirst("\\..*", "")))
-        .as("record it with lab/run --scenario NAME --traces lab/traces")
+        .as("record it with lab/run scenario NAME --traces lab/traces")
         .containsAll(
             ScenarioFile.readAll(Path.of("scenarios")).stream().map(Scenario::name).toList());
   }
@@ -177,7 +177,7 @@ class CorpusTest {
     assertThat(rows).hasSize(Thresholds.class.getFields().length);
     assertThat(Path.of("..").resolve(Sensitivity.PAGE))
         .content()
-        .as("run lab/replay --thresholds NAME")
+        .as("run lab/run replay --thresholds NAME")
         .contains(rows);
   }
 }

@@ -16,8 +16,8 @@ import picocli.CommandLine.Spec;
  */
 public abstract class Benchmark implements Callable<Integer> {
 
-  /** The root of the repository clone, which {@code lab/bench/run} passes as a system property. */
-  protected static final Path ROOT = Path.of(System.getProperty("bench.root", "."));
+  /** The root of the repository clone, which {@code lab/run} passes as a system property. */
+  protected static final Path ROOT = Path.of(System.getProperty("lab.root", "."));
 
   /** The default of {@code --probe}. */
   protected static final String PROBE = ROOT.resolve("etcd-probe").toString();

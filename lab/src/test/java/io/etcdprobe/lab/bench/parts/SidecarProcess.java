@@ -22,7 +22,6 @@ public final class SidecarProcess implements AutoCloseable {
 
   private final HttpClient http = HttpClient.newHttpClient();
   private final Process process;
-  private final int port;
   private final String url;
 
   /**
@@ -35,7 +34,7 @@ public final class SidecarProcess implements AutoCloseable {
    */
   public SidecarProcess(String program, List<String> endpoints, Path directory)
       throws IOException, InterruptedException {
-    port = FreePorts.one();
+    int port = FreePorts.one();
     url = "http://127.0.0.1:" + port;
     List<String> command =
         List.of(
@@ -95,11 +94,6 @@ public final class SidecarProcess implements AutoCloseable {
   /** Scrapes the sidecar once and returns the page. */
   public String scrape() throws IOException, InterruptedException {
     return get("/metrics").body();
-  }
-
-  /** Returns a new scraper for the sidecar. The caller must close it. */
-  public Scraper scraper() throws IOException {
-    return new Scraper(port);
   }
 
   public long pid() {

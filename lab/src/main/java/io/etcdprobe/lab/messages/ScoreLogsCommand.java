@@ -4,8 +4,6 @@ import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.MissingInput;
 import io.etcdprobe.lab.messages.LoggedCase.Result;
 import io.etcdprobe.lab.report.Table;
-import io.etcdprobe.logs.catalog.LogMessage;
-import io.etcdprobe.logs.catalog.MessageCatalog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,11 +12,17 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
 
-/** Runs {@code lab/run messages} and {@code lab/run score-logs}. */
+/** Compares what {@code explain} finds in kept logs with the injected faults. */
+@Command(
+    name = "score-logs",
+    description = "Scores explain on the logs of a campaign or of nights.")
 @SuppressWarnings("SystemOut") // This is a command-line program.
-public final class LogsCommand {
+public final class ScoreLogsCommand implements Callable<Integer> {
 
   private static final Set<MissingInput.Kind> ASKS_FOR_LOGS =
       Set.of(
@@ -28,57 +32,20 @@ public final class LogsCommand {
           MissingInput.Kind.ALL_LOGS,
           MissingInput.Kind.WITNESS_LOG);
 
-  private LogsCommand() {}
+  @Parameters(
+      arity = "1..*",
+      paramLabel = "PATH",
+      showDefaultValue = CommandLine.Help.Visibility.NEVER,
+      description = "a campaign's --json file and --keep directory, or kept nights")
+  List<Path> paths = new ArrayList<>();
 
-  /** Exits with 1 if the catalog lacks a message, and with 2 for bad input. */
-  public static void main(String[] arguments) {
-    List<Path> paths = Stream.of(arguments).skip(1).map(Path::of).toList();
-    try {
-      if (paths.isEmpty()) {
-        throw new IOException("name a directory; see lab/run --help");
-      } else if (arguments[0].equals("messages")) {
-        System.exit(listMissing(paths) ? 1 : 0);
-      } else {
-        score(cases(paths));
-      }
-    } catch (IOException failed) {
-      System.err.println("lab: cannot read the input: " + failed.getMessage());
-      System.exit(2);
-    }
+  @Override
+  public Integer call() throws IOException {
+    score(cases());
+    return 0;
   }
 
-  /** Prints the messages that the catalog lacks, and returns whether there are any. */
-  private static boolean listMissing(List<Path> checkouts) throws IOException {
-    boolean any = false;
-    for (Path checkout : checkouts) {
-      List<SourceMessage> all = SourceMessage.in(checkout);
-      if (all.isEmpty()) {
-        throw new IOException(checkout + " is not a checkout of etcd or Raft");
-      }
-      List<SourceMessage> missing = missing(all);
-      missing.forEach(each ->
-          System.out.printf(
-              "# %s, %s%nCLASS | %s | MEANING%n", each.place(), each.level(), each.text()));
-      System.out.printf(
-          "# %s: %d calls, %d not in the catalog, %d without a fixed text%n",
-          checkout,
-          all.size(),
-          missing.size(),
-          all.stream().filter(SourceMessage::computed).count());
-      any |= !missing.isEmpty();
-    }
-    return any;
-  }
-
-  static List<SourceMessage> missing(List<SourceMessage> all) {
-    List<LogMessage> rows = MessageCatalog.messages();
-    return all.stream()
-        .filter(
-            each -> !each.computed() && rows.stream().noneMatch(row -> row.describes(each.text())))
-        .toList();
-  }
-
-  private static List<LoggedCase> cases(List<Path> paths) throws IOException {
+  private List<LoggedCase> cases() throws IOException {
     if (Files.isRegularFile(paths.getFirst())) {
       return LoggedCase.ofCampaign(paths.getFirst(), paths.getLast());
     }
