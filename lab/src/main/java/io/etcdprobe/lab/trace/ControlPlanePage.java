@@ -20,7 +20,7 @@ final class ControlPlanePage {
       # Findings and their impact on Kubernetes
 
       `lab/run replay --rewrite` generates this page from the traces in [traces/](traces), and a test
-      checks that its score is current. It includes every recorded run on [a real control plane](scenarios.md#a-kubernetes-control-plane).
+      checks that its score is current. It includes every [kept run](scenarios.md#results) on [a real control plane](scenarios.md#a-kubernetes-control-plane).
 
       A run has **damage** if a controller lost its lease, or if more than 5% of the writes sent during the
       fault failed. A critical finding with the right cause is then **due** before the first lost lease or failed

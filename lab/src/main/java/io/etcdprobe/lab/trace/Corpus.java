@@ -54,7 +54,7 @@ public final class Corpus {
             # Scoreboard
 
             `lab/run replay --rewrite` generates this page from the traces in [traces/](traces), and a test
-            checks that its score is current. It includes every recorded run. [scenarios.md](scenarios.md#how-it-is-scored) explains
+            checks that its score is current. It includes every [kept run](scenarios.md#results). [scenarios.md](scenarios.md#how-it-is-scored) explains
             the columns.
 
             | scenario | runs | found | exact | less specific | wrong | false | median detection | quiet time |
