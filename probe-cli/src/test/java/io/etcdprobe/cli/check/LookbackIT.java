@@ -257,12 +257,15 @@ class LookbackIT {
     Files.createDirectory(scratch.resolve("etc"));
     Path lib = Files.createDirectories(scratch.resolve("var/lib"));
 
+    assertThat(onNode("disk", "/var/lib/typo").err()).contains("/var/lib/typo does not exist");
+    // A clone under /var/lib has left its mount point here.
+    String[] before = lib.toFile().list();
+
     Result result = onNode("disk", "/var/lib/etcd", "--pattern=fio", "--count=5");
 
     assertThat(result.err()).contains("Testing /var/lib, the disk for /var/lib/etcd");
     assertThat(result.out()).isNotEmpty();
-    assertThat(lib).isEmptyDirectory();
-    assertThat(onNode("disk", "/var/lib/typo").err()).contains("/var/lib/typo does not exist");
+    assertThat(lib.toFile().list()).containsExactlyInAnyOrder(before);
   }
 
   @Nightly
