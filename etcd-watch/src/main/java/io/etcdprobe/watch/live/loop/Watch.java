@@ -335,7 +335,7 @@ public final class Watch implements AutoCloseable {
   private static Stream<Long> timesLeft(MemberWindow member, long now) {
     long outage =
         member.raft().reversed().stream()
-            .takeWhile(each -> !(each.answer() instanceof RaftReading raft && raft.hasLeader()))
+            .takeWhile(each -> !Boolean.TRUE.equals(each.map(RaftReading::hasLeader).answer()))
             .mapToLong(each -> now - each.startNanos())
             .reduce(0, Math::max);
     return Stream.of(

@@ -30,7 +30,6 @@ import java.util.Collections;
 import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -56,8 +55,19 @@ public final class SettingsRule implements Rule {
    *
    * @param harmful whether the difference deserves a warning if it lasts
    * @param fix the end of the advice. It follows the words "restart the member with"
+   * @param flags the flags that remove the difference; empty if flags alone do not
    */
-  private record Difference(String member, boolean harmful, String text, String fix) {}
+  private record Difference(
+      String member, boolean harmful, String text, String fix, List<String> flags) {
+
+    Difference(String member, boolean harmful, String text, String fix) {
+      this(member, harmful, text, fix, List.of());
+    }
+
+    static Difference ofFlags(String member, String text, List<String> flags) {
+      return new Difference(member, true, text, String.join(" ", flags), flags);
+    }
+  }
 
   @Override
   public List<Suspicion> suspect(Facts facts) {
@@ -90,11 +100,11 @@ public final class SettingsRule implements Rule {
     }
     return List.of(
         ClusterSteps.canStop("Check that " + member + " can be restarted", member),
-        fixes.stream().allMatch(fix -> fix.startsWith("--"))
+        differences.stream().noneMatch(each -> each.flags.isEmpty())
             ? Step.changeFlags(
                 "If yes, match the other members",
                 member,
-                List.of(String.join(" ", fixes).split(" ", -1)))
+                differences.stream().flatMap(each -> each.flags.stream()).toList())
             : Step.of("If yes, restart it with " + WordList.of(fixes) + "."));
   }
 
@@ -129,7 +139,7 @@ public final class SettingsRule implements Rule {
     quotas.forEach((quota, names) -> {
       String text = "its quota of %s differs from %s".formatted(quotaText(quota), others);
       if (quota < largest) {
-        names.forEach(name -> all.add(new Difference(name, true, text, flag)));
+        names.forEach(name -> all.add(Difference.ofFlags(name, text, List.of(flag))));
       }
     });
   }
@@ -180,7 +190,7 @@ public final class SettingsRule implements Rule {
           "its heartbeat interval and election timeout of %s differ from %s"
               .formatted(timingText(timing), describe(timings, usual, SettingsRule::timingText));
       if (!timing.equals(usual)) {
-        names.forEach(name -> all.add(new Difference(name, true, text, flags(usual))));
+        names.forEach(name -> all.add(Difference.ofFlags(name, text, flags(usual))));
       }
     });
   }
@@ -210,7 +220,9 @@ public final class SettingsRule implements Rule {
               false,
               "%s started with %s, but %s without (unless set in the environment or a file)"
                   .formatted(
-                      String.join(", ", flagged), flags(known), String.join(", ", unflagged)),
+                      String.join(", ", flagged),
+                      String.join(" ", flags(known)),
+                      String.join(", ", unflagged)),
               "the same --heartbeat-interval and --election-timeout"));
     }
   }
@@ -232,12 +244,10 @@ public final class SettingsRule implements Rule {
     return timing.heartbeat().toMillis() + "ms/" + timing.election().toMillis() + "ms";
   }
 
-  private static String flags(ElectionTiming timing) {
-    return String.format(
-        Locale.ROOT,
-        "--heartbeat-interval=%d --election-timeout=%d",
-        timing.heartbeat().toMillis(),
-        timing.election().toMillis());
+  private static List<String> flags(ElectionTiming timing) {
+    return List.of(
+        "--heartbeat-interval=" + timing.heartbeat().toMillis(),
+        "--election-timeout=" + timing.election().toMillis());
   }
 
   private static void versions(ClusterWindow cluster, List<Difference> all) {
