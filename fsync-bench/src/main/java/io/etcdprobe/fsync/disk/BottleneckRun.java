@@ -3,11 +3,15 @@ package io.etcdprobe.fsync.disk;
 import io.etcdprobe.core.disk.Bottleneck;
 import io.etcdprobe.core.disk.HostNoise;
 import io.etcdprobe.fsync.host.facts.DeviceStat;
+import io.etcdprobe.fsync.host.noise.RunDelay;
 import io.etcdprobe.fsync.posix.PosixException;
 import io.etcdprobe.fsync.workspace.WorkDirectory;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
@@ -49,8 +53,11 @@ final class BottleneckRun {
     return underWaySince;
   }
 
-  /** Returns nothing if the run was stopped, or if the device has no counters. */
-  Optional<Bottleneck> run() throws PosixException, InterruptedException {
+  /**
+   * Returns nothing if the run was stopped, or if the device has no counters. Beside busy CPUs,
+   * only a clear cap is returned.
+   */
+  Optional<Bottleneck> run(boolean busyCpus) throws PosixException, InterruptedException {
     Bottleneck.Series small;
     Bottleneck.Series large;
     long[] rested = new long[RESTS];
@@ -71,8 +78,11 @@ final class BottleneckRun {
       large = writer.finished() ? lead : series(writer, SERIES_NANOS);
     }
     Arrays.sort(rested);
-    return small == null || large == null || stopped.getAsBoolean()
-        ? Optional.empty()
+    if (small == null || large == null || stopped.getAsBoolean()) {
+      return Optional.empty();
+    }
+    return busyCpus
+        ? Bottleneck.despiteCpus(small, large, rested[RESTS / 2])
         : Optional.of(Bottleneck.of(small, large, rested[RESTS / 2]));
   }
 
@@ -81,17 +91,26 @@ final class BottleneckRun {
     Path counters = Path.of("/sys/class/block", device, "stat");
     DeviceStat before = DeviceStat.read(counters);
     long nanos = 0;
-    int appends = 0;
-    for (; nanos < longestNanos && !writer.finished() && !stopped.getAsBoolean(); appends++) {
-      nanos += append(writer);
+    List<Long> net = new ArrayList<>();
+    long start = System.nanoTime();
+    while (nanos < longestNanos && !writer.finished() && !stopped.getAsBoolean()) {
+      long waited = RunDelay.ofThisThread();
+      long took = append(writer);
+      net.add(took - (RunDelay.ofThisThread() - waited));
+      nanos += took;
     }
+    long elapsed = System.nanoTime() - start;
     DeviceStat after = DeviceStat.read(counters);
-    if (before == null || after == null || appends == 0 || after.writes() == before.writes()) {
+    if (before == null || after == null || net.isEmpty() || after.writes() == before.writes()) {
       return null;
     }
-    HostNoise.DeviceActivity done = after.since(before, device, nanos, 0);
+    HostNoise.DeviceActivity done = after.since(before, device, elapsed, 0);
+    Collections.sort(net);
     return new Bottleneck.Series(
-        (double) nanos / appends, done.writes() * 1e9 / nanos, done.writtenBytes() * 1e9 / nanos);
+        (double) nanos / net.size(),
+        net.get(net.size() / 2),
+        done.writes() * 1e9 / elapsed,
+        done.writtenBytes() * 1e9 / elapsed);
   }
 
   private long append(FioWriter writer) throws PosixException {

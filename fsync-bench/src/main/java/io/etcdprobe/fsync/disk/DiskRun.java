@@ -286,7 +286,8 @@ public final class DiskRun implements AutoCloseable {
     BottleneckRun run = new BottleneckRun(workspace.root(), device.name(), () -> stopped);
     try {
       DiskReport found =
-          new GuardedCall<>(() -> withBottleneck(report, run.run().orElse(null)))
+          new GuardedCall<>(
+                  () -> withBottleneck(report, run.run(report.besideBusyCpus()).orElse(null)))
               .await(grace.plus(BottleneckRun.LONGEST), () -> stopped, grace);
       if (found != null) {
         return found;

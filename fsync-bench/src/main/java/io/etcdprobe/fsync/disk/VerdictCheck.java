@@ -71,7 +71,7 @@ final class VerdictCheck {
   /**
    * Returns whether the measurement can end. It can end when more samples would not change the
    * verdict. It can also end if an OK verdict is no longer possible and it has run for at least
-   * {@code options.enoughNanos()}.
+   * {@code options.enoughNanos()}, or the CPUs are too busy to learn more.
    *
    * @param nanos the length of the measurement so far
    * @param warmupNanos the length of the warm-up
@@ -89,7 +89,13 @@ final class VerdictCheck {
       certain = false;
       return false;
     }
-    return certain || (nanos >= options.enoughNanos() && !measured.mayPass(stall));
+    return certain || (!measured.mayPass(stall) && longEnough(nanos));
+  }
+
+  private boolean longEnough(long nanos) {
+    return nanos >= options.enoughNanos()
+        || (options.enoughNanos() < options.durationNanos()
+            && EarlyEnd.isTooBusy(nanos, noise.lateRatio(nanos)));
   }
 
   /**

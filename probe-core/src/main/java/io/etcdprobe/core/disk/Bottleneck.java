@@ -10,6 +10,7 @@ import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.WaitReason;
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +31,9 @@ public record Bottleneck(Kind kind, double value) {
    */
   private static final double SAME_BYTES = 1.5;
 
+  /** As {@link #THROTTLED}, beside busy CPUs. They also delay the kernel's threads. */
+  private static final double CLEARLY_THROTTLED = 2.5;
+
   /** The kinds, each of which has another fix. */
   public enum Kind implements Keyed {
     /** The device accepts only so many writes per second. */
@@ -46,10 +50,12 @@ public record Bottleneck(Kind kind, double value) {
    * Durable appends of one size, back to back.
    *
    * @param meanNanos the mean time of one append
+   * @param typicalNanos the median time of one append, without its wait for a CPU
    * @param writesPerSecond the device's rate of writes, including those of the journal
    * @param bytesPerSecond the device's throughput
    */
-  public record Series(double meanNanos, double writesPerSecond, double bytesPerSecond) {}
+  public record Series(
+      double meanNanos, long typicalNanos, double writesPerSecond, double bytesPerSecond) {}
 
   /**
    * Tells the kinds apart. A cap refills while the disk rests, and only one on throughput depends
@@ -66,11 +72,24 @@ public record Bottleneck(Kind kind, double value) {
         : new Bottleneck(Kind.LATENCY, small.meanNanos);
   }
 
+  /**
+   * Returns a cap that shows even beside busy CPUs. They raise the mean of any disk, so only the
+   * typical write counts.
+   *
+   * @param restedNanos the median time of a small append after a rest
+   */
+  public static Optional<Bottleneck> despiteCpus(Series small, Series large, long restedNanos) {
+    return Optional.of(of(small, large, restedNanos))
+        .filter(found ->
+            found.kind != Kind.LATENCY && small.typicalNanos >= CLEARLY_THROTTLED * restedNanos);
+  }
+
   /** Returns slow flushes if the device's counters show them in a run, and otherwise null. */
   public static @Nullable Bottleneck ofFlushes(DiskReport report) {
     HostNoise.DeviceActivity device = report.host().device();
     LatencyProfile fsync = report.latency(Phase.WAL_FSYNC);
     if (device == null
+        || report.besideBusyCpus()
         || device.flushes() == null
         || device.flushNanos() == null
         || device.flushes() == 0
@@ -80,7 +99,10 @@ public record Bottleneck(Kind kind, double value) {
     return new Bottleneck(Kind.SLOW_FLUSH, (double) device.flushNanos() / device.flushes());
   }
 
-  /** Returns whether a disk is slow all the time, and nothing outside the device explains that. */
+  /**
+   * Returns whether a disk is slow all the time, and nothing outside the device explains that. Busy
+   * CPUs do not rule out a cap.
+   */
   public static boolean isInQuestion(DiskReport report) {
     Reason main = report.verdict().reasons().getFirst();
     Reason.Decision decision = main.decision();
@@ -101,7 +123,8 @@ public record Bottleneck(Kind kind, double value) {
         && main.status().compareTo(Status.WARNING) >= 0
         && (reason == null
             || reason.kind() == WaitReason.DISK
-            || reason.kind() == WaitReason.DEVICE)
+            || reason.kind() == WaitReason.DEVICE
+            || reason.kind() == WaitReason.CPU_WAIT)
         && report.neighbours().isEmpty()
         && report.warnings().stream()
             .map(TargetWarning::code)

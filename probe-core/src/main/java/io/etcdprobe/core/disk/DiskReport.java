@@ -10,6 +10,7 @@ import io.etcdprobe.core.common.latency.Phase;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stall.Stall;
 import io.etcdprobe.core.common.stall.StallReason;
+import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.disk.forecast.Forecast;
 import java.time.Instant;
 import java.util.Collections;
@@ -94,7 +95,15 @@ public record DiskReport(
 
   /** Returns a copy whose summary names the bottleneck. */
   public DiskReport with(Bottleneck found) {
-    return explained(found.text() + ": " + verdict.reasons().getFirst().text(), reason, found);
+    String also = besideBusyCpus() ? ", and the CPUs are busy" : "";
+    return explained(
+        found.text() + also + ": " + verdict.reasons().getFirst().text(), reason, found);
+  }
+
+  /** Returns whether the writes spent much of their time waiting for a CPU. */
+  public boolean besideBusyCpus() {
+    return (reason != null && reason.kind() == WaitReason.CPU_WAIT)
+        || warnings.stream().anyMatch(each -> each.code().equals(TargetWarning.CPU_CONTENTION));
   }
 
   /** Returns a copy with another summary of the verdict, and with a measured reason. */

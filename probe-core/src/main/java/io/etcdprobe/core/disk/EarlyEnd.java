@@ -48,6 +48,9 @@ public final class EarlyEnd {
    */
   private static final double COMMITS_PER_SECOND = 9;
 
+  /** The CPUs are busy if a sleeping thread is overdue for this fraction of the time. */
+  private static final double BUSY = 0.05;
+
   private final DiskBounds bounds;
   private final boolean commits;
   private final LimitTally fsync;
@@ -92,6 +95,16 @@ public final class EarlyEnd {
     double slowest = writesPerSecond == 0 ? Double.POSITIVE_INFINITY : writesPerSecond;
     slowest = commits ? Math.min(slowest, COMMITS_PER_SECOND) : slowest;
     return (long) Math.ceil(MIN_SAMPLES * 1e9 / slowest);
+  }
+
+  /**
+   * Returns whether a disk that cannot pass is not worth measuring further. More samples would only
+   * tell a warning from a failure, and beside busy CPUs the slowest ones are not the disk's.
+   *
+   * @param lateRatio the fraction of the time in which a sleeping thread was overdue, 0 to 1
+   */
+  public static boolean isTooBusy(long measuredNanos, double lateRatio) {
+    return measuredNanos >= MIN_NANOS_TO_PASS && lateRatio >= BUSY;
   }
 
   /** Records the latency of the call that made a write durable, in nanoseconds. */

@@ -52,9 +52,10 @@ public record TargetWarning(
   /** The warning code for a device that the kernel sends no flushes. */
   public static final String NO_FLUSHES = "no-flushes";
 
-  /** The codes of what can slow the writes down although the device is fast. */
-  static final Set<String> OUTSIDE_DEVICE =
-      Set.of(CPU_CONTENTION, CPU_LIMIT, IO_LIMIT, RAID, "unseen-writers");
+  /**
+   * The codes of what can slow the writes down although the device is fast, and looks like a cap.
+   */
+  static final Set<String> OUTSIDE_DEVICE = Set.of(CPU_LIMIT, IO_LIMIT, RAID, "unseen-writers");
 
   public TargetWarning {
     advice = List.copyOf(advice);

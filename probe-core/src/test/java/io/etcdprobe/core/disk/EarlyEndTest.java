@@ -221,4 +221,11 @@ class EarlyEndTest {
     assertThat(fast.canStop(0, 6_000 * MILLI)).isTrue();
     assertThat(fast.certain()).containsEntry(Bound.SEQUENTIAL_IOPS, Status.OK);
   }
+
+  @Test
+  void givesUpBesideBusyCpusOnlyAfterTheShortestRun() {
+    assertThat(EarlyEnd.isTooBusy(EarlyEnd.MIN_NANOS_TO_PASS, 0.2)).isTrue();
+    assertThat(EarlyEnd.isTooBusy(EarlyEnd.MIN_NANOS_TO_PASS, 0.01)).isFalse();
+    assertThat(EarlyEnd.isTooBusy(EarlyEnd.MIN_NANOS_TO_FAIL, 0.2)).isFalse();
+  }
 }

@@ -91,7 +91,10 @@ public final class DiskAdvice {
    */
   private String size() {
     Double rate = report.workload().ratePerSecond();
-    if (report.bottleneck() == null || rate == null || rate != DiskCommandText.DEFAULT_RATE) {
+    if (report.bottleneck() == null
+        || report.besideBusyCpus()
+        || rate == null
+        || rate != DiskCommandText.DEFAULT_RATE) {
       return "";
     }
     return main.status() == Status.CRITICAL
@@ -132,8 +135,18 @@ public final class DiskAdvice {
       case IO_ERROR -> advice(TargetWarning.LAYER).orElse(List.of(LayerSteps.FIND_FAILED_DEVICE));
       case TARGET -> fixTarget();
       case STALL, WAL_FSYNC_P99, BACKEND_COMMIT_P99, SEQUENTIAL_IOPS ->
-          otherCause().map(this::thenAgain).orElseGet(this::aboutTheDisk);
+          otherCause()
+              .map(this::afterBottleneck)
+              .map(this::thenAgain)
+              .orElseGet(this::aboutTheDisk);
     };
+  }
+
+  /** Removing another cause does not lift a measured cap. */
+  private List<Step> afterBottleneck(List<Step> other) {
+    return report.bottleneck() != null && report.besideBusyCpus()
+        ? Step.concat(List.of(Step.of(fix())), other)
+        : other;
   }
 
   private List<Step> confirm() {

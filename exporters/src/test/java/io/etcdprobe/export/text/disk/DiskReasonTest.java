@@ -119,12 +119,31 @@ class DiskReasonTest {
       String fix) {
     Bottleneck found =
         Bottleneck.of(
-            new Bottleneck.Series(millis * MILLI, 900, smallMb * 1e6),
-            new Bottleneck.Series(millis * MILLI, 900, largeMb * 1e6),
+            new Bottleneck.Series(millis * MILLI, 0, 900, smallMb * 1e6),
+            new Bottleneck.Series(millis * MILLI, 0, 900, largeMb * 1e6),
             (long) (restedMillis * MILLI));
 
     assertThat(found.kind()).isEqualTo(kind);
     assertThat(StepText.line(DiskAdvice.next(Reports.hopeless().with(found)))).contains(fix);
+  }
+
+  @Test
+  void namesACapBesideBusyCpusOnlyIfTheTypicalWriteIsThrottled() {
+    Bottleneck.Series large = new Bottleneck.Series(4 * MILLI, MILLI, 900, 20e6);
+    Bottleneck.Series waiting = new Bottleneck.Series(4 * MILLI, MILLI, 900, 4e6);
+    Bottleneck.Series capped = new Bottleneck.Series(4 * MILLI, 3 * MILLI, 900, 4e6);
+
+    assertThat(Bottleneck.despiteCpus(waiting, large, MILLI)).isEmpty();
+    DiskReport report =
+        Reports.slowedByCpus().with(Bottleneck.despiteCpus(capped, large, MILLI).orElseThrow());
+    assertThat(report.verdict().summary())
+        .startsWith("disk is capped at about 900 IOPS, and the CPUs are busy");
+    assertThat(StepText.line(DiskAdvice.next(report)))
+        .containsSubsequence("Raise the IOPS", "keeps the CPUs busy");
+    assertThat(
+            Bottleneck.isInQuestion(
+                RecordBuilder.from(Reports.hopeless()).with("warnings", report.warnings()).build()))
+        .isTrue();
   }
 
   @Test

@@ -161,6 +161,14 @@ public final class NoiseMonitor implements AutoCloseable {
   }
 
   /**
+   * Returns the fraction of the last nanoseconds in which a sleeping thread was overdue, 0 to 1.
+   */
+  public double lateRatio(long nanos) {
+    long now = System.nanoTime();
+    return hiccups.covered(now - nanos, now);
+  }
+
+  /**
    * Returns the fraction of CPU time that the hypervisor stole, 0 to 1. It covers the time since
    * the last call or, on the first call, since the start. The value is at most 200ms old. Returns
    * null if it is unavailable.
