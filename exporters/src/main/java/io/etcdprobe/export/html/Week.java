@@ -173,15 +173,24 @@ public final class Week {
         Collections.max(
             List.of(
                 tested.minus(assessment.availability().unknown()), down, Duration.ofSeconds(1)));
+    String measured = "the " + LatencyText.span(all) + " that were measured";
+    String partly = LatencyText.span(slow.plusMillis(999));
+    // A percentage counts only complete outages, so it would say 100% beside failed writes.
+    if (down.isZero()) {
+      return slow.isZero()
+          ? "No cluster-wide outage in " + measured + "."
+          : "Some requests were slow or failed for %s of %s. There was no cluster-wide outage."
+              .formatted(partly, measured);
+    }
     // Rounds down, so that an outage never shows as 100%.
     BigDecimal percent =
         BigDecimal.valueOf(all.minus(down).multipliedBy(100_000).dividedBy(all), 3);
-    return "Writes were available through some member for %s%% of the %s that were measured: unavailable for %s, and slow or failing in part for %s."
-        .formatted(
-            percent.stripTrailingZeros().toPlainString(),
-            LatencyText.span(all),
-            LatencyText.span(down.plusMillis(999)),
-            LatencyText.span(slow.plusMillis(999)));
+    return "No write could succeed for %s of %s (%s%% available)."
+            .formatted(
+                LatencyText.span(down.plusMillis(999)),
+                measured,
+                percent.stripTrailingZeros().toPlainString())
+        + (slow.isZero() ? "" : " Some requests were slow or failed for another " + partly + ".");
   }
 
   /** Returns a sentence on any time that is in doubt, and one for each member that was out. */

@@ -4,14 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.timeline.MemberPeriod;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.HistoryInterval;
+import io.etcdprobe.core.watch.history.HistoryRecord;
 import io.etcdprobe.core.watch.sidecar.SidecarReport;
 import io.etcdprobe.export.Histories;
 import io.etcdprobe.export.SidecarReports;
 import io.etcdprobe.export.WatchReports;
 import io.etcdprobe.export.Weeks;
+import io.etcdprobe.testing.RecordBuilder;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -96,6 +100,33 @@ class WeekTest {
     assertThat(page(report, Weeks.full(), Map.of(), "").length() - empty.length())
         .isLessThan(50_000);
     assertThat(new Week(Weeks.full(), report, Map.of(), Week.ALL).listed()).hasSizeGreaterThan(190);
+  }
+
+  @Test
+  void givesAPercentageOnlyForAnOutage() {
+    assertThat(availability()).isEqualTo("No cluster-wide outage in the 5m that were measured.");
+    assertThat(availability(record(MemberPeriod.State.FAILING)))
+        .startsWith("Some requests were slow or failed for 30s")
+        .doesNotContain("%");
+    assertThat(availability(record(MemberPeriod.State.REFUSING)))
+        .isEqualTo("No write could succeed for 30s of the 5m that were measured (90% available).");
+  }
+
+  private static HistoryRecord record(MemberPeriod.State state) {
+    MemberPeriod period =
+        new MemberPeriod("m1", state, EARLIER, EARLIER.plusSeconds(30), MemberPeriod.POLLED, true);
+    return RecordBuilder.from(
+            Weeks.incident(EARLIER, true, Weeks.stall("m1", Severity.WARNING, 30)))
+        .with("periods", List.of(period))
+        .build();
+  }
+
+  private static String availability(HistoryRecord... records) {
+    Duration length = HistoryInterval.LENGTH;
+    HistoryInterval tested =
+        new HistoryInterval(EARLIER, EARLIER.plus(length), "", Map.of(), null, List.of(), length);
+    History history = new History(NOW, List.of(tested), List.of(records));
+    return new Week(history, SidecarReports.healthy(), Map.of(), "").availability();
   }
 
   private static String banner(SidecarReport report, History history) {

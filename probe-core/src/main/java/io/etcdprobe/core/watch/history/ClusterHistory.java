@@ -117,7 +117,10 @@ public final class ClusterHistory {
     return series(member -> testsWrites ? member.writes : member.reads);
   }
 
-  /** Returns each member's slowest WAL fsync per time slot, estimated from etcd's histogram. */
+  /**
+   * Returns each member's slowest WAL fsync per time slot, estimated from etcd's histogram. Up to
+   * 16ms, it is rounded up to its bucket, as the p99 is.
+   */
   public synchronized List<LatencySeries> fsyncs() {
     return series(member -> member.fsyncs);
   }
@@ -167,7 +170,10 @@ public final class ClusterHistory {
       for (Lookback.Step step :
           Lookback.steps(member, EtcdMetric.WAL_FSYNC, now, now - metricsNanos)) {
         double seconds = WalSyncs.longestSeconds(member, now, step);
-        fsyncs.add(step.toNanos(), (float) (seconds * 1e9));
+        // Many calls share a fast bucket, so the estimate would be their mean, and below the p99.
+        double bucket = step.events().quantileAtMost(1);
+        fsyncs.add(
+            step.toNanos(), (float) ((bucket <= WalSyncs.SLOW_SECONDS ? bucket : seconds) * 1e9));
         stalls.add(step.toNanos(), (float) (seconds * 1e9));
         metricsNanos = step.toNanos();
       }

@@ -120,4 +120,11 @@ class ClusterHistoryTest {
     assertThat(headroom(3)).isBetween(0.25, 0.35);
     assertThat(headroom(1)).isNull();
   }
+
+  @Test
+  void neverDrawsTheSlowestFsyncBelowTheBucketOfTheP99() {
+    history.add(Samples.cluster(Samples.leader().healthy(10)));
+
+    assertThat(history.fsyncs().getFirst().points()).extracting(Point::nanos).containsOnly(1e6);
+  }
 }
