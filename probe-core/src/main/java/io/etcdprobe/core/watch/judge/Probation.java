@@ -162,7 +162,10 @@ public final class Probation {
   private static boolean mayHaveLed(MemberWindow member, Delay delay, ClusterWindow cluster) {
     return cluster.leads(member)
         || cluster.leaderChangesNanos().stream()
-            .anyMatch(change -> Math.abs(change - delay.toNanos()) <= Thresholds.FRESH_NANOS);
+            .filter(change -> Math.abs(change - delay.toNanos()) <= Thresholds.FRESH_NANOS)
+            .anyMatch(change ->
+                member.ledBetween(
+                    delay.fromNanos() - Thresholds.FRESH_NANOS, change + Thresholds.FRESH_NANOS));
   }
 
   private void explainAll(ClusterWindow cluster, long nanos) {

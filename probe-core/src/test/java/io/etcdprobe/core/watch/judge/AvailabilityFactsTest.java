@@ -316,6 +316,23 @@ class AvailabilityFactsTest {
   }
 
   @Test
+  void letsOnlyAFormerLeadersPauseExplainTheSlowRequestsAroundAnElection() {
+    assertThat(doubtAfterPauseOf(follower("m3").state("StateLeader", "m3"))).isNull();
+    assertThat(doubtAfterPauseOf(follower("m3"))).contains("for an unknown reason");
+  }
+
+  private static @Nullable String doubtAfterPauseOf(Samples paused) {
+    paused.healthy(15).state("StateFollower", "leader").second(900 * MS, MS, MS, MS);
+    Samples slow = follower("m2").healthy(15).second(MS, 900 * MS, MS, MS);
+    Facts facts =
+        Facts.of(
+            Samples.cluster(List.of(), List.of(15 * Samples.SECOND), leading(16, 0), slow, paused));
+    Probation probation = new Probation();
+    facts.window().members().forEach(each -> probation.see(each.id(), each, null, facts));
+    return probation.doubt(facts, false);
+  }
+
+  @Test
   void startsTheWatchedTimeAgainAfterTheProbeWasBlind() {
     assertThat(watchedAround(window -> window)).hasSeconds(8);
     assertThat(watchedAround(window -> Samples.throttled(window, 90))).hasSeconds(4);
