@@ -141,12 +141,18 @@ final class OtherWarnings {
           unexplained = true;
         }
       }
-    } else if (message.rule().reader() == LineRule.Reader.FAILED_CHECK) {
-      if (!writer.starting()) {
-        ruleOutOk(record, line);
-      }
-    } else if (!message.hasReader() && !writer.starting() && !writer.troubled(line.at())) {
-      // Near an event, the event decides whether this was planned work.
+    } else if (!writer.starting()) {
+      takeKnown(record, message, line);
+    }
+  }
+
+  private void takeKnown(LogRecord record, LogMessage message, LogLine line) {
+    boolean check = message.rule().reader() == LineRule.Reader.FAILED_CHECK;
+    if (check) {
+      ruleOutOk(record, line);
+    }
+    // Near an event, the event decides whether this was planned work.
+    if ((check || !message.hasReader()) && !line.writer().troubled(line.at())) {
       Series same = count(message.text(), message::text, message, line);
       if (message.kind() == LogMessage.Kind.SYMPTOM && same.keepsComing()) {
         line.explained(

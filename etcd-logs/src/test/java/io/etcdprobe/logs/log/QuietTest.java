@@ -140,6 +140,12 @@ class QuietTest {
   }
 
   @Test
+  void reportsHealthChecksThatKeepFailingAsAnIncident() throws IOException {
+    assertThat(Answer.explained(healthy() + warnings("/health error", 20)).incidents()).isEmpty();
+    assertThat(Answer.explained(healthy() + warnings("/health error", 120)).incidents()).hasSize(1);
+  }
+
+  @Test
   void findsNoProofOfHealthWhenLogEndsRightAfterStartup() {
     String log =
         warnings("starting an etcd server", 1) + warnings("ready to serve client requests", 1);
