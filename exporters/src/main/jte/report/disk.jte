@@ -54,7 +54,7 @@
               Half took at most ${LatencyText.of(profile.quantileNanos(0.5))}, the longest (circle)
               ${LatencyText.of(profile.maxNanos())}.
               ${Quantity.count(profile.count(), "sample", "samples")},
-              enough for percentiles up to ${percentiles.highest()}.
+              so the curve ends at ${percentiles.highest()}.
             </figcaption>
           </figure>
         @endfor

@@ -96,7 +96,7 @@ class ExplainChapterTest {
 
     String page = page(List.of(incident));
 
-    assertThat(page).contains("m1, CPU starved").doesNotContain("m1, disk stalls");
+    assertThat(page).contains(": <bdi>m1: CPU starved").doesNotContain(": <bdi>m1: disk stalls");
   }
 
   @Test

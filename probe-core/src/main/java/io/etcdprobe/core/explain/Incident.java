@@ -18,6 +18,7 @@ import io.etcdprobe.core.explain.evidence.ClientRequests;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
+import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.core.timeline.Restart;
@@ -248,6 +249,18 @@ public record Incident(
   /** Returns the sidecar's finding that gives the cause, unless a log has a better one. */
   public Optional<RecordedFinding> main() {
     return findings().stream().findFirst().filter(_ -> recorded != null && recorded.explains());
+  }
+
+  /** Describes the culprit's cause, as precisely as a sidecar did at the time. */
+  public String why(Culprit culprit) {
+    return main()
+        .map(RecordedFinding::finding)
+        .filter(each -> each.cause() == culprit.cause() && each.member().equals(culprit.member()))
+        .filter(_ -> culprit.reason() == null && culprit.alternative() == null)
+        // The incident may know more about the quorum than the finding did.
+        .filter(each -> !Measure.QUORUM_UNSEEN.isIn(each.evidence()))
+        .map(Headline::detailed)
+        .orElseGet(culprit::why);
   }
 
   /** Returns the harm if it is a lost quorum. */
@@ -499,7 +512,11 @@ public record Incident(
     }
 
     static String why(Cause cause, @Nullable Cause alternative, @Nullable StallReason reason) {
-      return Headline.why(cause, reason) + (alternative == null ? "" : " or " + alternative.text());
+      // No other maintenance is ever blamed for an incident.
+      return (cause == Cause.MAINTENANCE && reason == null
+              ? Headline.BACKUP
+              : Headline.why(cause, reason))
+          + (alternative == null ? "" : " or " + alternative.text());
     }
   }
 }

@@ -200,12 +200,11 @@ public enum Cause implements Keyed {
       "defragmentation",
       Felt.THROUGH_ALL,
       Step.run(
-          "It ends by itself. Next time, this spares the leader and skips members with little to"
-              + " gain",
+          "Next time, let etcd-probe defragment one member at a time. To see its plan",
           "sudo etcd-probe defrag --dry-run")),
   /** The member is busy sending or receiving a snapshot, or compacting. */
   MAINTENANCE(
-      "snapshot, restore or compaction",
+      "database maintenance",
       Step.of(
           "Save the snapshots of % to another disk or another machine, or limit their write"
               + " rate.")),

@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param finding the finding that the title names; empty if there is nothing to act on
  */
 public record Headline(String title, Optional<Finding> finding) {
+  /** The words for a disk that is slow after a client has saved a snapshot. */
+  public static final String BACKUP = "disk slowed by a backup";
 
   /** Returns the headline of a report, with its main cause. */
   public static Headline of(WatchReport report) {
@@ -91,9 +93,11 @@ public record Headline(String title, Optional<Finding> finding) {
     Harm.Kind harm = finding.harm().orElseThrow();
     long up = Math.round(Measure.MEMBERS_RESPONDING.of(finding.evidence()));
     int size = report.cluster().size();
+    // A member that is cut off or stuck is up, but does not count.
+    String state = report.respondingCount() > up ? "working" : "up";
     return harm == Harm.Kind.NO_QUORUM && size > 0
-        ? "No quorum: %d of %s %s up"
-            .formatted(up, Plural.of(size, "member"), up == 1 ? "is" : "are")
+        ? "No quorum: %d of %s %s %s"
+            .formatted(up, Plural.of(size, "member"), up == 1 ? "is" : "are", state)
         : harm.title();
   }
 
@@ -116,7 +120,8 @@ public record Headline(String title, Optional<Finding> finding) {
    */
   public static String title(Finding finding) {
     if (finding.member().equals(Finding.CLUSTER)) {
-      return capitalized(finding.cause().text());
+      return capitalized(
+          finding.cause() == Cause.MAINTENANCE ? detailed(finding) : finding.cause().text());
     }
     StallReason reason = finding.reason();
     if (reason != null && reason.kind() != WaitReason.DISK) {
@@ -135,12 +140,18 @@ public record Headline(String title, Optional<Finding> finding) {
               || Measure.PEER_SILENT_SECONDS.isIn(finding.evidence());
       return finding.member() + (silent ? " is not responding" : " responds slowly");
     }
-    return finding.member() + ": " + detailed(finding.cause(), finding.evidence());
+    return finding.member() + ": " + detailed(finding);
   }
 
-  private static String detailed(Cause cause, List<Evidence> evidence) {
-    if (cause == Cause.DISK_FULL && Measure.SECONDS_UNTIL_FULL.isIn(evidence)) {
-      return "disk filling up";
+  /** Describes a finding's cause as precisely as its evidence allows. */
+  public static String detailed(Finding finding) {
+    Cause cause = finding.cause();
+    List<Evidence> evidence = finding.evidence();
+    if (cause == Cause.DISK_FULL) {
+      return noRoom(finding);
+    }
+    if (cause == Cause.MAINTENANCE) {
+      return maintenance(evidence);
     }
     if (Measure.CARRIER_LOSSES.isIn(evidence)) {
       return "network link went down";
@@ -154,6 +165,31 @@ public record Headline(String title, Optional<Finding> finding) {
           : cause.text() + " on one link";
     }
     return cause.text() + (Measure.QUORUM_UNSEEN.isIn(evidence) ? ", or they are down" : "");
+  }
+
+  private static String noRoom(Finding finding) {
+    if (Measure.READ_ONLY.isIn(finding.evidence())) {
+      return "disk is read-only";
+    }
+    if (Measure.SECONDS_UNTIL_FULL.isIn(finding.evidence())) {
+      return "disk filling up";
+    }
+    return finding.severity() == Severity.CRITICAL ? Cause.DISK_FULL.text() : "disk nearly full";
+  }
+
+  private static String maintenance(List<Evidence> evidence) {
+    if (Measure.DB_BYTES.isIn(evidence)) {
+      return BACKUP;
+    }
+    if (Measure.TERM_BEFORE.isIn(evidence)) {
+      return "data was replaced";
+    }
+    if (Stream.of(
+            Measure.SNAPSHOTS_SENT_TO, Measure.SNAPSHOTS_TAKEN_FROM, Measure.SNAPSHOTS_APPLIED)
+        .anyMatch(each -> each.isIn(evidence))) {
+      return "snapshot transfer";
+    }
+    return Measure.COMPACTION_SECONDS.isIn(evidence) ? "long compaction" : Cause.MAINTENANCE.text();
   }
 
   /** Describes a cause by its measured reason, if that says more. */

@@ -347,32 +347,37 @@ public record ClusterChecklist(WatchReport watch) {
     if (unseen.size() == watch.respondingCount()) {
       return new Item(Topic.DISK, null, "not visible from here (no access to the metrics)");
     }
-    String p99 = latencies(MemberReport.DISK);
     MachineReading machine = watch.machine();
     Long free = machine == null ? null : machine.freeBytes();
     return new Item(
         Topic.DISK,
         new TopicStatus(watch).of(Topic.DISK, unseen.isEmpty()),
-        (p99.isEmpty() ? "no slow fsync (too few writes for a p99)" : "fsync p99 " + p99)
-            + whyOk()
+        fsync()
             + (free == null ? "" : "; " + ValueText.bytes(free) + " free")
             + (unseen.isEmpty() ? "" : "; not visible from here: " + String.join(", ", unseen)));
   }
 
-  /** Says why an fsync p99 over etcd's limit is no warning. */
-  private String whyOk() {
+  /** Describes the fsync p99, and says why one over etcd's limit is no warning. */
+  private String fsync() {
+    String values = latencies(MemberReport.DISK);
+    if (values.isEmpty()) {
+      return "no slow fsync (too few writes for a p99)";
+    }
     double p99 =
         responding()
                 .mapToLong(each -> each.latency().getOrDefault(MemberReport.DISK, 0L))
                 .max()
                 .orElse(0)
             / 1e9;
-    if (p99 == WalSyncs.SLOW_SECONDS) {
-      return " (etcd counts 8ms to 16ms as 16ms)";
+    if (p99 > WalSyncs.HARD_LIMIT_SECONDS) {
+      return "too few slow fsyncs for a warning (p99 " + values + ")";
     }
-    return p99 > WalSyncs.HARD_LIMIT_SECONDS
-        ? " (limit 10ms, but too few slow calls for a warning)"
-        : p99 > WalSyncs.SLOW_SECONDS ? " (limit 10ms, warning from 50ms)" : "";
+    if (p99 > WalSyncs.SLOW_SECONDS) {
+      return "fsync p99 " + values + " (10ms is ideal, warning from 50ms)";
+    }
+    return "fsync p99 "
+        + values
+        + (p99 == WalSyncs.SLOW_SECONDS ? " (rounded up, may be under 10ms)" : "");
   }
 
   private Item cpu() {

@@ -40,7 +40,8 @@ record EpisodeText(Episode episode, Instant now) {
   static final Step TIMELINE =
       Step.run("See the evidence and the timeline", "sudo etcd-probe explain -v");
 
-  static final Step CONFIRM = Step.of("A minute after a fix, confirm it with --since 1m.");
+  static final Step CONFIRM =
+      Step.of("To confirm a fix, wait a minute and run check again with --since 1m.");
 
   private static final Duration SIMILAR = Duration.ofSeconds(10);
 
@@ -122,7 +123,7 @@ record EpisodeText(Episode episode, Instant now) {
                   .toList();
           return (each.member().equals(Finding.CLUSTER) ? "Cluster" : String.join(", ", same))
               + ": "
-              + each.why()
+              + incident().why(each)
               + (episode.basis() == Episode.Basis.GUESSED ? " (best guess)" : "");
         });
   }

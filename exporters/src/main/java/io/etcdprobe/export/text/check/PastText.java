@@ -193,16 +193,19 @@ public record PastText(CheckReport present) {
           ? "only a member's log tells a crash from a planned restart: " + notes
           : "counters have no dates, so this may be older or not: " + notes;
     }
-    String period =
-        WordList.of(
-            past.coverage().stream()
-                .map(each ->
-                    LatencyText.span(each.length())
-                        + (each.source() == PastReport.Source.LOG ? " of the " : " of ")
-                        + each.source().key())
-                .toList());
-    return notes.isEmpty()
-        ? "no trouble in " + period
-        : "nothing to act on in " + period + ". Note: " + notes;
+    if (!notes.isEmpty()) {
+      return "nothing to act on. Note: " + notes;
+    }
+    return "no trouble in " + WordList.of(past.coverage().stream().map(PastText::seen).toList());
+  }
+
+  /** A sidecar saves quiet time every five minutes, so it may have run for longer. */
+  private static String seen(PastReport.Coverage coverage) {
+    return LatencyText.span(coverage.length())
+        + switch (coverage.source()) {
+          case HISTORY -> " of saved history";
+          case LOG -> " of the log";
+          case COUNTERS -> " of counters";
+        };
   }
 }

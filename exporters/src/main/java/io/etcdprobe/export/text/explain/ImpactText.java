@@ -50,7 +50,15 @@ public record ImpactText(Explanation explanation, Incident incident) {
     return List.of(
         mayCostLeadership && !explanation.electionsKnown()
             ? "The effect on the leader is unknown, because the logs have no info-level lines."
-            : "The sources do not show an effect on clients.");
+            : uncounted());
+  }
+
+  /** Describes harm for which no source gives numbers. */
+  private String uncounted() {
+    Harm harm = incident.harm();
+    return harm == null
+        ? "The sources do not show an effect on clients."
+        : harm.text() + ". The sources do not show how many clients were affected.";
   }
 
   private Optional<String> leadership() {

@@ -64,7 +64,8 @@ public final class IncidentSummary {
   /** A history counts only with the time that was watched. */
   private static String quiet(Explanation explanation) {
     if (explanation.history().watched().isEmpty()) {
-      return "no incident in " + LatencyText.of(explanation.time().nanos());
+      return "no incident in the input, whose entries span "
+          + LatencyText.of(explanation.time().nanos());
     }
     return "no incident in "
         + LatencyText.span(Duration.ofNanos((long) explanation.history().nanos()))
@@ -142,11 +143,10 @@ public final class IncidentSummary {
         : Optional.empty();
   }
 
-  /** Formats a member's name and the suspected cause, such as {@code m1, disk stalls}. */
+  /** Formats a member's name and the suspected cause, such as {@code m1: disk stalls}. */
   public static String suspect(String name, Suspect suspect) {
     Confidence confidence = suspect.confidence();
-    return name
-        + ", "
+    return (suspect.member().equals(Finding.CLUSTER) ? "" : name + ": ")
         + suspect.cause().text()
         + (confidence == null ? "" : " " + confidence(confidence));
   }

@@ -81,7 +81,7 @@ record IncidentText(
             : List.of(culprit.member());
     return members.stream().map(layout::name).collect(Collectors.joining(", "))
         + ": "
-        + culprit.why()
+        + incident.why(culprit)
         + " "
         + IncidentSummary.confidence(culprit.confidence());
   }

@@ -234,7 +234,7 @@ class CheckTextTest {
 
     assertThat(cluster(WatchReports.report("m1", List.of(slow), List.of())).items())
         .contains(
-            new Item(Topic.DISK, Status.OK, "fsync p99 32ms (limit 10ms, warning from 50ms)"));
+            new Item(Topic.DISK, Status.OK, "fsync p99 32ms (10ms is ideal, warning from 50ms)"));
   }
 
   @ParameterizedTest

@@ -16,7 +16,9 @@ import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.explain.LookbackPeriod;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Evidence;
+import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Measure;
+import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.core.watch.history.Risk;
@@ -28,6 +30,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests what a check says if a sidecar has recorded a history. */
@@ -66,7 +69,7 @@ class RecordedPastTest {
 
   @Test
   void saysHowLongTheSidecarHasWatched() {
-    assertThat(rows(check(5))).containsExactly("OK Earlier no trouble in 5h of history");
+    assertThat(rows(check(5))).containsExactly("OK Earlier no trouble in 5h of saved history");
   }
 
   @Test
@@ -174,6 +177,21 @@ class RecordedPastTest {
         .asString()
         .startsWith("OK Earlier nothing to act on")
         .contains("Note: m1: " + cause.text());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "DISK_FULL, volume_free_bytes, disk nearly full",
+    "DISK_FULL, seconds_until_full, disk filling up",
+    "DISK_FULL, read_only, disk is read-only",
+    "MAINTENANCE, db_bytes, disk slowed by a backup"
+  })
+  void namesAnEarlierCauseAsPreciselyAsAtTheTime(Cause cause, String measure, String words) {
+    List<Evidence> evidence = List.of(new Evidence(measure, 1, ""));
+    week.incident(
+        new Finding("m1", cause, Severity.WARNING, WeekBuilder.at(3), "", evidence, List.of()));
+
+    assertThat(rows(check(5)).getFirst()).contains("m1: " + words);
   }
 
   @Test

@@ -4,11 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.HistoryCoverage;
+import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.ShortDelays;
+import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.explain.evidence.SourceFacts;
+import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.export.Explanations;
 import io.etcdprobe.export.Golden;
 import io.etcdprobe.export.text.Style;
+import io.etcdprobe.testing.RecordBuilder;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +46,22 @@ class ExplainTextTest {
 
     Golden.assertFitsScreen(text(explanation, PLAIN));
     Golden.assertMatches("explain-" + status + ".txt", text(explanation, PLAIN));
+  }
+
+  @Test
+  void doesNotDenyAnEffectBesideSlowRequests() {
+    TimeRange time = Explanations.quiet().time();
+    Incident slow =
+        RecordBuilder.from(
+                Explanations.incident(
+                    time, Incident.Kind.SLOW, 0, List.of(), List.of(), List.of(), 0, List.of()))
+            .with(
+                "harms",
+                List.of(new Harm(Harm.Kind.SLOW_REQUESTS, List.of("m1"), time.from(), time.to())))
+            .build();
+
+    assertThat(new ImpactText(Explanations.quiet(), slow).sentences())
+        .containsExactly("Slow requests. The sources do not show how many clients were affected.");
   }
 
   @Test
@@ -123,7 +143,8 @@ class ExplainTextTest {
     assertThat(result(Explanations.stalledLeader()))
         .isEqualTo("CRITICAL  m1: disk stalls (high confidence)");
     assertThat(result(Explanations.open())).isEqualTo("UNKNOWN  Leader lost, cause unknown");
-    assertThat(result(Explanations.quiet())).isEqualTo("OK  No incident in 2h");
+    assertThat(result(Explanations.quiet()))
+        .isEqualTo("OK  No incident in the input, whose entries span 2h");
   }
 
   @Test
@@ -136,7 +157,7 @@ class ExplainTextTest {
   @Test
   void saysWhichLogsToGetWhenNoCulpritIsFound() {
     assertThat(text(Explanations.open(), PLAIN))
-        .contains("possible  m1, CPU starved", "Next    Get logs of m1");
+        .contains("possible  m1: CPU starved", "Next    Get logs of m1");
   }
 
   @Test

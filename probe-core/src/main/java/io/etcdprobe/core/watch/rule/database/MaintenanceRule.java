@@ -6,6 +6,7 @@ import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.member.Buckets;
 import io.etcdprobe.core.member.EtcdMetric;
@@ -117,16 +118,16 @@ public final class MaintenanceRule implements Rule {
       double bytes = now.value(EtcdMetric.DB_SIZE);
       String size = bytes > 0 ? " (" + ValueText.bytes(bytes) + ")" : "";
       works.add("it is sending a snapshot to " + names(to, cluster) + size);
-      evidence.add(new Evidence("snapshots_sent_to", to.size(), EtcdMetric.SNAPSHOT_SENDING));
+      evidence.add(new Evidence(Measure.SNAPSHOTS_SENT_TO, to.size(), EtcdMetric.SNAPSHOT_SENDING));
     }
     if (!from.isEmpty()) {
       works.add("it is receiving a snapshot from " + names(from, cluster));
       evidence.add(
-          new Evidence("snapshots_taken_from", from.size(), EtcdMetric.SNAPSHOT_RECEIVING));
+          new Evidence(Measure.SNAPSHOTS_TAKEN_FROM, from.size(), EtcdMetric.SNAPSHOT_RECEIVING));
     }
     if (now.value(EtcdMetric.SNAPSHOT_APPLYING) >= 1) {
       works.add("it is replacing its database with a snapshot");
-      evidence.add(new Evidence("snapshots_applied", 1, EtcdMetric.SNAPSHOT_APPLYING));
+      evidence.add(new Evidence(Measure.SNAPSHOTS_APPLIED, 1, EtcdMetric.SNAPSHOT_APPLYING));
     }
   }
 
@@ -208,7 +209,7 @@ public final class MaintenanceRule implements Rule {
               ? "it has been compacting its database for " + ValueText.seconds(goingOn)
               : "it compacted its database in " + ValueText.seconds(ended));
       evidence.add(
-          new Evidence("compaction_seconds", going ? goingOn : ended, EtcdMetric.COMPACTION));
+          new Evidence(Measure.COMPACTION_SECONDS, going ? goingOn : ended, EtcdMetric.COMPACTION));
     }
   }
 
@@ -300,7 +301,7 @@ public final class MaintenanceRule implements Rule {
     String source = "/debug/vars raft.status";
     return List.of(
         new Evidence("term", term(member), source),
-        new Evidence("term_before", highest == null ? 0 : highest, source));
+        new Evidence(Measure.TERM_BEFORE, highest == null ? 0 : highest, source));
   }
 
   private static Suspicion suspicion(

@@ -7,6 +7,7 @@ import io.etcdprobe.core.common.storage.StorageStack;
 import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.Remedies;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.watch.Thresholds;
@@ -80,6 +81,7 @@ public final class StorageRule implements Rule {
   private static Suspicion readOnly(MemberWindow member, Supplies.Use use) {
     return Suspicion.of(member, Cause.DISK_FULL, Severity.CRITICAL)
         .text(use.name() + " is read-only, so etcd will exit at its next write")
+        .evidence(Measure.READ_ONLY, 1, "statvfs")
         .evidence("volume_free_bytes", use.volume().freeBytes(), "statvfs")
         .evidence("volume_size_bytes", use.volume().sizeBytes(), "statvfs")
         .advice(

@@ -81,11 +81,7 @@ public final class ServingRule implements Rule {
     }
     // From here, a member that is short of CPU looks the same as one that has just started.
     String silent = ValueText.nanos(Lookback.failing(member.raft(), cluster.nowNanos()));
-    return suspicion(
-            name,
-            member.learner(),
-            "it still replicates but has not responded for " + silent,
-            facts)
+    return suspicion(name, member.learner(), "it runs but has not responded for " + silent, facts)
         .advice(
             Step.of(
                 "If "

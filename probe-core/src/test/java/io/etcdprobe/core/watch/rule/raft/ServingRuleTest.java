@@ -110,7 +110,7 @@ class ServingRuleTest {
         .singleElement()
         .satisfies(only -> {
           assertThat(only.cause()).isEqualTo(Cause.NOT_SERVING);
-          assertThat(only.text()).contains("it still replicates");
+          assertThat(only.text()).contains("it runs");
         });
     assertThat(Samples.judge(Samples.cluster(still, follower("m2"), unanswering("m3"))))
         .extracting(Suspicion::cause)
