@@ -179,7 +179,7 @@ public final class Week {
     if (down.isZero()) {
       return slow.isZero()
           ? "No cluster-wide outage in " + measured + "."
-          : "Some requests were slow or failed for %s of %s. There was no cluster-wide outage."
+          : "Some requests were slow or failed for %s of %s. No cluster-wide outage was seen."
               .formatted(partly, measured);
     }
     // Rounds down, so that an outage never shows as 100%.

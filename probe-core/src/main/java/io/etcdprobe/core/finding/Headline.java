@@ -174,7 +174,12 @@ public record Headline(String title, Optional<Finding> finding) {
     if (Measure.SECONDS_UNTIL_FULL.isIn(finding.evidence())) {
       return "disk filling up";
     }
-    return finding.severity() == Severity.CRITICAL ? Cause.DISK_FULL.text() : "disk nearly full";
+    boolean measured =
+        Measure.VOLUME_FREE_BYTES.isIn(finding.evidence())
+            || Measure.VOLUME_FREE_INODES.isIn(finding.evidence());
+    return measured && finding.severity() != Severity.CRITICAL
+        ? "disk nearly full"
+        : Cause.DISK_FULL.text();
   }
 
   private static String maintenance(List<Evidence> evidence) {

@@ -126,7 +126,7 @@ record EpisodeText(Episode episode, Instant now) {
                   .toList();
           return (each.member().equals(Finding.CLUSTER) ? "Cluster" : String.join(", ", same))
               + ": "
-              + incident().why(each)
+              + (same.size() > 1 ? each.why() : incident().why(each))
               + (episode.basis() == Episode.Basis.GUESSED ? " (best guess)" : "");
         });
   }

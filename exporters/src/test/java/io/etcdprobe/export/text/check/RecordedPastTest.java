@@ -182,6 +182,7 @@ class RecordedPastTest {
   @ParameterizedTest
   @CsvSource({
     "DISK_FULL, volume_free_bytes, disk nearly full",
+    "DISK_FULL, restarts, disk full",
     "DISK_FULL, seconds_until_full, disk filling up",
     "DISK_FULL, read_only, disk is read-only",
     "MAINTENANCE, db_bytes, disk slowed by a backup"

@@ -24,6 +24,7 @@ import io.etcdprobe.core.explain.evidence.ProcessTotals;
 import io.etcdprobe.core.explain.evidence.SourceFacts;
 import io.etcdprobe.core.explain.evidence.UnreadMember;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.export.Explanations;
 import io.etcdprobe.export.text.StepText;
 import io.etcdprobe.export.text.Style;
@@ -85,7 +86,8 @@ class OneScreenTest {
       assertThat(text.lines().filter(line -> line.startsWith("  evidence "))).hasSizeBetween(1, 3);
     }
     if (incidents > 0 && confidence != null) {
-      assertThat(joined(text)).contains(cause.text(), "(" + confidence.key() + " confidence)");
+      String why = cause == Cause.MAINTENANCE ? Headline.BACKUP : cause.text();
+      assertThat(joined(text)).contains(why, "(" + confidence.key() + " confidence)");
       // Check that no command is truncated.
       String advice = StepText.line(Installation.UNKNOWN.fit(advice(explanation)));
       assertThat(text.substring(text.indexOf("\nNext ")).lines())

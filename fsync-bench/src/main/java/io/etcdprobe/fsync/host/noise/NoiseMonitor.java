@@ -162,10 +162,16 @@ public final class NoiseMonitor implements AutoCloseable {
 
   /**
    * Returns the fraction of the last nanoseconds in which a sleeping thread was overdue, 0 to 1.
+   * The calmest third counts, so that a single pause does not.
    */
   public double lateRatio(long nanos) {
     long now = System.nanoTime();
-    return hiccups.covered(now - nanos, now);
+    double least = 1;
+    for (int third = 0; third < 3; third++) {
+      long end = now - third * nanos / 3;
+      least = Math.min(least, hiccups.covered(end - nanos / 3, end));
+    }
+    return least;
   }
 
   /**

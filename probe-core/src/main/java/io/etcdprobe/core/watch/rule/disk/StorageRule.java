@@ -82,7 +82,7 @@ public final class StorageRule implements Rule {
     return Suspicion.of(member, Cause.DISK_FULL, Severity.CRITICAL)
         .text(use.name() + " is read-only, so etcd will exit at its next write")
         .evidence(Measure.READ_ONLY, 1, "statvfs")
-        .evidence("volume_free_bytes", use.volume().freeBytes(), "statvfs")
+        .evidence(Measure.VOLUME_FREE_BYTES, use.volume().freeBytes(), "statvfs")
         .evidence("volume_size_bytes", use.volume().sizeBytes(), "statvfs")
         .advice(
             Step.run("Look for I/O errors", HostCommand.KERNEL_ERRORS).on(member.name()),

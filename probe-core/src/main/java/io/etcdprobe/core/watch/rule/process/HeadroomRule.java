@@ -123,11 +123,11 @@ public final class HeadroomRule implements Rule {
         switch (room.kind()) {
           case SPACE, DATABASE_SPACE ->
               Suspicion.of(member, Cause.DISK_FULL, severity)
-                  .evidence("volume_free_bytes", room.free(), "statvfs")
+                  .evidence(Measure.VOLUME_FREE_BYTES, room.free(), "statvfs")
                   .evidence("volume_size_bytes", room.limit(), "statvfs");
           case INODES ->
               Suspicion.of(member, Cause.DISK_FULL, severity)
-                  .evidence("volume_free_inodes", room.free(), "statvfs");
+                  .evidence(Measure.VOLUME_FREE_INODES, room.free(), "statvfs");
           case POOL_DATA, POOL_METADATA ->
               Suspicion.of(member, Cause.POOL_FULL, severity)
                   .evidence("pool_free_bytes", room.free(), "dmsetup")
