@@ -242,7 +242,10 @@ public final class SettledVerdict {
   private static boolean atMostABlip(
       MemberWindow member, String metric, double slowSeconds, ClusterWindow cluster) {
     long now = cluster.nowNanos();
-    var steps = Lookback.slowSteps(member, metric, now, Thresholds.LONG_WINDOW_NANOS, slowSeconds);
+    var steps =
+        Lookback.slowSteps(member, metric, now, Thresholds.LONG_WINDOW_NANOS, slowSeconds).stream()
+            .filter(step -> step.events().surelyOver(slowSeconds) > 0)
+            .toList();
     Buckets calls = Lookback.sum(steps);
     return calls == null
         || (calls.surelyOver(slowSeconds) == 1

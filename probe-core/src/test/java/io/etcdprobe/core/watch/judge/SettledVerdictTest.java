@@ -178,6 +178,12 @@ class SettledVerdictTest {
   }
 
   @Test
+  void callsInTheBucketBelowTheLimitAreNotSlow() {
+    assertThat(settled(cluster(9, member -> member.fsync(0.012).healthy(1)))).isTrue();
+    assertThat(settled(cluster(9, member -> member.commit(0.04).healthy(1)))).isTrue();
+  }
+
+  @Test
   void aSecondBlipOrAStallIsNotForgiven() {
     assertThat(
             settled(
