@@ -13,7 +13,7 @@
   @else
     <p>
       <span class="badge"><bdi>${culprit.member()}</bdi>, ${culprit.confidence().key()} confidence</span>
-      <bdi>${Sentence.of(culprit.why())}</bdi>
+      <bdi>${Sentence.of(incident.why(culprit))}</bdi>
     </p>
     <ul>
       @for(var event : card.evidence())

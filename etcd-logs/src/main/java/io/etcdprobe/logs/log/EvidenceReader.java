@@ -600,6 +600,7 @@ public final class EvidenceReader {
           each -> withoutEtcd.contains(each) ? SourceFacts.unread(each.name(), null) : each);
     }
     sources.addAll(assigned.notes());
+    logs.watched().problems().forEach((file, problem) -> sources.add(missed(file, problem)));
     long untimed = logs.controlPlane().untimed();
     if (untimed >= LookbackPeriod.RECURRING && sources.stream().anyMatch(SourceFacts::useful)) {
       sources.add(
@@ -665,9 +666,7 @@ public final class EvidenceReader {
     List<Claim> claims =
         judged.claims().stream()
             .map(each ->
-                each.with(
-                    logs.clients().largest(each.time(), names),
-                    logs.watched().harm(each.time()).toList()))
+each.withClients(logs.clients().largest(each.time(), names)))
             .toList();
     if (!withErrors.isEmpty()) {
       // The result shows only the first error, so that error must be an important one. Keep the
@@ -689,7 +688,7 @@ public final class EvidenceReader {
         Assessment.of(
             logged
                 .withCounters(totals, LookbackPeriod.DEFAULT.recent())
-                .and(Observations.of(history.history())),
+                .and(Observations.of(history.history(), logs.watched().finish())),
             now);
     // A record can reach into the time range with only a part of its trouble.
     List<Incident> all =

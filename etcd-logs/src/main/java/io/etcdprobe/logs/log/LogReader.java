@@ -62,7 +62,7 @@ public final class LogReader {
     this.zone = zone;
     this.range = new TimeRange(fromNanos, toNanos);
     this.streams = new LogStreams(events, fromNanos, toNanos);
-    this.own = new ProbeRecords(events, fromNanos, toNanos);
+    this.own = new ProbeRecords(fromNanos, toNanos);
     this.controlPlane =
         new ControlPlaneLines(new LogFile("", "", new TimestampParser(zone), range));
   }

@@ -21,7 +21,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
+import java.util.List;import java.time.Duration;import java.util.Set;import java.util.LinkedHashSet;import java.util.Optional;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
@@ -38,90 +38,203 @@ final class ProbeRecords {
 
   private static final int MAX_MEMBERS = 256;
 
-  /**
-   * A report may list the processes that used the disk. This is the maximum number of characters to
-   * quote from that text.
-   */
-  private static final int QUOTED = 400;
+  /** The most findings and leader changes that are kept. */
+  private static final int MAX_ENTRIES = 5_000;
 
-  /** The maximum number of elections to store. Only invalid input has more. */
-  private static final int MAX_ENTRIES = 100_000;
+  /** A leader change was a planned transfer only if a report confirms that within this time. */
+  private static final Duration PROOF = Duration.ofSeconds(30);
 
-  /**
-   * Several runs of {@code etcd-probe watch} may report the same new leader. Reports within this
-   * time of each other count as one election.
-   */
-  private static final long SAME_NANOS = 5_000_000_000L;
+  /** The longest time from the start of a problem to its first line. */
+  private static final Duration LATE = Duration.ofSeconds(30);
 
-  /**
-   * A leader change counts as a planned transfer only if a report of {@code etcd-probe watch}
-   * confirms the transfer within this time.
-   */
-  private static final long PROOF_NANOS = 30_000_000_000L;
+  private record Key(String member, Cause cause) {}
 
-  /**
-   * A leader change.
-   *
-   * @param at the time of the first report that showed the new leader
-   */
-  private record Change(String from, String to, long at, Origin origin) {}
+  /** A finding that has not ended, with its first line and the time of its latest one. */
+  private record Open(RecordedFinding finding, Origin origin, Instant seen) {}
 
-  private final EventStore events;
   private final long fromNanos;
   private final long toNanos;
-  private final Map<List<Object>, Harm> harms = new HashMap<>();
+  private final List<SavedReports.Entry> findings = new ArrayList<>();
+  private final Map<LeaderChange, Origin> changes = new LinkedHashMap<>();
+  private final Map<String, String> problems = new LinkedHashMap<>();
   private boolean ledOnce;
-  private int electionsKept;
-
-  /**
-   * The time of the latest leader transfer made by {@code --protect}. Each report repeats the
-   * recent events, so this time is used to skip transfers that were already read.
-   */
-  private long protectedNanos = Long.MIN_VALUE;
 
   /** The time range in which each member appears in the records. */
   private final Map<String, TimeRange> members = new LinkedHashMap<>();
 
-  /** The latest leader in the current file. */
-  private @Nullable String lastLeader;
+  private final Map<Key, Open> open = new LinkedHashMap<>();
+  private Instant now = Instant.MIN;
+
+  /** The latest leader in the current file; empty if there was none. */
+  private String leader = "";
 
   /** The latest leader change, until it is found to be a planned transfer. */
-  private @Nullable Change change;
+  private @Nullable LeaderChange change;
 
   /** The latest count of planned leader transfers. */
   private long moves;
 
-  /** The times at which each leader was elected, in all files. */
-  private final Map<String, NavigableSet<Long>> elections = new HashMap<>();
-
-  ProbeRecords(EventStore events, long fromNanos, long toNanos) {
-    this.events = events;
+  ProbeRecords(long fromNanos, long toNanos) {
     this.fromNanos = fromNanos;
     this.toNanos = toNanos;
   }
 
-  /**
-   * Resets the state for a new file, which comes from a different run of {@code etcd-probe watch}
-   * or a different time.
-   */
+  /** Ends the current file. The next one is from another run or another time. */
   void file() {
-    lastLeader = null;
+    // A sidecar that was restarted never reports the end of its earlier findings.
+    open.values().forEach(each -> findings.add(new SavedReports.Entry(each.finding, each.origin, false, each.seen.plus(History.CONTINUED).isAfter(now))));
+    open.clear();
+    leader = "";
     change = null;
-    protectedNanos = Long.MIN_VALUE;
+  }
+
+  /** Returns what all files say. */
+  SavedReports finish() {
+    file();
+    return new SavedReports(findings, changes);
+  }
+
+  /** Returns why a file was not read completely, by its name. */
+  Map<String, String> problems() {
+    return problems;
   }
 
   /** Reads an etcd-probe record, and returns whether it is valid. */
   boolean line(String json, String source, long number) {
     try {
-      JsonNode report = Json.mapper().readTree(json);
-      long nanos = nanos(report);
-      if (nanos >= fromNanos && nanos <= toNanos) {
-        report(report, nanos, Origin.line(source, number));
+      JsonNode record = Json.mapper().readTree(json);
+      Instant time = time(record);
+      if (!selected(time)) {
+        return true;
+      }
+      if (findings.size() + open.size() + changes.size() < MAX_ENTRIES) {
+        now = time;
+        read(record, Origin.line(source, number));
+      } else {
+        problems.put(source, "has too many findings. Select a time with --from and --to");
       }
       return true;
-    } catch (IOException | DateTimeException cut) {
+    } catch (IOException | DateTimeException | ArithmeticException cut) {
       return false;
     }
+  }
+
+  private void read(JsonNode record, Origin origin) {
+    String event = text(record, "event");
+    if (text(record, "schema").startsWith("etcd-probe/protection/")) {
+      protection(record, origin);
+    } else if (event.isEmpty()) {
+      report(record, origin);
+    } else {
+      parse(record, origin).ifPresent(found -> event(event, found, origin));
+    }
+  }
+
+  private void report(JsonNode report, Origin origin) {
+    report.path("members").forEach(member -> seen(text(member, "name")));
+    JsonNode cluster = report.path("cluster");
+    leader(text(cluster, "leader"), origin);
+    long count = cluster.path("leader_moves").asLong();
+    if (count > moves) {
+      confirmTransfer(now);
+    }
+    moves = count;
+    report.path("protection").path("events").forEach(event -> protection(event, origin));
+    Set<Key> gone = new LinkedHashSet<>(open.keySet());
+    for (JsonNode each : report.path("findings")) {
+      parse(each, origin).filter(found -> found.severity() != Severity.INFO).ifPresent(found -> {
+        add(found, origin);
+        gone.remove(new Key(found.member(), found.cause()));
+      });
+    }
+    gone.forEach(key -> close(key, true));
+  }
+
+  private void event(String event, Finding found, Origin origin) {
+    Key key = new Key(found.member(), found.cause());
+    boolean note = found.severity() == Severity.INFO;
+    if (event.equals(FindingEvent.Kind.BEGAN.key())) {
+      close(key, false);
+    }
+    if (!note || open.containsKey(key)) {
+      add(found, origin);
+    }
+    if (note || event.equals(FindingEvent.Kind.ENDED.key())) {
+      close(key, true);
+    }
+  }
+
+  private Optional<Finding> parse(JsonNode node, Origin origin) {
+    try {
+      return Optional.ofNullable(Json.mapper().treeToValue(node, Finding.class));
+    } catch (IOException invalid) {
+      problems.put(origin.source(), "has findings that are damaged, or from another version");
+      return Optional.empty();
+    }
+  }
+
+  private void add(Finding found, Origin origin) {
+    seen(found.member());
+    // A warning keeps the start of the note that it grew from, which can be hours old.
+    RecordedFinding latest = RecordedFinding.of(found, now).notBefore(now.minus(LATE));
+    open.merge(new Key(found.member(), found.cause()), new Open(latest, origin, now),
+        (known, _) -> new Open(known.finding.and(latest), known.origin, now));
+  }
+
+  private void close(Key key, boolean ended) {
+    Open closed = open.remove(key);
+    if (closed != null) {
+      findings.add(new SavedReports.Entry(closed.finding, closed.origin, ended, false));
+    }
+  }
+
+  private void leader(String named, Origin origin) {
+    if (named.isEmpty() || named.equals(leader)) {
+      return;
+    }
+    ledOnce = true;
+    seen(named);
+    if (!leader.isEmpty()) {
+      change = new LeaderChange(now, leader, named, false);
+      changes.put(change, origin);
+    }
+    leader = named;
+  }
+
+  /** Marks the latest leader change as planned, if a transfer at this time can be that change. */
+  private void confirmTransfer(Instant time) {
+    LeaderChange last = change;
+    if (last != null && Duration.between(last.time(), time).abs().compareTo(PROOF) <= 0) {
+      changes.put(new LeaderChange(last.time(), last.from(), last.to(), true), Objects.requireNonNull(changes.remove(last)));
+      change = null;
+    }
+  }
+
+  /** Reads an event of {@code --protect}. Each report repeats the recent ones. */
+  private void protection(JsonNode event, Origin origin) {
+    String from = text(event, "member");
+    String to = text(event, "target");
+    Instant time = time(event);
+    if (text(event, "event").equals(ProtectionEvent.Kind.MOVED.key()) && !from.isEmpty() && !to.isEmpty() && selected(time)) {
+      seen(from);
+      seen(to);
+      changes.putIfAbsent(new LeaderChange(time, from, to, true), origin);
+      if (change != null && change.from().equals(from) && change.to().equals(to)) {
+        confirmTransfer(time);
+      }
+    }
+  }
+
+  private boolean selected(Instant time) {
+    return nanos(time) >= fromNanos && nanos(time) <= toNanos;
+  }
+
+  private static long nanos(Instant time) {
+    return Duration.between(Instant.EPOCH, time).toNanos();
+  }
+
+  private static Instant time(JsonNode record) {
+    return Instant.parse(text(record, "time"));
   }
 
   /**
@@ -137,187 +250,15 @@ final class ProbeRecords {
     members.forEach((member, time) ->
         summaries.add(
             new SourceSummary(
-                key(member), member, "", member, time, 0, null, true, true, ledOnce, List.of())));
+                "watched " + member, member, "", member, time, 0, null, true, true, ledOnce, List.of())));
     return summaries;
   }
 
-  private static String key(String member) {
-    return member.equals(Finding.CLUSTER) ? member : "watched " + member;
-  }
-
-  /**
-   * Reads a report or an event. A report lists several findings, and an event describes a single
-   * finding.
-   */
-  private void report(JsonNode report, long at, Origin origin) {
-    if (text(report, "schema").startsWith("etcd-probe/protection/")) {
-      protection(report, at, origin);
-      return;
-    }
-    report.path("members").forEach(member -> seen(text(member, "name"), at));
-    JsonNode cluster = report.path("cluster");
-    leader(text(cluster, "leader"), at, origin);
-    moves(cluster.path("leader_moves").asLong(), at);
-    for (JsonNode event : report.path("protection").path("events")) {
-      long time = nanos(event);
-      if (time > protectedNanos && time >= fromNanos) {
-        protectedNanos = time;
-        protection(event, time, origin);
-      }
-    }
-    report.path("findings").forEach(finding -> finding(finding, at, origin));
-    String event = text(report, "event");
-    if (!event.isEmpty() && !event.equals("ended")) {
-      finding(report, at, origin);
-    } else if (!event.isEmpty()) {
-      harm(report, at);
-    }
-  }
-
-  private void leader(String leader, long at, Origin origin) {
-    if (leader.isEmpty()) {
-      return;
-    }
-    ledOnce = true;
-    String before = lastLeader;
-    lastLeader = leader;
-    if (!leader.equals(before)) {
-      seen(leader, at);
-      add(EventType.LEADER_FOUND, leader, key(leader), at, origin);
-      if (before != null) {
-        change = new Change(before, leader, firstSeen(leader, at, origin), origin);
-      }
-    }
-  }
-
-  /**
-   * Marks the last leader change as a planned transfer if the reported number of leader transfers
-   * has increased.
-   */
-  private void moves(long count, long at) {
-    if (change != null && count > moves && at - change.at <= PROOF_NANOS) {
-      add(EventType.HANDED_OVER, change.to, key(change.from), change.at, change.origin);
-      change = null;
-    }
-    moves = count;
-  }
-
-  /**
-   * Reads an event from the {@code --protect} option, which moves the leadership to another member.
-   * Only a completed leader transfer is relevant.
-   */
-  private void protection(JsonNode event, long at, Origin origin) {
-    String from = text(event, "member");
-    String to = text(event, "target");
-    if (text(event, "event").equals(ProtectionEvent.Kind.MOVED.key())
-        && !from.isEmpty()
-        && !to.isEmpty()) {
-      seen(from, at);
-      seen(to, at);
-      add(EventType.HANDED_OVER, to, key(from), at, origin);
-      add(EventType.LEADER_FOUND, to, key(to), at, origin);
-    }
-  }
-
-  private void finding(JsonNode finding, long at, Origin origin) {
-    String member = text(finding, "member");
-    if (member.isEmpty() || text(finding, "severity").equals(Severity.INFO.key())) {
-      return;
-    }
-    seen(member, at);
-    harm(finding, at);
-    String load = OneLine.cut(load(finding.path("culprit").path("contributors")), QUOTED);
-    String quote = load.isEmpty() ? reason(finding.path("reason")) : "load from " + load;
-    add(
-        EventType.WARNED_OF,
-        member,
-        text(finding, "cause"),
-        at,
-        new Origin(origin.source(), origin.line(), null, quote));
-  }
-
-  /**
-   * Adds an election and returns its time. If another run of {@code etcd-probe watch} already
-   * reported the same election, adds nothing and returns the time from that run.
-   */
-  private long firstSeen(String leader, long at, Origin origin) {
-    if (electionsKept++ < MAX_ENTRIES) {
-      NavigableSet<Long> known = elections.computeIfAbsent(leader, key -> new TreeSet<>());
-      Long same = known.ceiling(at - SAME_NANOS);
-      if (same != null && same <= at + SAME_NANOS) {
-        return same;
-      }
-      known.add(at);
-    }
-    add(EventType.BECAME_LEADER, leader, "", at, origin);
-    return at;
-  }
-
-  /** Returns what the reports say that clients lost in a period. */
-  Stream<Harm> harm(TimeRange period) {
-    return harms.values().stream()
-        .filter(each ->
-            TimeRange.of(new TimeRange.Moments(each.from(), each.to()))
-                .overlaps(period.fromNanos(), period.toNanos()));
-  }
-
-  private void harm(JsonNode node, long at) {
-    try {
-      Finding found = Json.mapper().treeToValue(node, Finding.class);
-      List<String> through =
-          found.member().equals(Finding.CLUSTER) ? List.of() : List.of(found.member());
-      found
-          .harm()
-          .filter(_ -> harms.size() < MAX_ENTRIES)
-          .ifPresent(kind ->
-              harms.put(
-                  List.of(kind, through, found.since()),
-                  new Harm(kind, through, found.since(), Instant.EPOCH.plusNanos(at))));
-    } catch (IOException ofAnotherVersion) {
-      // The finding is still a warning.
-    }
-  }
-
-  private static @Nullable String reason(JsonNode reason) {
-    try {
-      return reason.isObject()
-          ? OneLine.brief(Json.mapper().treeToValue(reason, StallReason.class).text("etcd"))
-          : null;
-    } catch (IOException ofAnotherVersion) {
-      return null;
-    }
-  }
-
-  private static String load(JsonNode contributors) {
-    List<String> load = new ArrayList<>();
-    for (JsonNode each : contributors) {
-      try {
-        Contributor contributor = Json.mapper().treeToValue(each, Contributor.class);
-        if (contributor != null) {
-          load.add(contributor.name() + ", " + contributor.amount());
-        }
-      } catch (IOException invalid) {
-        // The finding is still evidence without this name.
-      }
-    }
-    return String.join("; ", load);
-  }
-
-  private void seen(String member, long at) {
+  private void seen(String member) {
     if (!member.equals(Finding.CLUSTER)
         && (members.size() < MAX_MEMBERS || members.containsKey(member))) {
-      members.merge(member, new TimeRange(at, at), TimeRange::and);
+      members.merge(member, TimeRange.of(now, now), TimeRange::and);
     }
-  }
-
-  private void add(EventType type, String member, String peer, long at, Origin origin) {
-    events.add(Event.of(type, key(member), peer, at, at, 1, Double.NaN, Double.NaN, origin));
-  }
-
-  /** Returns the time of a record, in nanoseconds since the epoch. */
-  private static long nanos(JsonNode record) {
-    Instant time = Instant.parse(text(record, "time"));
-    return Math.addExact(time.getEpochSecond() * 1_000_000_000L, time.getNano());
   }
 
   /** Returns a string field, or an empty string if there is none. */

@@ -13,6 +13,7 @@ import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.ZoneOffset;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -87,8 +88,10 @@ class ProbeRecordsTest {
     String report =
         """
         {"schema":"etcd-probe/watch/v1","time":"2026-12-18T02:00:%sZ","cluster":{"leader":"%s"},\
-        "findings":[{"member":"m3","cause":"disk-slow","severity":"critical"},\
-        {"member":"m3","cause":"disk-stall","severity":"warning"}],"protection":{"events":[%s]}}\
+        "findings":[{"member":"m3","cause":"disk-slow","severity":"critical",\
+        "since":"2026-12-18T02:00:07Z","text":"","advice":[]},\
+        {"member":"m3","cause":"disk-stall","severity":"warning",\
+        "since":"2026-12-18T02:00:07Z","text":"","advice":[]}],"protection":{"events":[%s]}}\
         """;
     String moved =
         """
@@ -107,7 +110,7 @@ class ProbeRecordsTest {
           assertThat(incident.course())
               .filteredOn(each -> each.is(EventType.LEADER_MOVED))
               .hasSize(1);
-          assertThat(incident.culprit().orElseThrow().confidence()).isEqualTo(Confidence.HIGH);
+          assertThat(incident.culprit().orElseThrow().member()).isEqualTo("m3");
         });
   }
 
@@ -122,7 +125,8 @@ class ProbeRecordsTest {
         "events.jsonl",
         """
         {"schema":"etcd-probe/event/v1","time":"2026-12-18T02:00:07Z","event":"began",\
-        "member":"m3","cause":"disk-slow","severity":"critical","text":""}\
+        "member":"m3","cause":"disk-slow","severity":"critical","text":"",\
+        "since":"2026-12-18T02:00:07Z","advice":[]}\
         """,
         protection.formatted("12", "moving"),
         protection.formatted("13", "moved"),
@@ -145,7 +149,8 @@ class ProbeRecordsTest {
     String event =
         """
         {"schema":"etcd-probe/event/v1","time":"2026-12-18T02:00:%s","event":"%s","member":"m3",\
-        "cause":"disk-stall","severity":"critical","text":"it hung","culprit":%s}\
+        "cause":"disk-stall","severity":"critical","text":"it hung",\
+        "since":"2026-12-18T02:00:07Z","advice":[],"culprit":%s}\
         """;
     read(
         "events.jsonl",
@@ -154,18 +159,14 @@ class ProbeRecordsTest {
             "09Z",
             "attributed",
 """
-{"kind":"processes","contributors":[null,{"use":"novel"},{"use":"disk-writes",\
+{"kind":"processes","contributors":[{"use":"disk-writes",\
 "process":"backup","unit":"backup.service","per_second":31e6}]}\
 """),
         event.formatted("12Z", "worse", "null"));
 
     Incident incident = reader.explain("test").incidents().getFirst();
 
-    assertThat(incident.culprit().orElseThrow().evidence())
-        .extracting(EventText::stated)
-        .containsExactly(
-            "had a warning from etcd-probe: disk stalls, 3 times: load from backup"
-                + " (backup.service), 31 MB/s");
+assertThat(incident.main().orElseThrow().finding().contributors()).extracting(Contributor::name).containsExactly("backup (backup.service)");
   }
 
   @Test
@@ -184,4 +185,55 @@ class ProbeRecordsTest {
         .extracting(Harm::kind, Harm::length)
         .containsExactly(Harm.Kind.WRITES_REFUSED, Duration.ofMinutes(5));
   }
+
+
+  private static String warning(String time, String leader, String member, String cause) {
+    String finding = """
+        "findings":[{"member":"%s","cause":"%s","severity":"warning",\
+        "since":"2026-12-18T10:00:10Z","text":"","advice":[]}]\
+        """;
+    return report(time, leader).replace("\"findings\":[]", finding.formatted(member, cause));
+  }
+
+  @Test
+  void cannotTellRestartOfLeaderFromCrash() {
+    read("watch.jsonl", report("10:00:00", "m1"), report("10:00:10", "m2"), warning("10:00:12", "m2", "m1", "member-down"), report("10:00:25", "m2"));
+
+    Explanation explanation = reader.explain("test");
+
+    assertThat(explanation.incidents()).singleElement().matches(Incident::crashOrRestart);
+    assertThat(explanation.verdict()).isEqualTo(Status.UNKNOWN);
+  }
+
+  @Test
+  void warnsAboutMemberThatIsStillDownInTheLastReport() {
+    read("watch.jsonl", report("10:00:00", "m2"), warning("10:00:12", "m2", "m1", "member-down"));
+
+    assertThat(reader.explain("test").verdict()).isEqualTo(Status.WARNING);
+  }
+
+  @Test
+  void blamesElectionOnLeaderWithWarning() {
+    read("watch.jsonl", warning("10:00:10", "m1", "m1", "disk-stall"), report("10:00:11", "m2"));
+
+    assertThat(reader.explain("test").incidents()).singleElement().satisfies(incident -> {
+      assertThat(incident.status()).isEqualTo(Status.CRITICAL);
+      assertThat(incident.culprit().orElseThrow().member()).isEqualTo("m1");
+    });
+  }
+
+  @Test
+  void joinsWarningThatRepeatsForAnHour() {
+    read("watch.jsonl", IntStream.range(0, 60).mapToObj(minute -> warning("10:%02d:10".formatted(minute), "m1", "m1", "cpu-starved")).toArray(String[]::new));
+
+    assertThat(reader.explain("test").incidents()).singleElement().satisfies(incident -> assertThat(incident.findings()).hasSize(1));
+  }
+
+  @Test
+  void isNotOkWithUnreadableFinding() {
+    read("watch.jsonl", report("10:00:00", "m1"), warning("10:00:12", "m1", "m1", "novel"));
+
+    assertThat(reader.explain("test").verdict()).isEqualTo(Status.UNKNOWN);
+  }
+
 }

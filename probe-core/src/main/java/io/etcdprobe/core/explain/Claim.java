@@ -41,7 +41,7 @@ public record Claim(
   /**
    * The origin of a measured claim.
    *
-   * @param record the ID of the history's record; empty if the running command measured it
+   * @param record the ID of the history's record; empty if it is not from a history
    * @param finding the finding; null if the claim is a leader change
    * @param ended whether its end was seen
    * @param lasts whether it goes on at the end of the history
@@ -89,11 +89,10 @@ public record Claim(
         polled);
   }
 
-  /** Returns a copy with the clients and the reported harm of its time. */
-  public Claim with(List<ClientRequests> named, List<Harm> harm) {
-    return new Claim(
-        time, kind, elections, suspects, missing, lostLeader, course, leftOut, named, harm, polled);
-  }
+/** Returns a copy with the clients of its time. */
+public Claim withClients(List<ClientRequests> named) {
+ return new Claim(time, kind, elections, suspects, missing, lostLeader, course, leftOut, named, reported, polled);
+}
 
   /**
    * Returns what remains if all its elections were requested transfers, which a follower's log

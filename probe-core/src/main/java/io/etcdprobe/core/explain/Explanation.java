@@ -170,6 +170,7 @@ public record Explanation(
    * @param confidence the highest confidence in this cause across the incidents
    * @param incidents the number of incidents that the member caused
    * @param elections the number of elections in these incidents
+   * @param why the cause in the words of its incident
    */
   public record Blame(
       String member,
@@ -178,35 +179,26 @@ public record Explanation(
       @Nullable StallReason reason,
       Confidence confidence,
       int incidents,
-      int elections) {
+      int elections, @JsonIgnore String why) {
 
     private static Blame of(String member, List<Incident> caused) {
-      Map<Cause, Integer> weights = new EnumMap<>(Cause.class);
-      List<Culprit> culprits = new ArrayList<>();
-      for (Incident incident : caused) {
-        Culprit culprit = incident.culprit().orElseThrow();
-        culprits.add(culprit);
-        weights.merge(culprit.cause(), 1 + incident.elections(), Integer::sum);
-      }
+      // Of two causes with the same weight, that of the worse incident wins.
+      List<Incident> worstFirst = caused.stream().sorted(Incident.WORST_FIRST).toList();
+      Map<Cause, Integer> weights = new LinkedHashMap<>();
+      worstFirst.forEach(each -> weights.merge(culprit(each).cause(), 1 + each.elections(), Integer::sum));
       Cause cause = Collections.max(weights.entrySet(), Map.Entry.comparingByValue()).getKey();
-      Culprit surest =
-          culprits.stream()
-              .filter(each -> each.cause() == cause)
-              .max(Ranked.by(Culprit::confidence))
+      Incident clearest =
+          worstFirst.stream()
+              .filter(each -> culprit(each).cause() == cause)
+              .max(Ranked.by(each -> culprit(each).confidence()))
               .orElseThrow();
-      return new Blame(
-          member,
-          cause,
-          surest.alternative(),
-          surest.reason(),
-          surest.confidence(),
-          caused.size(),
-          caused.stream().mapToInt(Incident::elections).sum());
+      Culprit surest = culprit(clearest);
+      return new Blame(member, cause, surest.alternative(), surest.reason(), surest.confidence(), caused.size(),
+          caused.stream().mapToInt(Incident::elections).sum(), clearest.why(surest));
     }
 
-    /** Describes the cause, and the alternative cause if there is one. */
-    public String why() {
-      return Culprit.why(cause, alternative, reason);
+    private static Culprit culprit(Incident incident) {
+      return incident.culprit().orElseThrow();
     }
   }
 

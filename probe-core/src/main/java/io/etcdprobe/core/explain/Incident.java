@@ -533,10 +533,6 @@ public record Incident(
 
     /** Describes the cause, and the alternative cause if there is one. */
     public String why() {
-      return why(cause, alternative, reason);
-    }
-
-    static String why(Cause cause, @Nullable Cause alternative, @Nullable StallReason reason) {
       // No other maintenance is ever blamed for an incident.
       return (cause == Cause.MAINTENANCE && reason == null
               ? Headline.BACKUP

@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -117,6 +118,11 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
 
   /** Returns what one or more sidecars have recorded about one cluster. */
   public static Observations of(History history) {
+    return of(history, SavedReports.NONE);
+  }
+
+  /** Returns what a history and saved reports show. A leader change in both counts once. */
+  public static Observations of(History history, SavedReports reports) {
     List<MemberPeriod> periods = new ArrayList<>();
     List<Claim> claims = new ArrayList<>();
     Map<LeaderChange, String> changes = new LinkedHashMap<>();
@@ -130,12 +136,18 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
       }
       record.leaderChanges().forEach(change -> changes.put(change, record.id()));
     }
+    reports.leaderChanges().keySet().forEach(change -> changes.putIfAbsent(change, ""));
+    for (SavedReports.Entry each : reports.findings()) {
+      Claim.Polled polled = new Claim.Polled("", each.finding(), each.ended(), each.lasts());
+      claims.add(claim(polled, each.origin(), UnaryOperator.identity()));
+    }
     List<LeaderChange> known = new ArrayList<>();
     for (LeaderChange change :
         changes.keySet().stream().sorted(Comparator.comparing(each -> !each.planned())).toList()) {
       if (known.stream().noneMatch(other -> same(change, other))) {
         known.add(change);
-        claims.add(claim(change, changes.getOrDefault(change, "")));
+        String record = changes.getOrDefault(change, "");
+ claims.add(claim(change, record, reports.leaderChanges().getOrDefault(change, origin(record))));
         periods.add(
             new MemberPeriod(
                 change.to(), State.ELECTED, change.time(), change.time(), MemberPeriod.POLLED));
@@ -153,7 +165,12 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
         && Duration.between(one.time(), other.time()).abs().compareTo(POLLED) < 0;
   }
 
+  /** A finding outlasts an outage, and goes on between two of them, so only the periods count. */
   private static Claim claim(Claim.Polled polled) {
+    return claim(polled, origin(polled.record()), kind -> kind.outage() && kind != Harm.Kind.WRITES_REFUSED ? Harm.Kind.SLOW_REQUESTS : kind);
+  }
+
+  private static Claim claim(Claim.Polled polled, Event.Origin origin, UnaryOperator<Harm.Kind> counted) {
     RecordedFinding recorded = Objects.requireNonNull(polled.finding());
     Finding finding = recorded.finding();
     TimeRange time = TimeRange.of(recorded.from(), recorded.to());
@@ -163,8 +180,7 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
             finding.member(),
             finding.cause().key(),
             time,
-            polled.record(),
-            finding.text());
+new Event.Origin(origin.source(), origin.line(), null, finding.text()));
     boolean onlySymptom =
         recorded.disrupted() && !recorded.explains() && finding.member().equals(Finding.CLUSTER);
     Confidence confidence =
@@ -184,13 +200,10 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
         List.of(warning),
         0,
         List.of(),
-        // A finding outlasts an outage, and goes on between two of them, so only the periods count.
         finding.harm().stream()
             .map(kind ->
                 new Harm(
-                    kind.outage() && kind != Harm.Kind.WRITES_REFUSED
-                        ? Harm.Kind.SLOW_REQUESTS
-                        : kind,
+counted.apply(kind),
                     finding.member().equals(Finding.CLUSTER)
                         ? List.of()
                         : List.of(finding.member()),
@@ -203,7 +216,7 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
   /** Returns a claim for one round of a restart loop, which can be too short for a finding. */
   static Claim claim(Restart round) {
     TimeRange time = TimeRange.of(round.from(), round.to());
-    Event start = event(EventType.STARTED, round.member(), "", time, "", null);
+    Event start = event(EventType.STARTED, round.member(), "", time, origin(""));
     return new Claim(
         time,
         Incident.Kind.SLOW,
@@ -218,12 +231,12 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
         new Claim.Polled("", null, true, false));
   }
 
-  private static Claim claim(LeaderChange change, String record) {
+  private static Claim claim(LeaderChange change, String record, Event.Origin origin) {
     TimeRange at = TimeRange.of(change.time(), change.time());
     Event event =
         change.planned()
-            ? event(EventType.LEADER_MOVED, change.from(), change.to(), at, record, null)
-            : event(EventType.BECAME_LEADER, change.to(), change.from(), at, record, null);
+            ? event(EventType.LEADER_MOVED, change.from(), change.to(), at, origin)
+            : event(EventType.BECAME_LEADER, change.to(), change.from(), at, origin);
     return new Claim(
         at,
         change.planned() ? Incident.Kind.SLOW : Incident.Kind.LEADERSHIP,
@@ -238,15 +251,11 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
         new Claim.Polled(record, null, true, false));
   }
 
-  private static Event event(
-      EventType type,
-      String member,
-      String about,
-      TimeRange time,
-      String record,
-      @Nullable String quote) {
-    String file = record.isEmpty() ? "history" : "incident-" + record + ".json";
-    return new Event(
-        type, member, about, time, 1, null, new Event.Origin(file, 1L, null, quote), List.of());
-  }
+private static Event.Origin origin(String record) {
+ return Event.Origin.line(record.isEmpty() ? "history" : "incident-" + record + ".json", 1);
+}
+
+private static Event event(EventType type, String member, String about, TimeRange time, Event.Origin origin) {
+ return new Event(type, member, about, time, 1, null, origin, List.of());
+}
 }

@@ -198,7 +198,7 @@ public final class ExplainText {
     others.forEach(each ->
         counts.merge(
             each.culprit()
-                .map(Culprit::why)
+                .map(each::why)
                 .orElse(each.crashOrRestart() ? "crash or restart" : "cause unknown"),
             1,
             Integer::sum));

@@ -152,8 +152,8 @@ public final class IncidentSummary {
   }
 
   /** Formats a culprit, such as {@code m1: disk stalls or CPU starved (low confidence)}. */
-  public static String culprit(Culprit culprit) {
-    return culprit.member() + ": " + culprit.why() + " " + confidence(culprit.confidence());
+  public static String culprit(Incident incident, Culprit culprit) {
+    return culprit.member() + ": " + incident.why(culprit) + " " + confidence(culprit.confidence());
   }
 
   /** Returns what to do about an incident's culprit. For a recorded stall, check says the same. */

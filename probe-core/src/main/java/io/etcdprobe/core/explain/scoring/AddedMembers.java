@@ -49,8 +49,7 @@ final class AddedMembers {
                 REFUSED,
                 QUEUE_FULL,
                 HEARTBEAT_DROPPED,
-                SNAPSHOT_FAILED,
-                WARNED_OF ->
+                SNAPSHOT_FAILED ->
                 false;
             default -> true;
           };

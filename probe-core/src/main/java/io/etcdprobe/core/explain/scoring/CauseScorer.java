@@ -54,10 +54,7 @@ final class CauseScorer {
    */
   private static final int OVERLOAD_LISTS = 5;
 
-  /** Symptoms that a member can have even when another member is the cause. */
-  private static final Set<Cause> EFFECTS =
-      EnumSet.of(
-          Cause.NO_LEADER, Cause.LEADER_FLAPPING, Cause.FOLLOWER_LAGGING, Cause.NOT_REACHABLE);
+
 
   /** Reasons for a running member to be slow. */
   private static final Set<Cause> STALLS =
@@ -96,7 +93,6 @@ final class CauseScorer {
   CauseScorer(IncidentEvidence incident) {
     this.incident = incident;
     for (String member : incident.members()) {
-      warned(member);
       volume(member);
       down(member);
       disk(member);
@@ -140,27 +136,9 @@ final class CauseScorer {
     each.evidence.addAll(evidence);
   }
 
-  /**
-   * Scores the warnings from {@code etcd-probe watch}. That command measures the members directly,
-   * every second, whereas logs and scrapes give only indirect evidence. A warning repeats while the
-   * problem lasts, so all its repetitions count as one piece of evidence.
-   */
-  private void warned(String member) {
-    Map<String, List<Event>> warnings =
-        incident.of(member, EventType.WARNED_OF).stream()
-            .collect(Collectors.groupingBy(Event::peer, LinkedHashMap::new, Collectors.toList()));
-    warnings.forEach((key, all) -> Cause.of(key).ifPresent(cause -> warned(member, cause, all)));
-  }
 
-  private void warned(String member, Cause cause, List<Event> warnings) {
-    boolean quotaReached = !incident.course(EventType.QUOTA_REACHED).isEmpty();
-    if (quotaReached && (cause == Cause.QUOTA || cause == Cause.ALARM)) {
-      // All members hold the same keys, so the quota is not one member's fault.
-      add(Finding.CLUSTER, Cause.QUOTA, WEAK, warnings);
-    } else {
-      add(member, cause, EFFECTS.contains(cause) ? WEAK : DECISIVE + several(warnings), warnings);
-    }
-  }
+
+
 
   private void volume(String member) {
     add(
@@ -454,8 +432,7 @@ final class CauseScorer {
             // A write that fails is often slow first.
             boolean fatal = event.is(EventType.DIED) && event.error().isPresent();
             if ((INFERRED.contains(key.cause) || (fatal && DISK.contains(key.cause)))
-                && (key.member.equals(event.member()) || key.member.equals(event.peer()))
-                && each.evidence.stream().noneMatch(sign -> sign.is(EventType.WARNED_OF))) {
+                && (key.member.equals(event.member()) || key.member.equals(event.peer()))) {
               each.odds = Math.min(each.odds, error.odds - MEDIUM);
             }
           });
@@ -491,7 +468,7 @@ final class CauseScorer {
     Case disk = cases.get(new Explanation(member, Cause.DISK_STALL));
     if (disk != null
         && !timers.isEmpty()
-        && incident.of(member, EventType.WARNED_OF, EventType.STORAGE_ERROR).isEmpty()) {
+        && incident.of(member, EventType.STORAGE_ERROR).isEmpty()) {
       Case cpu = cases.computeIfAbsent(new Explanation(member, Cause.CPU_STARVED), _ -> new Case());
       cpu.odds = Math.max(cpu.odds, disk.odds + WEAK / 4);
       cpu.evidence.addAll(timers);

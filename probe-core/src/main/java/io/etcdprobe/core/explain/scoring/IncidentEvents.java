@@ -74,7 +74,6 @@ class IncidentEvents {
     this.byMember = course.stream().collect(Collectors.groupingBy(Event::member));
     this.byPeer =
         course.stream()
-            .filter(event -> event.type() != EventType.WARNED_OF)
             .collect(Collectors.groupingBy(Event::peer));
     course.forEach(event -> present.add(event.type()));
     this.members = members(surroundings.members, byPeer);

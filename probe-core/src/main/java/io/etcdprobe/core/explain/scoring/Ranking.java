@@ -122,7 +122,6 @@ record Ranking(List<Candidate> candidates) {
       case NO_FIRST_QUORUM -> cause == Cause.JOIN_FAILED;
       case SNAPSHOT_FAILED -> cause == Cause.SNAPSHOT_FAILED;
       case DISTRUSTED -> cause == Cause.CERTIFICATE || cause == Cause.ONE_SIDED_TLS;
-      case WARNED_OF -> event.peer().equals(cause.key());
       // CRASHED means that the error was not recognized, so the event does not state a cause.
       default -> event.type().stated() && cause != Cause.CRASHED;
     };

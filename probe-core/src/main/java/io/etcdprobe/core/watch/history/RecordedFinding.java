@@ -79,7 +79,7 @@ public record RecordedFinding(Finding finding, Instant from, Instant to) {
   }
 
   /** Returns a copy that begins no earlier than a time, unless its length was measured. */
-  RecordedFinding notBefore(Instant first) {
+  public RecordedFinding notBefore(Instant first) {
     return lengthNanos() > 0 || !from.isBefore(first)
         ? this
         : new RecordedFinding(finding, Collections.min(List.of(first, to)), to);
@@ -90,7 +90,7 @@ public record RecordedFinding(Finding finding, Instant from, Instant to) {
   }
 
   /** Returns this record, updated with a later one of the same finding. */
-  RecordedFinding and(RecordedFinding later) {
+  public RecordedFinding and(RecordedFinding later) {
     boolean better =
         later.lengthNanos() < lengthNanos()
             || !later.finding.severity().atLeast(finding.severity());

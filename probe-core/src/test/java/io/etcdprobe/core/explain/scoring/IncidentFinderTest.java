@@ -328,51 +328,11 @@ class IncidentFinderTest {
     assertThat(culprit.cause()).isEqualTo(Cause.NETWORK_PARTITION);
   }
 
-  @Test
-  void usesTheCauseThatTheWatchCommandWarnedAbout() {
-    Incident incident =
-        only(
-            Story.of("a", "b", "c")
-                .then(10, "a", EventType.WARNED_OF, Cause.CPU_STARVED.key())
-                .then(10.2, "b", EventType.BECAME_LEADER));
 
-    assertThat(incident.culprit().orElseThrow().member()).isEqualTo("a");
-    assertThat(incident.culprit().orElseThrow().cause()).isEqualTo(Cause.CPU_STARVED);
-  }
 
-  @Test
-  void blamesTheClusterForTheQuotaEvenIfTheWatchCommandWarnedAboutMembers() {
-    Culprit culprit =
-        only(Story.of("a", "b", "c")
-                .then(8, "a", EventType.WARNED_OF, Cause.QUOTA.key())
-                .then(9, "b", EventType.WARNED_OF, Cause.QUOTA.key())
-                .then(10, "b", EventType.QUOTA_REACHED)
-                .then(11, "b", EventType.WARNED_OF, Cause.ALARM.key()))
-            .culprit()
-            .orElseThrow();
 
-    assertThat(culprit.member()).isEqualTo("cluster");
-    assertThat(culprit.cause()).isEqualTo(Cause.QUOTA);
-  }
 
-  /**
-   * While {@code etcd-probe watch} is recording, it repeats its warning every 10s as long as the
-   * problem lasts.
-   */
-  @Test
-  void reportsOneCauseWhenTheWatchCommandRepeatsAWarningForAnHour() {
-    Story story =
-        Story.of("a", "b", "c").then(-10, "b", EventType.WARNED_OF, Cause.DISK_STALL.key());
-    for (int second = 0; second < 3600; second += 10) {
-      story.then(second, "a", EventType.WARNED_OF, Cause.CPU_STARVED.key());
-    }
 
-    Culprit culprit = only(story).culprit().orElseThrow();
-
-    assertThat(culprit.member()).isEqualTo("a");
-    assertThat(culprit.cause()).isEqualTo(Cause.CPU_STARVED);
-    assertThat(culprit.evidence()).singleElement().extracting(Event::count).isEqualTo(360L);
-  }
 
   @Test
   void separatesIncidentsThatAreMinutesApart() {
