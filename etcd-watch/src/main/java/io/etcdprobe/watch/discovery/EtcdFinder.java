@@ -497,12 +497,17 @@ public final class EtcdFinder {
    * looks for the member's data directory where each distribution usually keeps it.
    */
   private @Nullable Found installed(LocalProcesses processes) {
+    RootSettings unit = new RootSettings(this, "etcd");
     for (Layout layout : Layout.ALL) {
       if (!isInstalled(layout)) {
         continue;
       }
       StartSettings settings = settings(layout);
-      Path data = dataDirectory(settings);
+      Path usual = dataDirectory(settings);
+      Path data =
+          layout.kind() == InstallationKind.KUBEADM || mayHoldMember(usual)
+              ? usual
+              : unit.insteadOfDefault(usual);
       if (mayHoldMember(data)) {
         List<ClientUrl> urls = settings.clientUrls(List.of(DEFAULT_URL.host()));
         // Check the port to see whether etcd is running, because we may be unable to see its
@@ -731,6 +736,7 @@ public final class EtcdFinder {
   private boolean isInstalled(Layout layout) {
     // A static pod may keep its certificates elsewhere, or have none.
     return Files.exists(path(layout.marker()))
+        || (layout.equals(Layout.OTHER) && !new RootSettings(this, "etcd").unitText().isEmpty())
         || (layout.kind() == InstallationKind.KUBEADM && Files.exists(path(settingsFile(layout))));
   }
 
