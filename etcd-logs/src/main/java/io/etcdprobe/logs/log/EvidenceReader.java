@@ -665,8 +665,7 @@ public final class EvidenceReader {
     Observations judged = found.observations();
     List<Claim> claims =
         judged.claims().stream()
-            .map(each ->
-each.withClients(logs.clients().largest(each.time(), names)))
+            .map(each -> each.withClients(logs.clients().largest(each.time(), names)))
             .toList();
     if (!withErrors.isEmpty()) {
       // The result shows only the first error, so that error must be an important one. Keep the

@@ -2,31 +2,30 @@ package io.etcdprobe.logs.log;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.etcdprobe.core.common.json.Json;
-import io.etcdprobe.core.common.stall.StallReason;
-import io.etcdprobe.core.common.text.OneLine;
-import io.etcdprobe.core.explain.event.Event;
+import io.etcdprobe.core.explain.SavedReports;
 import io.etcdprobe.core.explain.event.Event.Origin;
-import io.etcdprobe.core.explain.event.EventStore;
-import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.explain.evidence.SourceSummary;
-import io.etcdprobe.core.finding.Contributor;
+import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.FindingEvent;
 import io.etcdprobe.core.finding.ProtectionEvent;
 import io.etcdprobe.core.finding.Severity;
-import io.etcdprobe.core.timeline.Harm;
+import io.etcdprobe.core.watch.history.History;
+import io.etcdprobe.core.watch.history.LeaderChange;
+import io.etcdprobe.core.watch.history.RecordedFinding;
 import java.io.IOException;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;import java.time.Duration;import java.util.Set;import java.util.LinkedHashSet;import java.util.Optional;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Objects;
-import java.util.TreeSet;
-import java.util.stream.Stream;
+import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,7 +81,14 @@ final class ProbeRecords {
   /** Ends the current file. The next one is from another run or another time. */
   void file() {
     // A sidecar that was restarted never reports the end of its earlier findings.
-    open.values().forEach(each -> findings.add(new SavedReports.Entry(each.finding, each.origin, false, each.seen.plus(History.CONTINUED).isAfter(now))));
+    open.values()
+        .forEach(each ->
+            findings.add(
+                new SavedReports.Entry(
+                    each.finding,
+                    each.origin,
+                    false,
+                    each.seen.plus(History.CONTINUED).isAfter(now))));
     open.clear();
     leader = "";
     change = null;
@@ -142,10 +148,12 @@ final class ProbeRecords {
     report.path("protection").path("events").forEach(event -> protection(event, origin));
     Set<Key> gone = new LinkedHashSet<>(open.keySet());
     for (JsonNode each : report.path("findings")) {
-      parse(each, origin).filter(found -> found.severity() != Severity.INFO).ifPresent(found -> {
-        add(found, origin);
-        gone.remove(new Key(found.member(), found.cause()));
-      });
+      parse(each, origin)
+          .filter(found -> found.severity() != Severity.INFO)
+          .ifPresent(found -> {
+            add(found, origin);
+            gone.remove(new Key(found.member(), found.cause()));
+          });
     }
     gone.forEach(key -> close(key, true));
   }
@@ -177,7 +185,9 @@ final class ProbeRecords {
     seen(found.member());
     // A warning keeps the start of the note that it grew from, which can be hours old.
     RecordedFinding latest = RecordedFinding.of(found, now).notBefore(now.minus(LATE));
-    open.merge(new Key(found.member(), found.cause()), new Open(latest, origin, now),
+    open.merge(
+        new Key(found.member(), found.cause()),
+        new Open(latest, origin, now),
         (known, _) -> new Open(known.finding.and(latest), known.origin, now));
   }
 
@@ -205,7 +215,9 @@ final class ProbeRecords {
   private void confirmTransfer(Instant time) {
     LeaderChange last = change;
     if (last != null && Duration.between(last.time(), time).abs().compareTo(PROOF) <= 0) {
-      changes.put(new LeaderChange(last.time(), last.from(), last.to(), true), Objects.requireNonNull(changes.remove(last)));
+      changes.put(
+          new LeaderChange(last.time(), last.from(), last.to(), true),
+          Objects.requireNonNull(changes.remove(last)));
       change = null;
     }
   }
@@ -215,7 +227,10 @@ final class ProbeRecords {
     String from = text(event, "member");
     String to = text(event, "target");
     Instant time = time(event);
-    if (text(event, "event").equals(ProtectionEvent.Kind.MOVED.key()) && !from.isEmpty() && !to.isEmpty() && selected(time)) {
+    if (text(event, "event").equals(ProtectionEvent.Kind.MOVED.key())
+        && !from.isEmpty()
+        && !to.isEmpty()
+        && selected(time)) {
       seen(from);
       seen(to);
       changes.putIfAbsent(new LeaderChange(time, from, to, true), origin);
@@ -250,7 +265,17 @@ final class ProbeRecords {
     members.forEach((member, time) ->
         summaries.add(
             new SourceSummary(
-                "watched " + member, member, "", member, time, 0, null, true, true, ledOnce, List.of())));
+                "watched " + member,
+                member,
+                "",
+                member,
+                time,
+                0,
+                null,
+                true,
+                true,
+                ledOnce,
+                List.of())));
     return summaries;
   }
 

@@ -8,6 +8,7 @@ import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.Suspect;
 import io.etcdprobe.core.explain.evidence.CountedWarning;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.logs.catalog.LogMessage;
 import io.etcdprobe.logs.catalog.LogMessage.Kind;
 import io.etcdprobe.logs.catalog.MessageCatalog;
@@ -173,7 +174,7 @@ class MessagesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"promote member,OK", "saved snapshot,WARNING"})
+  @CsvSource({"promote member,OK", "saved snapshot,WARNING", "added member,WARNING"})
   void aRefusedChangeCountsUnlessOneSucceedsAfterIt(String then, Status status) {
     Explanation said =
         inHealthyLog(
@@ -204,5 +205,19 @@ class MessagesTest {
                     ",\"took\":\"" + took + "\",\"prefix\":\"read-only range \""));
 
     assertThat(said.verdict()).isEqualTo(status);
+  }
+
+  @Test
+  void doesNotCallAReadOnlyMountAnIoError() {
+    Explanation said =
+        Answer.explained(
+            zap(
+                0,
+                "fatal",
+                "discovery failed",
+                ",\"error\":\"cannot access data directory: open /var/lib/etcd/.touch: read-only"
+                    + " file system\""));
+
+    assertThat(said.blames().getFirst().why()).isEqualTo(Headline.READ_ONLY);
   }
 }

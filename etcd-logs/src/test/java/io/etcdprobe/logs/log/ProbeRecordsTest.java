@@ -3,11 +3,10 @@ package io.etcdprobe.logs.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.limit.Status;
-import io.etcdprobe.core.explain.Confidence;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Incident;
-import io.etcdprobe.core.explain.event.EventText;
 import io.etcdprobe.core.explain.event.EventType;
+import io.etcdprobe.core.finding.Contributor;
 import io.etcdprobe.core.timeline.Harm;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
@@ -166,7 +165,9 @@ class ProbeRecordsTest {
 
     Incident incident = reader.explain("test").incidents().getFirst();
 
-assertThat(incident.main().orElseThrow().finding().contributors()).extracting(Contributor::name).containsExactly("backup (backup.service)");
+    assertThat(incident.main().orElseThrow().finding().contributors())
+        .extracting(Contributor::name)
+        .containsExactly("backup (backup.service)");
   }
 
   @Test
@@ -186,9 +187,9 @@ assertThat(incident.main().orElseThrow().finding().contributors()).extracting(Co
         .containsExactly(Harm.Kind.WRITES_REFUSED, Duration.ofMinutes(5));
   }
 
-
   private static String warning(String time, String leader, String member, String cause) {
-    String finding = """
+    String finding =
+        """
         "findings":[{"member":"%s","cause":"%s","severity":"warning",\
         "since":"2026-12-18T10:00:10Z","text":"","advice":[]}]\
         """;
@@ -197,7 +198,12 @@ assertThat(incident.main().orElseThrow().finding().contributors()).extracting(Co
 
   @Test
   void cannotTellRestartOfLeaderFromCrash() {
-    read("watch.jsonl", report("10:00:00", "m1"), report("10:00:10", "m2"), warning("10:00:12", "m2", "m1", "member-down"), report("10:00:25", "m2"));
+    read(
+        "watch.jsonl",
+        report("10:00:00", "m1"),
+        report("10:00:10", "m2"),
+        warning("10:00:12", "m2", "m1", "member-down"),
+        report("10:00:25", "m2"));
 
     Explanation explanation = reader.explain("test");
 
@@ -216,17 +222,25 @@ assertThat(incident.main().orElseThrow().finding().contributors()).extracting(Co
   void blamesElectionOnLeaderWithWarning() {
     read("watch.jsonl", warning("10:00:10", "m1", "m1", "disk-stall"), report("10:00:11", "m2"));
 
-    assertThat(reader.explain("test").incidents()).singleElement().satisfies(incident -> {
-      assertThat(incident.status()).isEqualTo(Status.CRITICAL);
-      assertThat(incident.culprit().orElseThrow().member()).isEqualTo("m1");
-    });
+    assertThat(reader.explain("test").incidents())
+        .singleElement()
+        .satisfies(incident -> {
+          assertThat(incident.status()).isEqualTo(Status.CRITICAL);
+          assertThat(incident.culprit().orElseThrow().member()).isEqualTo("m1");
+        });
   }
 
   @Test
   void joinsWarningThatRepeatsForAnHour() {
-    read("watch.jsonl", IntStream.range(0, 60).mapToObj(minute -> warning("10:%02d:10".formatted(minute), "m1", "m1", "cpu-starved")).toArray(String[]::new));
+    read(
+        "watch.jsonl",
+        IntStream.range(0, 60)
+            .mapToObj(minute -> warning("10:%02d:10".formatted(minute), "m1", "m1", "cpu-starved"))
+            .toArray(String[]::new));
 
-    assertThat(reader.explain("test").incidents()).singleElement().satisfies(incident -> assertThat(incident.findings()).hasSize(1));
+    assertThat(reader.explain("test").incidents())
+        .singleElement()
+        .satisfies(incident -> assertThat(incident.findings()).hasSize(1));
   }
 
   @Test
@@ -235,5 +249,4 @@ assertThat(incident.main().orElseThrow().finding().contributors()).extracting(Co
 
     assertThat(reader.explain("test").verdict()).isEqualTo(Status.UNKNOWN);
   }
-
 }

@@ -227,6 +227,16 @@ class EtcdFinderIT {
   }
 
   @Test
+  void findsStoppedMemberWhoseDirectoryOnlyItsUnitNames() throws Exception {
+    write("/etc/systemd/system/etcd.service", "ExecStart=/opt/etcd --data-dir=/data/etcd\n");
+    Files.createDirectories(at("/data/etcd/member"));
+
+    assertThat(find())
+        .returns(false, LocalEtcd::running)
+        .returns(at("/data/etcd"), LocalEtcd::dataDirectory);
+  }
+
+  @Test
   void findsCrashedMemberEvenIfAnUnrelatedEtcdRunsInAContainer() throws Exception {
     kubeadmFiles();
     write(

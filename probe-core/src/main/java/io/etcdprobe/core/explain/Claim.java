@@ -89,10 +89,21 @@ public record Claim(
         polled);
   }
 
-/** Returns a copy with the clients of its time. */
-public Claim withClients(List<ClientRequests> named) {
- return new Claim(time, kind, elections, suspects, missing, lostLeader, course, leftOut, named, reported, polled);
-}
+  /** Returns a copy with the clients of its time. */
+  public Claim withClients(List<ClientRequests> named) {
+    return new Claim(
+        time,
+        kind,
+        elections,
+        suspects,
+        missing,
+        lostLeader,
+        course,
+        leftOut,
+        named,
+        reported,
+        polled);
+  }
 
   /**
    * Returns what remains if all its elections were requested transfers, which a follower's log

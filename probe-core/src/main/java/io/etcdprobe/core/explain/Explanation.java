@@ -25,10 +25,8 @@ import io.etcdprobe.core.explain.evidence.SourceFacts;
 import io.etcdprobe.core.explain.evidence.UnreadMember;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.timeline.Restart;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -179,13 +177,15 @@ public record Explanation(
       @Nullable StallReason reason,
       Confidence confidence,
       int incidents,
-      int elections, @JsonIgnore String why) {
+      int elections,
+      @JsonIgnore String why) {
 
     private static Blame of(String member, List<Incident> caused) {
       // Of two causes with the same weight, that of the worse incident wins.
       List<Incident> worstFirst = caused.stream().sorted(Incident.WORST_FIRST).toList();
       Map<Cause, Integer> weights = new LinkedHashMap<>();
-      worstFirst.forEach(each -> weights.merge(culprit(each).cause(), 1 + each.elections(), Integer::sum));
+      worstFirst.forEach(
+          each -> weights.merge(culprit(each).cause(), 1 + each.elections(), Integer::sum));
       Cause cause = Collections.max(weights.entrySet(), Map.Entry.comparingByValue()).getKey();
       Incident clearest =
           worstFirst.stream()
@@ -193,8 +193,15 @@ public record Explanation(
               .max(Ranked.by(each -> culprit(each).confidence()))
               .orElseThrow();
       Culprit surest = culprit(clearest);
-      return new Blame(member, cause, surest.alternative(), surest.reason(), surest.confidence(), caused.size(),
-          caused.stream().mapToInt(Incident::elections).sum(), clearest.why(surest));
+      return new Blame(
+          member,
+          cause,
+          surest.alternative(),
+          surest.reason(),
+          surest.confidence(),
+          caused.size(),
+          caused.stream().mapToInt(Incident::elections).sum(),
+          clearest.why(surest));
     }
 
     private static Culprit culprit(Incident incident) {

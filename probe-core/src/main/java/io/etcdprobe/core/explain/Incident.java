@@ -533,6 +533,12 @@ public record Incident(
 
     /** Describes the cause, and the alternative cause if there is one. */
     public String why() {
+      if (cause == Cause.DISK_ERROR
+          && alternative == null
+          && !evidence.isEmpty()
+          && evidence.stream().allMatch(each -> each.says(ErrorSign.READ_ONLY))) {
+        return Headline.READ_ONLY;
+      }
       // No other maintenance is ever blamed for an incident.
       return (cause == Cause.MAINTENANCE && reason == null
               ? Headline.BACKUP

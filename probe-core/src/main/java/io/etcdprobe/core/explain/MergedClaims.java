@@ -109,7 +109,7 @@ record MergedClaims(List<Claim> claims, List<Harm> harms, TimeRange extent, Inst
         && claims.stream().allMatch(each -> each.polled() != null && !each.polled().lasts())
         && claims.stream().noneMatch(each -> each.course().getFirst().is(EventType.STARTED))
         && claims.stream().flatMap(Claim::harms).noneMatch(each -> each.kind().outage())
-&& harms.stream().noneMatch(each -> each.kind().outage() || each.is(Harm.Kind.LEADER_LOST))
+        && harms.stream().noneMatch(each -> each.kind().outage() || each.is(Harm.Kind.LEADER_LOST))
         && claims.stream().noneMatch(each -> each.finding() != null && each.finding().disrupted())
         && claims.stream()
                 .filter(each -> each.finding() != null)

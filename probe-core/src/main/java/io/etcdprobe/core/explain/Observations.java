@@ -30,7 +30,6 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What sources saw, before anything is concluded from it.
@@ -147,7 +146,8 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
       if (known.stream().noneMatch(other -> same(change, other))) {
         known.add(change);
         String record = changes.getOrDefault(change, "");
- claims.add(claim(change, record, reports.leaderChanges().getOrDefault(change, origin(record))));
+        claims.add(
+            claim(change, record, reports.leaderChanges().getOrDefault(change, origin(record))));
         periods.add(
             new MemberPeriod(
                 change.to(), State.ELECTED, change.time(), change.time(), MemberPeriod.POLLED));
@@ -167,10 +167,14 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
 
   /** A finding outlasts an outage, and goes on between two of them, so only the periods count. */
   private static Claim claim(Claim.Polled polled) {
-    return claim(polled, origin(polled.record()), kind -> kind.outage() && kind != Harm.Kind.WRITES_REFUSED ? Harm.Kind.SLOW_REQUESTS : kind);
+    return claim(
+        polled,
+        origin(polled.record()),
+        kind -> kind.outage() && kind != Harm.Kind.WRITES_REFUSED ? Harm.Kind.SLOW_REQUESTS : kind);
   }
 
-  private static Claim claim(Claim.Polled polled, Event.Origin origin, UnaryOperator<Harm.Kind> counted) {
+  private static Claim claim(
+      Claim.Polled polled, Event.Origin origin, UnaryOperator<Harm.Kind> counted) {
     RecordedFinding recorded = Objects.requireNonNull(polled.finding());
     Finding finding = recorded.finding();
     TimeRange time = TimeRange.of(recorded.from(), recorded.to());
@@ -180,7 +184,7 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
             finding.member(),
             finding.cause().key(),
             time,
-new Event.Origin(origin.source(), origin.line(), null, finding.text()));
+            new Event.Origin(origin.source(), origin.line(), null, finding.text()));
     boolean onlySymptom =
         recorded.disrupted() && !recorded.explains() && finding.member().equals(Finding.CLUSTER);
     Confidence confidence =
@@ -203,7 +207,7 @@ new Event.Origin(origin.source(), origin.line(), null, finding.text()));
         finding.harm().stream()
             .map(kind ->
                 new Harm(
-counted.apply(kind),
+                    counted.apply(kind),
                     finding.member().equals(Finding.CLUSTER)
                         ? List.of()
                         : List.of(finding.member()),
@@ -251,11 +255,12 @@ counted.apply(kind),
         new Claim.Polled(record, null, true, false));
   }
 
-private static Event.Origin origin(String record) {
- return Event.Origin.line(record.isEmpty() ? "history" : "incident-" + record + ".json", 1);
-}
+  private static Event.Origin origin(String record) {
+    return Event.Origin.line(record.isEmpty() ? "history" : "incident-" + record + ".json", 1);
+  }
 
-private static Event event(EventType type, String member, String about, TimeRange time, Event.Origin origin) {
- return new Event(type, member, about, time, 1, null, origin, List.of());
-}
+  private static Event event(
+      EventType type, String member, String about, TimeRange time, Event.Origin origin) {
+    return new Event(type, member, about, time, 1, null, origin, List.of());
+  }
 }

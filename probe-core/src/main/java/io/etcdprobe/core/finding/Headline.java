@@ -27,6 +27,9 @@ public record Headline(String title, Optional<Finding> finding) {
   /** The words for a disk that is slow after a client has saved a snapshot. */
   public static final String BACKUP = "disk slowed by a backup";
 
+  /** The cause if a disk refuses all writes, which need not be because of an error. */
+  public static final String READ_ONLY = "disk is read-only";
+
   /** Returns the headline of a report, with its main cause. */
   public static Headline of(WatchReport report) {
     return of(report, 1, Headline::title);
@@ -169,7 +172,7 @@ public record Headline(String title, Optional<Finding> finding) {
 
   private static String noRoom(Finding finding) {
     if (Measure.READ_ONLY.isIn(finding.evidence())) {
-      return "disk is read-only";
+      return READ_ONLY;
     }
     if (Measure.SECONDS_UNTIL_FULL.isIn(finding.evidence())) {
       return "disk filling up";

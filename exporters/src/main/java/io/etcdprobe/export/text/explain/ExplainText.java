@@ -6,7 +6,6 @@ import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Incident;
-import io.etcdprobe.core.explain.Incident.Culprit;
 import io.etcdprobe.core.explain.ShortDelays;
 import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.explain.evidence.CountedWarning;

@@ -79,7 +79,9 @@ record VerboseText(Explanation explanation, Page page, TimeText times) {
       page.labelled(
           page.style().faint(when),
           when.length(),
-          each.culprit().map(blamed -> IncidentSummary.culprit(each, blamed)).orElse("cause unknown")
+          each.culprit()
+                  .map(blamed -> IncidentSummary.culprit(each, blamed))
+                  .orElse("cause unknown")
               + IncidentSummary.effect(each).map(effect -> ", " + effect).orElse(""),
           when.length() + 1);
     }

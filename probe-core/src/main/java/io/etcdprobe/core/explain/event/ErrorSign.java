@@ -8,6 +8,14 @@ public enum ErrorSign {
   ALARM("alarm"),
   /** A membership change was rejected (etcdserver/server.go, in all versions). */
   CHANGE_INVALID("^Validation on configuration change failed"),
+  /** The line is about adding a member. */
+  ADDITION("\\badd(ing)?\\b"),
+  /** The line is about removing a member. */
+  REMOVAL("\\bremov(e|ing)\\b"),
+  /** The line is about promoting a learner. */
+  PROMOTION("\\bpromot(e|ing)\\b"),
+  /** The file system is mounted read-only (EROFS). */
+  READ_ONLY("read-only file system"),
   /** A certificate has expired or is not yet valid. Go has one message for both. */
   OUTSIDE_VALIDITY("expired"),
   /** The present is before the start of a certificate. */

@@ -54,8 +54,6 @@ final class CauseScorer {
    */
   private static final int OVERLOAD_LISTS = 5;
 
-
-
   /** Reasons for a running member to be slow. */
   private static final Set<Cause> STALLS =
       EnumSet.of(Cause.DISK_STALL, Cause.SHARED_STALL, Cause.CPU_STARVED, Cause.UNRESPONSIVE);
@@ -135,10 +133,6 @@ final class CauseScorer {
     each.odds += weight;
     each.evidence.addAll(evidence);
   }
-
-
-
-
 
   private void volume(String member) {
     add(

@@ -72,9 +72,7 @@ class IncidentEvents {
     this.course = course;
     this.surroundings = surroundings;
     this.byMember = course.stream().collect(Collectors.groupingBy(Event::member));
-    this.byPeer =
-        course.stream()
-            .collect(Collectors.groupingBy(Event::peer));
+    this.byPeer = course.stream().collect(Collectors.groupingBy(Event::peer));
     course.forEach(event -> present.add(event.type()));
     this.members = members(surroundings.members, byPeer);
     this.from = course.stream().mapToLong(Event::fromNanos).min().orElse(0);

@@ -4,6 +4,7 @@ import io.etcdprobe.core.explain.Claim;
 import io.etcdprobe.core.explain.Confidence;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.Suspect;
+import io.etcdprobe.core.explain.event.ErrorSign;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.Events;
@@ -71,7 +72,18 @@ final class LoggedFailures {
   /** Tools retry a membership change until it works, so a refusal counts only if none follows. */
   private static boolean isFinalRefusal(Event event, EventTimeline changes) {
     return event.is(EventType.CHANGE_REFUSED)
-        && changes.within(event.toNanos(), event.toNanos() + SAME_NANOS).isEmpty();
+        && changes.within(event.toNanos(), event.toNanos() + SAME_NANOS).stream()
+            .noneMatch(change -> mayBeRetry(change, event));
+  }
+
+  private static boolean mayBeRetry(Event change, Event refusal) {
+    if (refusal.says(ErrorSign.PROMOTION)) {
+      return change.is(EventType.MEMBER_PROMOTED);
+    }
+    if (refusal.says(ErrorSign.ADDITION)) {
+      return change.is(EventType.MEMBER_ADDED);
+    }
+    return !refusal.says(ErrorSign.REMOVAL) || change.is(EventType.MEMBER_REMOVED);
   }
 
   private static Cause cause(Event event) {

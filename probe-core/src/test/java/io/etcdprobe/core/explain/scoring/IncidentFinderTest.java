@@ -328,12 +328,6 @@ class IncidentFinderTest {
     assertThat(culprit.cause()).isEqualTo(Cause.NETWORK_PARTITION);
   }
 
-
-
-
-
-
-
   @Test
   void separatesIncidentsThatAreMinutesApart() {
     Story story = stalledLeader();
