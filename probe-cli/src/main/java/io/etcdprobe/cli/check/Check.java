@@ -313,9 +313,7 @@ final class Check {
       return new MachineCheck(environment)
           .stopped(
               target.local(),
-              "the others gave no result: "
-                  + String.valueOf(unreachable.getMessage())
-                      .replaceFirst("^no etcd found.*", "none responds"),
+              "the others gave no result: " + unreachable.getMessage(),
               StoppedMember.missingMajority(target, machine, cluster.access()),
               tool());
     }

@@ -405,7 +405,9 @@ final class ConnectionCheck {
               .formatted(local.name(), local.logCommand());
     }
     if (!target.settings().endpointsGiven()) {
-      return "no etcd found on this machine. Pass the address of a member with --endpoints.";
+      return target instanceof Target.Stopped
+          ? url.authority() + " refuses connections."
+          : "no etcd found on this machine. Pass the address of a member with --endpoints.";
     }
     EtcdFinder.Found only = LocalEndpoint.isLocal(url) ? finder().ofNode() : null;
     return only == null || !only.etcd().running()
