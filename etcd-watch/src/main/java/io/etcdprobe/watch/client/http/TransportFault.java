@@ -102,7 +102,7 @@ final class TransportFault {
           "connection refused. Check the address and port, and that etcd is running",
           failure);
     }
-    return fault(Kind.OTHER, "cannot reach the host (" + reason() + ")", failure);
+    return fault(Kind.OTHER, reason(), failure);
   }
 
   /**

@@ -149,6 +149,8 @@ public final class NodeRule implements Rule {
     if (lost.isEmpty() || !Majority.lost(lost.size(), voters)) {
       return Optional.empty();
     }
+    List<ReadError> errors =
+        lost.stream().flatMap(peer -> Stream.ofNullable(peer.error())).toList();
     String text =
         " waits for a quorum, and cannot reach %s (%s)"
             .formatted(
@@ -156,13 +158,9 @@ public final class NodeRule implements Rule {
                     lost.stream()
                         .map(peer -> peer.name() + " at " + peer.url().replaceFirst(".*//", ""))
                         .toList()),
-                lost.stream().map(NodeRule::reason).distinct().collect(Collectors.joining(", ")));
+                errors.stream().map(NodeRule::reason).distinct().collect(Collectors.joining(", ")));
     // A refused connection proves that the network works, so this member is not at fault.
-    long refused =
-        lost.stream()
-            .flatMap(peer -> Stream.ofNullable(peer.error()))
-            .filter(error -> error.kind() == ReadError.Kind.REFUSED)
-            .count();
+    long refused = errors.stream().filter(error -> error.kind() == ReadError.Kind.REFUSED).count();
     return watched(waiting.self(), facts.window())
         .filter(member -> facts.of(member).unresponsive())
         .map(member ->
@@ -185,15 +183,17 @@ public final class NodeRule implements Rule {
                 .asMeasured());
   }
 
-  /** Returns the first sentence of the error, because the rest is advice for a client URL. */
-  private static String reason(Peer peer) {
-    ReadError error = peer.error();
-    return error == null
-        ? ""
-        : error
-            .reason()
-            .replaceFirst("\\. .*", "")
-            .replaceFirst("^cannot reach.*\\((.*)\\)$", "$1");
+  /** Describes a failure by its kind where the error's own text has advice for a client URL. */
+  private static String reason(ReadError error) {
+    return switch (error.kind()) {
+      case REFUSED -> "connection refused";
+      case NO_CONNECTION -> "connection timed out";
+      case TIMEOUT -> "timed out";
+      case NO_ROUTE -> "network is unreachable";
+      case UNRESOLVABLE -> "cannot resolve the host name";
+      case NOT_ETCD -> "not an etcd peer port";
+      default -> error.reason();
+    };
   }
 
   private static Suspicion removed(Stopped local) {
