@@ -20,7 +20,7 @@ public record StopReason(StopVerdict verdict, String text, List<Step> advice) {
     advice = List.copyOf(advice);
   }
 
-  /** Returns a reason that does not prevent the stop. */
+  /** Returns a reason that does not prevent the stop. Its text must not start with a name. */
   public static StopReason note(String text, Step... advice) {
     return new StopReason(StopVerdict.YES, text, List.of(advice));
   }

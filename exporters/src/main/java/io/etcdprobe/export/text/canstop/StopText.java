@@ -53,7 +53,7 @@ public final class StopText {
       page.footer("Hold", OneLine.of(hold.text()) + ". To end it sooner, use --release.");
     }
     for (StopReason note : notes) {
-      page.footer("Note", Step.concat(List.of(Step.of(sentence(note.text()))), note.advice()));
+      page.footer("Note", Step.concat(List.of(Step.of(sentence(note))), note.advice()));
     }
     if (!answer.allowed()) {
       List<List<Step>> advice = advice(answer).toList();
@@ -104,9 +104,11 @@ public final class StopText {
         .distinct();
   }
 
-  /** Turns a phrase into a sentence. A phrase that starts with a member name is not capitalized. */
-  private static String sentence(String phrase) {
-    boolean word = phrase.matches("(?s)(its?|the|no|only|old|writes) .*");
-    return (word ? Character.toUpperCase(phrase.charAt(0)) + phrase.substring(1) : phrase) + ".";
+  /** Returns a reason as a sentence. An objection may start with a name, which keeps its case. */
+  private static String sentence(StopReason reason) {
+    String text = reason.text() + ".";
+    return reason.verdict() == StopVerdict.YES
+        ? Character.toUpperCase(text.charAt(0)) + text.substring(1)
+        : "Also, " + text;
   }
 }

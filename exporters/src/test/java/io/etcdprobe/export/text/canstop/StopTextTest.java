@@ -98,4 +98,17 @@ class StopTextTest {
                 Step.of(
                     "Run this command on a member's node, or ask its sidecar with --sidecar."))));
   }
+
+  @Test
+  void keepsTheCaseOfANameThatStartsANote() {
+    StopAnswer no =
+        answer(
+            "m1",
+            StopVerdict.NO,
+            StopReason.no("an alarm is raised"),
+            StopReason.unknown("old has just restarted"));
+
+    assertThat(StopText.full(no, new Style(false, true, 80, true)))
+        .contains("Note    Also, old has just restarted.");
+  }
 }
