@@ -3,12 +3,12 @@ package io.etcdprobe.core.explain.event;
 import io.etcdprobe.core.attribution.keys.SlowRequests;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.finding.Cause;
-import java.util.regex.Pattern;
 
-/** Describes events using the text templates of their {@linkplain EventType types}. */
+/**
+ * Describes events using the text templates of their {@linkplain EventType types}. If the peer is
+ * unknown, {@code {peer}} becomes "a peer" and {@code {name}} is left out.
+ */
 public final class EventText {
-
-  private static final Pattern PEER_AS_OBJECT = Pattern.compile("(?<!leader|client)\\{peer}");
 
   private EventText() {}
 
@@ -41,13 +41,8 @@ public final class EventText {
     if (event.type() == EventType.WARNED_OF) {
       peer = Cause.of(peer).map(Cause::text).orElse(peer);
     }
-    if (peer.isEmpty()) {
-      // The log line does not name the peer. Insert "a peer", because most of these sentences would
-      // be incomplete without it.
-      text =
-          PEER_AS_OBJECT
-              .matcher(text.replace("follows{peer}", "follows a leader"))
-              .replaceAll(" a peer");
+    if (event.type() == EventType.LEADER_FOUND && peer.isEmpty()) {
+      return "follows a leader";
     }
     long count = event.count();
     double most = event.atMostSeconds();
@@ -58,7 +53,8 @@ public final class EventText {
         .replace("{up to}", duration(event, " of ", " of up to ", ", ", ", the slowest "))
         .replace("{took}", duration(event, ", ", ", up to ", ", ", ", "))
         .replace("{by}", Double.isFinite(most) ? ", by up to " + seconds(most) : "")
-        .replace("{peer}", peer.isEmpty() ? "" : " " + peer);
+        .replace("{name}", peer.isEmpty() ? "" : "{peer}")
+        .replace("{peer}", peer.isEmpty() ? " a peer" : " " + peer);
   }
 
   /**

@@ -39,7 +39,7 @@ public enum EventType implements Keyed {
   /** The member was elected leader. */
   BECAME_LEADER(Weight.LEADERSHIP, "became the leader{times}"),
   /** The leader asked the member to take over in a planned leadership transfer. */
-  HANDED_OVER(Weight.HINT, "was asked by the leader{peer} to take over"),
+  HANDED_OVER(Weight.HINT, "was asked by the leader{name} to take over"),
   /** The leader started a leadership transfer, which may still fail. */
   HANDING_OVER(Weight.HINT, "started to hand the leadership to{peer}"),
   /**
@@ -53,7 +53,7 @@ public enum EventType implements Keyed {
    */
   DIRECT_VOTE(Weight.HINT, "was asked for a vote by{peer} without a pre-vote"),
   /** The member no longer has a leader. */
-  LEADER_LOST(Weight.LEADERSHIP, "lost its leader{peer}{times}"),
+  LEADER_LOST(Weight.LEADERSHIP, "lost its leader{name}{times}"),
   /** The member started to follow a leader. */
   LEADER_FOUND(Weight.HINT, "follows{peer}"),
   /** The leader stepped down because too few members responded. */
@@ -94,7 +94,7 @@ public enum EventType implements Keyed {
   /** The TLS handshake with a peer or an address failed. */
   CERTIFICATE_REFUSED(Weight.ANCHOR, "failed the TLS handshake with{peer}{times}"),
   /** Clients rejected the member's certificate or did not use TLS. */
-  DISTRUSTED(Weight.HINT, "failed the TLS handshake with the client{peer}{times}"),
+  DISTRUSTED(Weight.HINT, "failed the TLS handshake with the client{name}{times}"),
   /** A peer belongs to another cluster. */
   OTHER_CLUSTER(Weight.ANCHOR, "found{peer} in another cluster{times}"),
   /**
