@@ -159,7 +159,8 @@ class ProbeRecordsTest {
             "attributed",
 """
 {"kind":"processes","contributors":[{"use":"disk-writes",\
-"process":"backup","unit":"backup.service","per_second":31e6}]}\
+"process":"backup","unit":"backup.service","per_second":31e6}],\
+"discarded_bytes":0,"skipped":false}\
 """),
         event.formatted("12Z", "worse", "null"));
 
