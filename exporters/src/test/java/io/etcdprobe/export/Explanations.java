@@ -289,7 +289,7 @@ public final class Explanations {
       List<ClientRequests> clients) {
     Claim claim =
         new Claim(time, kind, elections, suspects, missing, null, course, leftOut)
-            .with(clients, List.of());
+            .withClients(clients);
     return Assessment.of(new Observations(List.of(), List.of(claim), 3), null)
         .incidents()
         .getFirst();
