@@ -62,6 +62,8 @@ class ReasonRecordingsTest {
     "full, node2 network-slow",
     "flaps, node1 network-loss",
     "cut-own, node2 network-partition",
+    "route-blackhole, node3 network-partition",
+    "route-unreachable, node3 network-partition",
     "interface-down, node2 network-partition"
   })
   void namesOnlyTheBadLink(String name, String finding) throws IOException {

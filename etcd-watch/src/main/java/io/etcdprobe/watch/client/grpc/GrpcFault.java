@@ -7,6 +7,7 @@ import io.etcdprobe.core.member.ReadError.Kind;
 import io.etcdprobe.watch.client.access.Access;
 import io.etcdprobe.watch.client.access.ClientUrl;
 import io.etcdprobe.watch.client.access.Credentials;
+import io.etcdprobe.watch.client.access.RouteFault;
 import io.etcdprobe.watch.client.access.TlsFault;
 import io.grpc.Status;
 import io.netty.channel.ConnectTimeoutException;
@@ -138,9 +139,8 @@ final class GrpcFault {
       return new ReadError(
           Kind.UNRESOLVABLE, "cannot resolve " + endpoint.host() + ". Check the spelling and DNS");
     }
-    if (mentions(causes, "Network is unreachable")) {
-      return new ReadError(
-          Kind.NO_ROUTE, "network is unreachable. Check this machine's network connection");
+    if (RouteFault.isIn(causes)) {
+      return new ReadError(Kind.NO_ROUTE, RouteFault.TEXT);
     }
     if (has(causes, ConnectTimeoutException.class)) {
       return timeoutError(false);

@@ -3,6 +3,7 @@ package io.etcdprobe.watch.client.http;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.member.ReadError.Kind;
 import io.etcdprobe.watch.client.access.ClientUrl;
+import io.etcdprobe.watch.client.access.RouteFault;
 import io.etcdprobe.watch.client.access.TlsFault;
 import io.etcdprobe.watch.client.parse.SourceException;
 import java.net.ConnectException;
@@ -55,11 +56,8 @@ final class TransportFault {
           "cannot resolve " + endpoint.host() + ". Check the spelling and DNS",
           failure);
     }
-    if (mentions("Network is unreachable")) {
-      return fault(
-          Kind.NO_ROUTE,
-          "network is unreachable. Check this machine's network connection",
-          failure);
+    if (RouteFault.isIn(causes)) {
+      return fault(Kind.NO_ROUTE, RouteFault.TEXT, failure);
     }
     if (has(SSLException.class)) {
       return explainTls(failure);
@@ -102,7 +100,8 @@ final class TransportFault {
           "connection refused. Check the address and port, and that etcd is running",
           failure);
     }
-    return fault(Kind.OTHER, reason(), failure);
+    return fault(
+        has(NoRouteToHostException.class) ? Kind.NO_CONNECTION : Kind.OTHER, reason(), failure);
   }
 
   /**

@@ -220,10 +220,14 @@ public record PathState(PeerPath path, Fault fault) {
     }
     long heartbeat = cluster.timing(member).heartbeatNanos();
     boolean silent = path.silentNanos() >= SILENT_NANOS;
+    // The peer's retransmissions still arrive, and look like acknowledgments.
+    if (silent && failsWith(ReadError.Kind.NO_ROUTE, path, cluster)) {
+      return Fault.CUT;
+    }
     boolean loses = loses(path, cluster);
     // Heavy loss silences a connection for seconds, but the others still get packets through.
     if (((silent && path.unacknowledgedNanos() >= LINK_HEARTBEAT_NANOS) || oneWay(path))
-        && (unanswered(path) || noRoute(path, cluster))
+        && (unanswered(path) || failsWith(ReadError.Kind.NO_CONNECTION, path, cluster))
         && (!loses || path.dead())) {
       return Fault.CUT;
     }
@@ -269,12 +273,15 @@ public record PathState(PeerPath path, Fault fault) {
         : Fault.NONE;
   }
 
-  /** TCP does not retransmit what it cannot send, as when the interface is set down. */
-  private static boolean noRoute(PeerPath path, ClusterWindow cluster) {
+  /**
+   * Returns whether our own request to the peer failed in this way. That can be the only sign of a
+   * cut, because TCP does not retransmit what it cannot send, as when the interface is set down.
+   */
+  private static boolean failsWith(ReadError.Kind kind, PeerPath path, ClusterWindow cluster) {
     return cluster.members().stream()
         .filter(each -> each.id().equals(path.peer()) && !each.raft().isEmpty())
         .map(each -> each.raft().getLast().error())
-        .anyMatch(error -> error != null && error.kind() == ReadError.Kind.NO_ROUTE);
+        .anyMatch(error -> error != null && error.kind() == kind);
   }
 
   /** A peer that gets nothing from us is not silent, because it retransmits. */

@@ -187,7 +187,7 @@ public final class NodeRule implements Rule {
   private static String reason(ReadError error) {
     return switch (error.kind()) {
       case REFUSED -> "connection refused";
-      case NO_CONNECTION -> "connection timed out";
+      case NO_CONNECTION -> "no connection";
       case TIMEOUT -> "timed out";
       case NO_ROUTE -> "network is unreachable";
       case UNRESOLVABLE -> "cannot resolve the host name";
