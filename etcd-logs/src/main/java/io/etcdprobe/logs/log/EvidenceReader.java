@@ -432,7 +432,7 @@ public final class EvidenceReader {
   private @Nullable SourceFacts content(InputStream raw, String name, String path) {
     BundleEntry entry = BundleEntry.of(path);
     // A file that the user names is read like any other.
-    if (entry != null && !name.equals(path) && !entry.isReadOnNode()) {
+    if (entry != null && isNested() && !entry.isReadOnNode()) {
       // The counters would change the answer that explain gives on the node.
       String member = entry.metricsOf();
       return member == null
@@ -441,7 +441,7 @@ public final class EvidenceReader {
           : page(raw, member, path);
     }
     String traced = HistoryFiles.traceId(path.substring(path.lastIndexOf('/') + 1));
-    if (traced != null && name.equals(path)) {
+    if (traced != null && !isNested()) {
       return SourceFacts.unread(name, "is a trace. Pass its directory, or use watch --replay");
     }
     if (traced != null) {
