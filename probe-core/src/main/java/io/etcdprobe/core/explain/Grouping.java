@@ -49,14 +49,15 @@ final class Grouping {
     List<Trouble> polled = troubles.stream().filter(Trouble::polled).toList();
     for (Trouble weak : troubles.stream().sorted(Trouble.WEAKEST_FIRST).toList()) {
       // Each log has already been divided with all its lines in view.
-      closest(
-              weak.time(),
-              (weak.polled() ? troubles : polled)
-                  .stream()
-                      .filter(other -> other.time().gapNanos(weak.time()) <= NEAR_NANOS)
-                      .filter(other ->
-                          !other.equals(weak) && !other.empty() && other.accountsFor(weak)))
-          .ifPresent(better -> merge(better, weak));
+      List<Trouble> better =
+          (weak.polled() ? troubles : polled)
+              .stream()
+                  .filter(other -> other.time().gapNanos(weak.time()) <= NEAR_NANOS)
+                  .filter(other -> !other.equals(weak) && !other.empty() && other.accountsFor(weak))
+                  .toList();
+      closest(weak.time(), better.stream().filter(weak::deposed))
+          .or(() -> closest(weak.time(), better.stream()))
+          .ifPresent(best -> merge(best, weak));
     }
     troubles.removeIf(Trouble::onlyTransfers);
   }

@@ -140,6 +140,17 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
       Claim.Polled polled = new Claim.Polled("", each.finding(), each.ended(), each.lasts());
       claims.add(claim(polled, each.origin(), UnaryOperator.identity()));
     }
+    List<LeaderChange> inOrder =
+        changes.keySet().stream().sorted(Comparator.comparing(LeaderChange::time)).toList();
+    List<MemberPeriod> leaderless =
+        MemberPeriod.joined(
+            periods.stream().filter(each -> each.is(State.LEADERLESS, State.NOT_SERVING)).toList(),
+            POLLED);
+    for (int i = 1; i < inOrder.size(); i++) {
+      if (seenLate(inOrder.get(i), inOrder.get(i - 1), leaderless)) {
+        changes.remove(inOrder.get(i));
+      }
+    }
     List<LeaderChange> known = new ArrayList<>();
     for (LeaderChange change :
         changes.keySet().stream().sorted(Comparator.comparing(each -> !each.planned())).toList()) {
@@ -157,6 +168,18 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
         periods,
         claims,
         history.records().isEmpty() ? 0 : history.records().getLast().names().size());
+  }
+
+  /** The sidecar of a member that was cut off sees the others' election only afterward. */
+  private static boolean seenLate(
+      LeaderChange change, LeaderChange previous, List<MemberPeriod> leaderless) {
+    return !change.planned()
+        && change.from().equals(previous.from())
+        && change.to().equals(previous.to())
+        && leaderless.stream()
+            .anyMatch(each ->
+                each.from().isBefore(previous.time().plus(POLLED))
+                    && each.to().plus(POLLED).isAfter(change.time()));
   }
 
   private static boolean same(LeaderChange one, LeaderChange other) {

@@ -179,6 +179,17 @@ final class Trouble {
     return claims.stream().anyMatch(each -> each.polled() != null);
   }
 
+  /** Returns whether this has an election in which the member of other trouble lost the lead. */
+  boolean deposed(Trouble other) {
+    return claims.stream()
+        .filter(each -> each.polled() != null)
+        .map(each -> each.course().getFirst())
+        .anyMatch(event ->
+            event.is(EventType.BECAME_LEADER)
+                && event.peer().equals(other.member())
+                && other.time.gapNanos(event.time()) <= Grouping.NEAR_NANOS);
+  }
+
   boolean onlyTransfers() {
     return claims.stream().allMatch(Trouble::isTransfer);
   }

@@ -49,6 +49,7 @@ final class QuorumSweep {
     final String name;
     final BitSet running = new BitSet();
     final BitSet down = new BitSet();
+    final BitSet hung = new BitSet();
     final BitSet led = new BitSet();
     final BitSet voter = new BitSet();
     final BitSet leaderless = new BitSet();
@@ -138,6 +139,9 @@ final class QuorumSweep {
     int from = slot(period.from());
     int to = slot(period.to().plusNanos(1));
     slots.set(from, to);
+    if (period.is(State.HUNG)) {
+      member.hung.set(from, to);
+    }
     if (period.is(State.DOWN, State.HUNG, State.UNREACHABLE)) {
       member.missing.set(from, to);
     }
@@ -231,11 +235,21 @@ final class QuorumSweep {
       return QuorumState.KEPT;
     }
     if (noLeaderWithout(member -> member.down.get(slot), slot)) {
-      return led(starts.get(slot)) ? QuorumState.UNKNOWN : QuorumState.LOST;
+      return disputed(slot) ? QuorumState.UNKNOWN : QuorumState.LOST;
     }
     return noLeaderWithout(member -> member.suspect.get(slot), slot)
         ? QuorumState.UNKNOWN
         : QuorumState.KEPT;
+  }
+
+  /**
+   * Returns whether missing members claim to have kept their leader. A process that hangs cannot
+   * log that it lost it, so its claim counts only as part of a majority.
+   */
+  private boolean disputed(int slot) {
+    List<Member> led = members.values().stream().filter(each -> each.led.get(slot)).toList();
+    return Majority.reached(led.size(), size(slot))
+        || led.stream().anyMatch(each -> !each.hung.get(slot));
   }
 
   /** Returns whether none of the remaining voters reaches a majority. */

@@ -443,4 +443,28 @@ class AssessmentTest {
         .returns(Optional.empty(), Incident::noQuorum)
         .returns(List.of("m2", "m3"), each -> each.missing().getFirst().members());
   }
+
+  @Test
+  void countsAnElectionOnceThatACutOffSidecarSawLate() {
+    Instant cut = Instant.EPOCH;
+    Instant healed = cut.plusSeconds(80);
+    HistoryRecord both =
+        new HistoryRecord(
+            "19700101T000000Z",
+            "",
+            healed,
+            true,
+            Map.of(),
+            List.of(
+                new MemberPeriod(
+                    "m1", MemberPeriod.State.LEADERLESS, cut, healed, MemberPeriod.POLLED)),
+            List.of(),
+            List.of(
+                new LeaderChange(cut, "m1", "m3", false),
+                new LeaderChange(healed, "m1", "m3", false)));
+
+    assertThat(Observations.of(new History(healed, List.of(), List.of(both))).claims())
+        .extracting(each -> each.time().from())
+        .containsExactly(cut);
+  }
 }

@@ -111,4 +111,16 @@ class TimelineTest {
 
     assertThat(outages(periods, 3)).singleElement().returns(true, Outage::proven);
   }
+
+  @Test
+  void doesNotTakeTheSilentLogOfAHangingMemberForAQuorum() {
+    saw("m2", "m2", DOWN, 10, 70);
+    saw(MemberPeriod.POLLED, "m1", MemberPeriod.State.HUNG, 20, 70);
+    saw("m1", "m1", LED, 0, 60);
+
+    assertThat(outages(periods, 3))
+        .singleElement()
+        .returns(true, Outage::proven)
+        .returns(at(20), Outage::from);
+  }
 }

@@ -187,7 +187,11 @@ public final class IncidentFinder {
                 .filter(event -> !taken.contains(event) && signs.isSymptom(event))
                 .filter(event -> !wasStillWaiting(atStake, event) && !waitedForDisk(syncs, event))
                 .toList());
-    for (TimeRange span : whileSlow(spans(slow, List.of(), SLOW_GAP_NANOS), timeline)) {
+    EventTimeline symptoms = new EventTimeline(slow);
+    for (TimeRange span :
+        whileSlow(spans(slow, List.of(), SLOW_GAP_NANOS), timeline).stream()
+            .flatMap(each -> splitBeforeExit(each, symptoms, timeline))
+            .toList()) {
       // Include two kinds of events from outside the slow period. The first is a snapshot that a
       // client saved earlier, because the disk writes that snapshot with a delay. The second is a
       // leadership transfer that fixes the problem, because it often comes after the last symptom.
@@ -247,6 +251,27 @@ public final class IncidentFinder {
             period.is(State.STOPPED)
                 || (voters.contains(period.member()) && voters.contains(period.seenBy())))
         .toList();
+  }
+
+  /** A member's exit cannot have caused the slowness that was over well before it. */
+  private static Stream<TimeRange> splitBeforeExit(
+      TimeRange span, EventTimeline symptoms, EventTimeline timeline) {
+    Event exit =
+        timeline.within(span.fromNanos(), span.toNanos()).stream()
+            .filter(each -> each.is(EventType.DIED, EventType.REFUSED))
+            .findFirst()
+            .orElse(null);
+    if (exit == null) {
+      return Stream.of(span);
+    }
+    List<TimeRange> runs =
+        spans(symptoms.within(span.fromNanos(), span.toNanos()), List.of(), LEADERSHIP_GAP_NANOS);
+    int next = EventTimeline.first(runs.size(), i -> runs.get(i).toNanos() >= exit.fromNanos());
+    return next == 0 || next == runs.size()
+        ? Stream.of(span)
+        : Stream.of(
+            new TimeRange(span.fromNanos(), runs.get(next - 1).toNanos()),
+            new TimeRange(Math.min(exit.fromNanos(), runs.get(next).fromNanos()), span.toNanos()));
   }
 
   /** Extends each period for as long as requests stay slow, although too little for an incident. */

@@ -471,4 +471,17 @@ class IncidentFinderTest {
 
     assertThat(story.judged()).isEmpty();
   }
+
+  @Test
+  void doesNotBlameAnExitForStallsThatWereOverBeforeIt() {
+    Story story =
+        Story.of("a", "b", "c")
+            .then(10, "c", EventType.SLOW_FDATASYNC, "", 2)
+            .then(20, "c", EventType.SLOW_FDATASYNC, "", 2)
+            .then(65, "b", EventType.DIED);
+
+    assertThat(story.judged())
+        .extracting(each -> each.culprit().orElseThrow().member())
+        .containsExactly("c", "b");
+  }
 }
