@@ -64,7 +64,7 @@ class LookbackIT {
           .startsWith("WARNING m1: disk stalled or etcd paused")
           .contains("of uptime", "Counters have no dates");
       assertThat(ProbeProcess.expectOk("check", endpoints, "--since=2s").text())
-          .contains("OK Earlier", "2s of the log");
+          .contains("OK Earlier", "Note: m1: disk stalled or etcd paused");
       assertThat(ProbeProcess.expectOk("check", endpoints, "--format=nagios").out())
           .startsWith("OK");
 
@@ -333,7 +333,7 @@ class LookbackIT {
 
       assertThat(afterward(List.of(), "check", endpoints).text())
           .containsPattern("^WARNING Leader lost \\S+ ago, cause unknown")
-          .contains("(on the other members)");
+          .contains("or its peers hung");
     }
   }
 }

@@ -121,7 +121,10 @@ class SharedNodeIT {
             ask_sidecar
             """);
 
-    assertThat(output).startsWith("CRITICAL").doesNotContain("m1: member down");
+    assertThat(output).startsWith("CRITICAL  m1: members belong to different clusters.\n");
+    // It really was down earlier.
+    assertThat(output.lines().filter(line -> !line.contains("Earlier")))
+        .noneMatch(line -> line.contains("m1: member down"));
   }
 
   @Nightly

@@ -176,8 +176,10 @@ class SidecarIT {
 
     String url = url(sidecar);
     sidecar.until("the sidecar has a verdict", () -> status(url + "/-/ready") == 200);
+    // The silent endpoint may already be a finding.
     assertThat(get(url + "/metrics").body())
-        .contains("etcd_probe_disk_samples_total ", "etcd_probe_status{status=\"unknown\",} 1.0");
+        .contains("etcd_probe_disk_samples_total ")
+        .containsPattern("etcd_probe_status\\{status=\"(unknown|critical)\",} 1.0");
     assertThat(get(url + "/api/v1/status").body()).contains(disk.toString());
 
     Path other = Files.createDirectory(scratch.resolve("other"));
