@@ -307,4 +307,17 @@ class EvidenceReaderTest {
     assertThat(culprit.member()).isEqualTo("m2");
     assertThat(culprit.cause()).isEqualTo(Cause.CPU_STARVED);
   }
+
+  @Test
+  void skipsTracesThatHaveTheSameNameInTwoDirectories() throws IOException {
+    Path[] nodes = {directory.resolve("m1"), directory.resolve("m2")};
+    for (Path node : nodes) {
+      Files.createFile(Files.createDirectory(node).resolve("incident-20261218T020000Z.trace.gz"));
+    }
+    EvidenceReader reader = new EvidenceReader(ALL);
+
+    reader.read(nodes);
+
+    assertThat(reader.explain("test").sources()).isEmpty();
+  }
 }
