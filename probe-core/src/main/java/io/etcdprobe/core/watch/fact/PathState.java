@@ -220,14 +220,16 @@ public record PathState(PeerPath path, Fault fault) {
     }
     long heartbeat = cluster.timing(member).heartbeatNanos();
     boolean silent = path.silentNanos() >= SILENT_NANOS;
-    // The peer's retransmissions still arrive, and look like acknowledgments.
-    if (silent && failsWith(ReadError.Kind.NO_ROUTE, path, cluster)) {
+    boolean noRoute = failsWith(ReadError.Kind.NO_ROUTE, path, cluster);
+    // The peer's retransmissions still arrive, and look like acknowledgments. But if the member has
+    // a leader, only the client URL may lack a route.
+    if (silent && noRoute && Liveness.leaderless(member, cluster)) {
       return Fault.CUT;
     }
     boolean loses = loses(path, cluster);
     // Heavy loss silences a connection for seconds, but the others still get packets through.
     if (((silent && path.unacknowledgedNanos() >= LINK_HEARTBEAT_NANOS) || oneWay(path))
-        && (unanswered(path) || failsWith(ReadError.Kind.NO_CONNECTION, path, cluster))
+        && (unanswered(path) || noRoute || failsWith(ReadError.Kind.NO_CONNECTION, path, cluster))
         && (!loses || path.dead())) {
       return Fault.CUT;
     }
