@@ -1,6 +1,7 @@
 package io.etcdprobe.logs.log;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.etcdprobe.core.common.json.Json;
 import io.etcdprobe.core.explain.SavedReports;
 import io.etcdprobe.core.explain.event.Event.Origin;
@@ -11,7 +12,6 @@ import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.FindingEvent;
 import io.etcdprobe.core.finding.ProtectionEvent;
 import io.etcdprobe.core.finding.Severity;
-import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.LeaderChange;
 import io.etcdprobe.core.watch.history.RecordedFinding;
 import java.io.IOException;
@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,9 +49,6 @@ final class ProbeRecords {
 
   private record Key(String member, Cause cause) {}
 
-  /** A finding that has not ended, with its first line and the time of its latest one. */
-  private record Open(RecordedFinding finding, Origin origin, Instant seen) {}
-
   private final long fromNanos;
   private final long toNanos;
   private final List<SavedReports.Entry> findings = new ArrayList<>();
@@ -61,7 +59,7 @@ final class ProbeRecords {
   /** The time range in which each member appears in the records. */
   private final Map<String, TimeRange> members = new LinkedHashMap<>();
 
-  private final Map<Key, Open> open = new LinkedHashMap<>();
+  private final Map<Key, SavedReports.Entry> open = new LinkedHashMap<>();
   private Instant now = Instant.MIN;
 
   /** The latest leader in the current file; empty if there was none. */
@@ -80,15 +78,7 @@ final class ProbeRecords {
 
   /** Ends the current file. The next one is from another run or another time. */
   void file() {
-    // A sidecar that was restarted never reports the end of its earlier findings.
-    open.values()
-        .forEach(each ->
-            findings.add(
-                new SavedReports.Entry(
-                    each.finding,
-                    each.origin,
-                    false,
-                    each.seen.plus(History.CONTINUED).isAfter(now))));
+    findings.addAll(open.values());
     open.clear();
     leader = "";
     change = null;
@@ -97,7 +87,19 @@ final class ProbeRecords {
   /** Returns what all files say. */
   SavedReports finish() {
     file();
+    // After a rotation, the end of a finding is in another file.
+    Set<List<Object>> ended =
+        findings.stream()
+            .filter(SavedReports.Entry::ended)
+            .map(ProbeRecords::identity)
+            .collect(Collectors.toSet());
+    findings.replaceAll(each -> ended.contains(identity(each)) ? each.closed(true) : each);
     return new SavedReports(findings, changes);
+  }
+
+  private static List<Object> identity(SavedReports.Entry entry) {
+    Finding finding = entry.finding().finding();
+    return List.of(finding.member(), finding.cause(), finding.since());
   }
 
   /** Returns why a file was not read completely, by its name. */
@@ -117,6 +119,7 @@ final class ProbeRecords {
         now = time;
         read(record, Origin.line(source, number));
       } else {
+        List.copyOf(open.keySet()).forEach(key -> close(key, false));
         problems.put(source, "has too many findings. Select a time with --from and --to");
       }
       return true;
@@ -177,24 +180,29 @@ final class ProbeRecords {
       return Optional.ofNullable(Json.mapper().treeToValue(node, Finding.class));
     } catch (IOException invalid) {
       problems.put(origin.source(), "has findings that are damaged, or from another version");
-      return Optional.empty();
+      // The finding is still evidence without these details.
+      return node instanceof ObjectNode object && (node.has("culprit") || node.has("reason"))
+          ? parse(object.remove(List.of("culprit", "reason")), origin)
+          : Optional.empty();
     }
   }
 
   private void add(Finding found, Origin origin) {
     seen(found.member());
-    // A warning keeps the start of the note that it grew from, which can be hours old.
-    RecordedFinding latest = RecordedFinding.of(found, now).notBefore(now.minus(LATE));
+    RecordedFinding whole = RecordedFinding.of(found, now);
+    // A warning about delays keeps the start of the note that it grew from, which can be hours old.
+    RecordedFinding latest = found.harm().isPresent() ? whole : whole.notBefore(now.minus(LATE));
     open.merge(
         new Key(found.member(), found.cause()),
-        new Open(latest, origin, now),
-        (known, _) -> new Open(known.finding.and(latest), known.origin, now));
+        new SavedReports.Entry(latest, origin, false, true),
+        (known, _) ->
+            new SavedReports.Entry(known.finding().and(latest), known.origin(), false, true));
   }
 
   private void close(Key key, boolean ended) {
-    Open closed = open.remove(key);
-    if (closed != null) {
-      findings.add(new SavedReports.Entry(closed.finding, closed.origin, ended, false));
+    SavedReports.Entry entry = open.remove(key);
+    if (entry != null) {
+      findings.add(entry.closed(ended));
     }
   }
 

@@ -250,4 +250,34 @@ class ProbeRecordsTest {
 
     assertThat(reader.explain("test").verdict()).isEqualTo(Status.UNKNOWN);
   }
+
+  private static String alarm(String time, String event, String more) {
+    return """
+    {"schema":"etcd-probe/event/v1","time":"2026-12-18T%sZ","event":"%s","member":"m3",\
+    "cause":"alarm","severity":"critical","since":"2026-12-18T02:00:00Z","text":"","advice":[]%s}\
+    """
+        .formatted(time, event, more);
+  }
+
+  @Test
+  void findsTheEndOfAFindingInAnotherFile() {
+    read("events", alarm("03:00:00", "ended", ""));
+    read("events.1", alarm("02:00:00", "began", ""));
+
+    assertThat(reader.explain("test").incidents())
+        .singleElement()
+        .satisfies(incident -> {
+          assertThat(incident.phase()).isNotEqualTo(Incident.Phase.ONGOING);
+          assertThat(incident.harm()).extracting(Harm::length).isEqualTo(Duration.ofHours(1));
+        });
+  }
+
+  @Test
+  void keepsAFindingWhoseCulpritIsUnreadable() {
+    read(
+        "events",
+        alarm("02:00:00", "began", ",\"culprit\":{\"contributors\":[null,{\"use\":\"novel\"}]}"));
+
+    assertThat(reader.explain("test").verdict()).isEqualTo(Status.CRITICAL);
+  }
 }

@@ -23,5 +23,10 @@ public record SavedReports(List<Entry> findings, Map<LeaderChange, Origin> leade
    * @param ended whether a line shows its end
    * @param lasts whether it goes on at the end of its file
    */
-  public record Entry(RecordedFinding finding, Origin origin, boolean ended, boolean lasts) {}
+  public record Entry(RecordedFinding finding, Origin origin, boolean ended, boolean lasts) {
+    /** Returns a copy that does not last, and whose end was seen or not. */
+    public Entry closed(boolean seen) {
+      return new Entry(finding, origin, seen, false);
+    }
+  }
 }
