@@ -26,10 +26,10 @@ class HeapIT {
   private static final int TIMEOUT_SECONDS = 90;
 
   /**
-   * The first heap size to try, which is too small for the sidecar to start. The test then tries
-   * larger sizes, until it starts.
+   * The first heap size to try, which is the launcher's initial size. The test then tries larger
+   * sizes, until it starts.
    */
-  private static final int SMALLEST_MIB = 10;
+  private static final int SMALLEST_MIB = 12;
 
   private static final int LARGEST_MIB = 24;
 

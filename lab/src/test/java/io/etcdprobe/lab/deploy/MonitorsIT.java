@@ -92,7 +92,8 @@ class MonitorsIT {
       member.close();
       Checked gone = until(icinga, checked -> checked.status == 1 || checked.status == 2);
       assertThat(gone.output).matches("(WARNING|CRITICAL): m1: member down - .*`.*`.*");
-      assertThat(nagios.run().status).isEqualTo(gone.status);
+      // The warning may have become critical since.
+      assertThat(nagios.run().status).isBetween(gone.status, 2);
       Checked condition = detector.run();
       assertThat(condition.status).isEqualTo(1);
       assertThat(condition.output).contains(": m1: member down - ");
