@@ -131,20 +131,24 @@ public record Assessment(
         found.finding().evidence().stream()
             .anyMatch(each -> each.source().equals(EtcdMetric.PEER_RTT));
     Instant since = averaged ? found.from().minus(AVERAGED) : earlier;
-    boolean follows =
-        timeline.restarts().stream()
-                .anyMatch(each -> each.from().isBefore(earlier) && each.to().isAfter(since))
-            || claims.stream()
-                .flatMap(each -> Stream.ofNullable(each.finding()))
-                .filter(each -> each.finding().severity() != Severity.INFO)
-                .anyMatch(each -> each.from().isBefore(earlier) && each.to().isAfter(since));
     List<Harm> near =
         timeline.harms().stream().filter(each -> each.overlaps(since, found.to())).toList();
-    return follows
-        && found.finding().severity() != Severity.CRITICAL
+    return found.finding().severity() != Severity.CRITICAL
         && found.to().isBefore(found.from().plus(SETTLING))
         && near.stream().anyMatch(each -> each.length().compareTo(Timeline.GAP) > 0)
-        && near.stream().noneMatch(each -> each.to().isAfter(soon));
+        && near.stream().noneMatch(each -> each.to().isAfter(soon))
+        && hadTrouble(claims, timeline, since, earlier);
+  }
+
+  /** Returns whether a restart or a warning began before one time and ended after another. */
+  private static boolean hadTrouble(
+      List<Claim> claims, Timeline timeline, Instant since, Instant earlier) {
+    return timeline.restarts().stream()
+            .anyMatch(each -> each.from().isBefore(earlier) && each.to().isAfter(since))
+        || claims.stream()
+            .flatMap(each -> Stream.ofNullable(each.finding()))
+            .filter(each -> each.finding().severity() != Severity.INFO)
+            .anyMatch(each -> each.from().isBefore(earlier) && each.to().isAfter(since));
   }
 
   private static boolean shows(Claim claim, Restart restart) {
