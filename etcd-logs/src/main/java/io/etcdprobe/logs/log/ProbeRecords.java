@@ -19,6 +19,8 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -26,7 +28,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +52,13 @@ final class ProbeRecords {
 
   private record Key(String member, Cause cause) {}
 
+  /** One finding in all files. It can fall to a note and become a warning again. */
+  private record Life(Key key, Instant since) {
+    static Life of(Finding finding) {
+      return new Life(new Key(finding.member(), finding.cause()), finding.since());
+    }
+  }
+
   private final long fromNanos;
   private final long toNanos;
   private final List<SavedReports.Entry> findings = new ArrayList<>();
@@ -60,6 +70,11 @@ final class ProbeRecords {
   private final Map<String, TimeRange> members = new LinkedHashMap<>();
 
   private final Map<Key, SavedReports.Entry> open = new LinkedHashMap<>();
+  private final Map<Life, Instant> ends = new HashMap<>();
+
+  /** The findings of which the current file has had an event after the selected time. */
+  private final Set<Life> changedLater = new HashSet<>();
+
   private Instant now = Instant.MIN;
 
   /** The latest leader in the current file; empty if there was none. */
@@ -80,6 +95,7 @@ final class ProbeRecords {
   void file() {
     findings.addAll(open.values());
     open.clear();
+    changedLater.clear();
     leader = "";
     change = null;
   }
@@ -88,18 +104,13 @@ final class ProbeRecords {
   SavedReports finish() {
     file();
     // After a rotation, the end of a finding is in another file.
-    Set<List<Object>> ended =
-        findings.stream()
-            .filter(SavedReports.Entry::ended)
-            .map(ProbeRecords::identity)
-            .collect(Collectors.toSet());
-    findings.replaceAll(each -> ended.contains(identity(each)) ? each.closed(true) : each);
+    findings.replaceAll(each -> endedLater(each) ? each.closed(true) : each);
     return new SavedReports(findings, changes);
   }
 
-  private static List<Object> identity(SavedReports.Entry entry) {
-    Finding finding = entry.finding().finding();
-    return List.of(finding.member(), finding.cause(), finding.since());
+  private boolean endedLater(SavedReports.Entry entry) {
+    Instant end = ends.get(Life.of(entry.finding().finding()));
+    return end != null && !end.isBefore(entry.finding().to());
   }
 
   /** Returns why a file was not read completely, by its name. */
@@ -112,19 +123,47 @@ final class ProbeRecords {
     try {
       JsonNode record = Json.mapper().readTree(json);
       Instant time = time(record);
-      if (!selected(time)) {
+      if (!selected(time) && !beganEarlier(record, time)) {
         return true;
       }
-      if (findings.size() + open.size() + changes.size() < MAX_ENTRIES) {
-        now = time;
-        read(record, Origin.line(source, number));
-      } else {
+      Origin origin = Origin.line(source, number);
+      if (findings.size() + open.size() + changes.size() + changedLater.size() >= MAX_ENTRIES) {
         List.copyOf(open.keySet()).forEach(key -> close(key, false));
         problems.put(source, "has too many findings. Select a time with --from and --to");
+      } else if (selected(time)) {
+        now = time;
+        read(record, origin);
+      } else {
+        parse(record, origin).ifPresent(found -> laterEvent(record, found, origin));
       }
       return true;
     } catch (IOException | DateTimeException | ArithmeticException cut) {
       return false;
+    }
+  }
+
+  /** Returns whether an event is after the selected time, and its finding began before that. */
+  private boolean beganEarlier(JsonNode record, Instant time) {
+    return nanos(time) > toNanos
+        && record.has("since")
+        && nanos(Instant.parse(text(record, "since"))) <= toNanos;
+  }
+
+  /** The first event after the selected time shows what a finding was at the end of that time. */
+  private void laterEvent(JsonNode record, Finding found, Origin origin) {
+    now = Instant.EPOCH.plusNanos(toNanos);
+    Life life = Life.of(found);
+    Severity before =
+        Stream.of(Severity.values())
+            .filter(each -> each.key().equals(text(record, "severity_before")))
+            .findFirst()
+            .orElse(found.severity());
+    if (changedLater.add(life)
+        && before != Severity.INFO
+        && !text(record, "event").equals(FindingEvent.Kind.BEGAN.key())
+        && selected(RecordedFinding.of(found, now).to())) {
+      add(found.withSeverity(before), origin);
+      close(life.key(), false);
     }
   }
 
@@ -203,6 +242,10 @@ final class ProbeRecords {
     SavedReports.Entry entry = open.remove(key);
     if (entry != null) {
       findings.add(entry.closed(ended));
+      if (ended) {
+        ends.merge(
+            Life.of(entry.finding().finding()), now, BinaryOperator.maxBy(Instant::compareTo));
+      }
     }
   }
 

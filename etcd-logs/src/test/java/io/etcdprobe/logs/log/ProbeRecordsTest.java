@@ -11,9 +11,12 @@ import io.etcdprobe.core.timeline.Harm;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests records from several runs of {@code etcd-probe watch}, and from one run that monitors
@@ -279,5 +282,29 @@ class ProbeRecordsTest {
         alarm("02:00:00", "began", ",\"culprit\":{\"contributors\":[null,{\"use\":\"novel\"}]}"));
 
     assertThat(reader.explain("test").verdict()).isEqualTo(Status.CRITICAL);
+  }
+
+  @Test
+  void keepsAWarningOpenThatCameBackFromANote() {
+    read(
+        "events",
+        alarm("02:00:00", "began", ""),
+        alarm("02:10:00", "better", "").replace("critical", "info"),
+        alarm("02:20:00", "worse", ""));
+
+    assertThat(reader.explain("test").incidents().getLast().phase())
+        .isEqualTo(Incident.Phase.ONGOING);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"01:00, 0", "02:20, 1", "04:00, 0"})
+  void findsAFindingWhoseLinesAreOutsideTheSelectedTime(String from, int count) {
+    long nanos = Instant.parse("2026-12-18T" + from + ":00Z").getEpochSecond() * 1_000_000_000L;
+    ProbeRecords records = new ProbeRecords(nanos, nanos + Duration.ofMinutes(10).toNanos());
+
+    records.line(alarm("02:00:00", "began", ""), "events", 1);
+    records.line(alarm("03:00:00", "ended", ""), "events", 2);
+
+    assertThat(records.finish().findings()).hasSize(count);
   }
 }
