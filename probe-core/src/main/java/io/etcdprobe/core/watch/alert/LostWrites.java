@@ -40,6 +40,9 @@ final class LostWrites {
   /** By then, Prometheus knows whether the others commit: a scrape interval and its timeout. */
   private static final Duration CUT_OFF = Duration.ofSeconds(30);
 
+  /** The longest pause in failures that a page outlasts, if their cause stays critical. */
+  private static final Duration HOLD = Duration.ofMinutes(5);
+
   /** The failures of the last minute that no outage or restart accounts for, by member. */
   private final Map<String, List<Harm>> failures = new TreeMap<>();
 
@@ -55,7 +58,12 @@ final class LostWrites {
   /** When each member last had a finding that delays. Some rules stop once requests time out. */
   private final Map<String, Instant> slowAt = new HashMap<>();
 
+  /** The latest problem of each culprit, while its page is held open. */
+  private final Map<String, Page> pages = new TreeMap<>();
+
   private @Nullable Instant outageSince;
+
+  private record Page(Instant since, Instant lastFailure) {}
 
   /** Adds a moment, with the time of the last test request that proved a quorum, if any did. */
   List<Problem> update(Moment moment, @Nullable Instant committed) {
@@ -178,12 +186,27 @@ final class LostWrites {
       Instant since = failingSince.getOrDefault(through.getFirst(), moment.now());
       Problem.Loss loss = new Problem.Loss(through, Harm.total(failuresOf(through)));
       problems.add(failing(moment, culprit, Duration.between(since, moment.now()), loss));
+      pages.put(culprit, new Page(since, moment.now()));
+    });
+    pages.entrySet().removeIf(each -> !isHeld(each.getKey(), each.getValue(), moment));
+    pages.forEach((culprit, page) -> {
+      if (!byCulprit.containsKey(culprit)) {
+        problems.add(failing(moment, culprit, Duration.between(page.since(), moment.now()), null));
+      }
     });
     return problems;
   }
 
+  /** Requests that take about as long as their timeout fail on and off, which is one page. */
+  private static boolean isHeld(String culprit, Page page, Moment moment) {
+    return !moment.passed(HOLD, page.lastFailure())
+        && delays(moment)
+            .anyMatch(
+                each -> each.member().equals(culprit) && each.severity() == Severity.CRITICAL);
+  }
+
   private static Problem failing(
-      Moment moment, String culprit, Duration length, Problem.Loss loss) {
+      Moment moment, String culprit, Duration length, Problem.@Nullable Loss loss) {
     return new Problem(
         new Problem.Id(Kind.REQUESTS_FAILING, culprit, null),
         length,

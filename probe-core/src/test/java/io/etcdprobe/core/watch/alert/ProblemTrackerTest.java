@@ -248,7 +248,7 @@ class ProblemTrackerTest {
       found(member, Cause.UNRESPONSIVE, CRITICAL, from, from + 70);
     }
 
-    assertThat(problems()).contains("requests-failing m1 115-154");
+    assertThat(problems()).contains("requests-failing m1 115-170");
     assertThat(problems())
         .filteredOn(each -> each.contains("m2"))
         .containsExactly("member-down m2 510-550");
@@ -270,6 +270,25 @@ class ProblemTrackerTest {
 
     assertThat(problems(Problem.Kind.REQUESTS_FAILING))
         .containsExactly("requests-failing m2 115-164");
+  }
+
+  @Test
+  void pagesOnceForADiskThatFailsRequestsOnAndOff() {
+    found("m3", Cause.DISK_SLOW, CRITICAL, 100, 450);
+    polled("m3", State.FAILING, 100, 200);
+    polled("m3", State.FAILING, 350, 400);
+
+    assertThat(problems(Problem.Kind.REQUESTS_FAILING))
+        .containsExactly("requests-failing m3 115-450");
+  }
+
+  @Test
+  void endsAPageFiveMinutesAfterTheLastFailure() {
+    found("m3", Cause.DISK_SLOW, CRITICAL, 100, 1000);
+    polled("m3", State.FAILING, 100, 200);
+
+    assertThat(problems(Problem.Kind.REQUESTS_FAILING))
+        .containsExactly("requests-failing m3 115-503");
   }
 
   @Test
