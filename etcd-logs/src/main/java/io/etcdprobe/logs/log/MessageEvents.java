@@ -1,5 +1,6 @@
 package io.etcdprobe.logs.log;
 
+import io.etcdprobe.core.explain.event.ErrorSign;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.KnownError;
 import io.etcdprobe.core.explain.evidence.ClientCounter;
@@ -294,7 +295,13 @@ final class MessageEvents {
     // that the peer rejected this member's certificate.
     boolean refused =
         record.contains("remote error: tls: ") && !record.contains("tls: internal error");
-    if (refused || record.contains("x509: ") || WITHOUT_TLS.stream().anyMatch(record::contains)) {
+    // etcd loads its certificate again for each connection to a peer.
+    boolean unreadable =
+        type == EventType.UNREACHABLE && ErrorSign.OWN_CERTIFICATE_UNREADABLE.isIn(record.error());
+    if (refused
+        || unreadable
+        || record.contains("x509: ")
+        || WITHOUT_TLS.stream().anyMatch(record::contains)) {
       // The error names the address that was dialed: "certificate is valid for A, B, not ADDRESS".
       if (record.contains("certificate is valid for ")) {
         peers.host(peer, record.word(null, ", not "));

@@ -83,6 +83,7 @@ class StatedCausesTest {
           m1: open-files         | error | etcdserver/server.go:9       | "failed to open a file","error":"open /var/lib/etcd/member/wal/1.wal: too many open files"
           8e9e05c5: certificate  | warn  | rafthttp/probing_status.go:68 | "prober detected unhealthy status","remote-peer-id":"8e9e05c52164694d","error":"x509: certificate has expired or is not yet valid"
           m1: certificate        | warn  | rafthttp/probing_status.go:68 | "prober detected unhealthy status","remote-peer-id":"8e9e05c52164694d","error":"remote error: tls: bad certificate"
+          m1: certificate-file   | warn  | rafthttp/probing_status.go:68 | "prober detected unhealthy status","remote-peer-id":"8e9e05c52164694d","error":"open /etc/etcd/peer.crt: no such file or directory"
           8e9e05c5: snapshot-failed | warn | rafthttp/snapshot_sender.go:100 | "failed to send database snapshot","remote-peer-id":"8e9e05c52164694d","error":"unexpected http status"
           8e9e05c5: member-removed | warn | etcdserver/server.go:706 | "rejected Raft message from removed member","removed-member-id":"8e9e05c52164694d"
           """)

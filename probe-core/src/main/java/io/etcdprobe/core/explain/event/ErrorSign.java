@@ -20,6 +20,9 @@ public enum ErrorSign {
   OUTSIDE_VALIDITY("expired"),
   /** The present is before the start of a certificate. */
   NOT_YET_VALID(" is before "),
+  /** The member could not load its own certificate or key. */
+  OWN_CERTIFICATE_UNREADABLE(
+      "\\.(pem|crt|key): (no such file|permission denied)|failed to find any PEM data"),
   /** The other side ended the TLS handshake. */
   REJECTED_BY_PEER("remote error"),
   /** The certificate of the connecting side was rejected. */
@@ -41,7 +44,8 @@ public enum ErrorSign {
     this.words = Pattern.compile(words);
   }
 
-  boolean isIn(String error) {
+  /** Returns whether an error text says this. */
+  public boolean isIn(String error) {
     return words.matcher(error).find();
   }
 }

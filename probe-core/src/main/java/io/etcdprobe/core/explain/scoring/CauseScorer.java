@@ -508,7 +508,12 @@ final class CauseScorer {
     suspects.sort(
         Comparator.comparingDouble((Candidate suspect) -> -suspect.share())
             .thenComparing(Candidate::member)
-            .thenComparing(Candidate::cause));
+
+            // A disk is the more common cause, and the one that the user can measure.
+            .thenComparing(suspect -> !DISK.contains(suspect.cause()))
+            // An exit would usually have left more evidence.
+            .thenComparing(suspect -> suspect.cause().endsProcess())
+            .thenComparing(suspect -> suspect.cause().key()));
     return suspects.size() > SUSPECTS ? suspects.subList(0, SUSPECTS) : suspects;
   }
 

@@ -338,6 +338,7 @@ record StatedCauses(IncidentEvidence incident, EvidenceSink taker) {
   private static String holder(Event refused) {
     boolean itsOwn =
         refused.says(ErrorSign.REJECTED_BY_PEER)
+            || refused.says(ErrorSign.OWN_CERTIFICATE_UNREADABLE)
             || refused.peer().isEmpty()
             || LOOPBACK.matcher(refused.peer()).matches();
     return itsOwn ? refused.member() : refused.peer();
