@@ -125,6 +125,7 @@ public record PodFindings(PodReadings readings, ClusterWindow window, Duration l
               List.of()));
     }
     scaledDown(report, findings);
+    findings.replaceAll(PodFindings::withAlarmSteps);
     findings.replaceAll(this::withoutKeys);
     findings.sort(Ranked.by(Finding::severity).reversed());
     return report.judgedAgain(findings, doubts);
@@ -163,6 +164,22 @@ public record PodFindings(PodReadings readings, ClusterWindow window, Duration l
               each.member(), each.cause(), each.severity(), each.since(), text, evidence, scale);
       findings.add(each.impact() == null ? explained : explained.withImpact(each.impact()));
     }
+  }
+
+  /** Replaces the general advice for a sidecar's alarm, which is to run a check on the node. */
+  private static Finding withAlarmSteps(Finding finding) {
+    if (finding.cause() != Cause.ALARM
+        || finding.advice().stream().noneMatch(step -> step.action() == Step.Action.CHECK)) {
+      return finding;
+    }
+    SpaceAdvice space = SpaceAdvice.of(finding.evidence());
+    return finding.withAdvice(
+        space.alarm()
+            ? space.steps()
+            : List.of(
+                Step.etcdctl("Compare the members", "endpoint hashkv --cluster"),
+                Step.etcdctl(
+                    "Replace the one that differs, then disarm the alarm", "alarm disarm")));
   }
 
   /** Gives the steps for NOSPACE that need no count of the keys, if we have no credentials. */

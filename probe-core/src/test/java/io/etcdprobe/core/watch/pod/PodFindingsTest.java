@@ -251,4 +251,13 @@ class PodFindingsTest {
     assertThat(shown.reason()).isEqualTo(measured.reason());
     assertThat(commands(shown)).contains("--subresource resize").doesNotContain("tee");
   }
+
+  @ParameterizedTest
+  @CsvSource({"nospace_alarms,etcd-probe top", "corrupt_alarms,endpoint hashkv"})
+  void givesACommandForTheAlarmThatASidecarReports(String evidence, String command) {
+    m2.healthy(30);
+    sidecars.put("m2", new SidecarVerdict("m2", report(finding(Cause.ALARM, evidence))));
+
+    assertThat(commands(only(judge()))).contains(command).doesNotContain("etcd-probe check");
+  }
 }
