@@ -251,7 +251,11 @@ public final class ExplainText {
     int more = problems.size() - 1;
     String rest =
         more == 0 ? "" : " (and " + Quantity.count(more, "more problem", "more problems") + ")";
-    layout.required(Priority.INPUT, problems.getFirst() + rest, 4, 2, row("input"));
+    layout.whole(
+        Priority.INPUT,
+        problems.getFirst() + rest,
+        "not all of it could be read. Add -v to see why",
+        row("input"));
   }
 
   static String dropped(Explanation explanation) {

@@ -186,6 +186,11 @@ public final class IncidentSummary {
 
   /** Describes an event that stands for a recorded finding, with the process behind it. */
   public static Optional<String> recorded(Incident incident, Event event) {
+    return finding(incident, event).map(each -> each.member() + ": " + CulpritText.detail(each));
+  }
+
+  /** Returns the recorded finding that an event stands for. */
+  public static Optional<Finding> finding(Incident incident, Event event) {
     if (!event.is(EventType.WARNED_OF)) {
       return Optional.empty();
     }
@@ -194,8 +199,7 @@ public final class IncidentSummary {
         .map(RecordedFinding::finding)
         .filter(each -> each.member().equals(event.member()))
         .filter(each -> each.cause().key().equals(event.peer()))
-        .findFirst()
-        .map(each -> each.member() + ": " + CulpritText.detail(each));
+        .findFirst();
   }
 
   /** Returns the culprit's name, or those of all members that were simply down in an outage. */

@@ -94,6 +94,16 @@ final class ScreenLayout {
     add(priority, variants);
   }
 
+  /**
+   * Adds a text that must not be cut, because it may have a command. If it needs more than two
+   * lines and does not fit, the substitute is shown.
+   */
+  void whole(Priority priority, String text, String substitute, BiConsumer<Page, String> to) {
+    // A text that this shortens is longer than the screen, so it is never chosen.
+    Consumer<Page> all = form(shortened(text, LINES * COLUMNS), to);
+    add(priority, lines(all) <= 2 ? List.of(all) : List.of(all, limited(substitute, 2, to)));
+  }
+
   /** Adds a part that is shown completely or not at all. */
   void optional(Priority priority, Consumer<Page> form) {
     add(priority, List.of(form, _ -> {}));

@@ -8,6 +8,7 @@ import io.etcdprobe.core.explain.event.EventText;
 import io.etcdprobe.core.explain.evidence.MemberCoverage;
 import io.etcdprobe.core.explain.evidence.SourceFacts;
 import io.etcdprobe.core.explain.evidence.UnreadMember;
+import io.etcdprobe.export.text.CulpritText;
 import io.etcdprobe.export.text.Page;
 import io.etcdprobe.export.text.Quantity;
 import io.etcdprobe.export.text.TextWidth;
@@ -60,7 +61,13 @@ record VerboseText(Explanation explanation, Page page, TimeText times) {
     page.blank();
     page.heading("timeline");
     for (Event event : shown) {
-      page.labelled(times.of(event), event.member() + " " + EventText.of(event));
+      // A measured reason can contradict the name of its cause, as SIGSTOP does "CPU starved".
+      page.labelled(
+          times.of(event),
+          IncidentSummary.finding(incident, event)
+              .filter(each -> each.reason() != null)
+              .map(CulpritText::title)
+              .orElseGet(() -> event.member() + " " + EventText.of(event)));
     }
     if (incident.leftOut() > 0) {
       page.labelled("", "and " + incident.leftOut() + " more");

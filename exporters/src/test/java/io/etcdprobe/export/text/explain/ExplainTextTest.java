@@ -174,4 +174,17 @@ class ExplainTextTest {
     assertThat(text(Explanations.hostile(), new Style(true, false, 40, true)))
         .doesNotContain("\u001b[2J");
   }
+
+  @ParameterizedTest
+  @ValueSource(ints = {40, 400})
+  void showsAllOrNothingOfTheCommandForAnExport(int filters) {
+    String command = "zcat -f FILE" + " | jq -c".repeat(filters) + " > FILE.log";
+    Explanation explanation =
+        RecordBuilder.from(Explanations.quiet())
+            .with("sources", List.of(SourceFacts.unread("a.json", "needs: " + command)))
+            .build();
+
+    assertThat(text(explanation, PLAIN).replaceAll("\\s+", " "))
+        .contains(filters == 40 ? command : "Add -v to see why");
+  }
 }
