@@ -138,6 +138,7 @@ class SpaceCheckTest {
         free,
         null,
         null,
+        null,
         new StorageStack("btrfs", List.of(pool)));
   }
 }

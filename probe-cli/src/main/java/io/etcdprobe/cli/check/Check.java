@@ -130,7 +130,7 @@ final class Check {
           case Target.Stopped stopped when !stopped.endpointsChosen() -> besideStopped(stopped);
           case Target.Running member -> onNode(member, nodeSidecar);
           case Target.Remote remote -> remote(remote);
-          case Target.Stopped _ -> watch(target, place(target), past(target));
+          case Target.Stopped stopped -> atStopped(stopped);
         };
     return target instanceof Target.Sidecar ? report : fit(report, target);
   }
@@ -265,6 +265,15 @@ final class Check {
         && !machine.isListening(ClientUrl.of(target.local().endpoint()));
   }
 
+  /** Checks endpoints that the user chose, one of which is this node's stopped member. */
+  private CheckReport atStopped(Target.Stopped target)
+      throws UsageException, ProbeException, InterruptedException {
+    // If other endpoints fail too, the reason may be a wrong option, which the error must name.
+    return target.local().ofNode() && target.settings().endpoints().size() == 1
+        ? besideStopped(target)
+        : watch(target, place(target), past(target));
+  }
+
   private CheckReport besideStopped(Target.Stopped target)
       throws UsageException, ProbeException, InterruptedException {
     PastCheck past = past(target);
@@ -284,9 +293,8 @@ final class Check {
             PastCheck.log(environment, log, request.bundle()),
             target);
     Step stray =
-        Step.run(
-            "A process named etcd outside of etcd's unit was not trusted. To see it",
-            HostCommand.ETCD_PROCESSES);
+        Step.of("A process named etcd outside of etcd's unit was not trusted.")
+            .then(Step.run("To see it", HostCommand.ETCD_PROCESSES));
     return installation(target).traits().contains(Installation.Trait.STRAY_PROCESS)
         ? down.withNext(Step.concat(down.next(), List.of(stray)))
         : down;
@@ -410,8 +418,9 @@ final class Check {
                         || (home != null && Files.exists(Path.of(home, ".kube/config"))));
     Step plugin =
         Step.run(
-            "To check the etcd of the cluster in your kubeconfig instead",
-            "kubectl etcd-probe check");
+                "To check the etcd of the cluster in your kubeconfig instead",
+                "kubectl etcd-probe check")
+            .optional();
     return kubeconfig ? report.withNext(Step.concat(List.of(plugin), report.next())) : report;
   }
 

@@ -295,4 +295,27 @@ class CheckIT {
             directory.toString());
     return ProbeProcess.start(scratch, machine, arguments).await();
   }
+
+  @Concurrent
+  @Test
+  void reportsTheStoppedLocalMemberAtAGivenEndpoint() throws Exception {
+    try (EtcdCluster cluster = new EtcdCluster(scratch, 1)) {
+      Waits.await("the database lists the member")
+          .until(() -> StoredMembers.clientUrls(scratch.resolve("m1")).size() == 1);
+      cluster.member(0).kill();
+
+      Result result =
+          afterMounts(
+              "--net",
+              Mounts.over("/var/lib", "-t tmpfs data")
+                  + " && mkdir -p /var/lib/etcd/default/member"
+                  + " && cp -r \"$0\"/m1/member/snap /var/lib/etcd/default/member",
+              scratch,
+              "check",
+              "--endpoints=127.0.0.1:2379");
+
+      assertThat(result.text()).contains("only member is down");
+      assertThat(result.status()).isEqualTo(2);
+    }
+  }
 }

@@ -14,7 +14,8 @@ public record StopReason(StopVerdict verdict, String text, List<Step> advice) {
 
   /** The step after a problem that comes and goes. */
   public static final Step WAIT =
-      Step.of("Use --wait 5m instead of asking again, because a new run may miss the problem.");
+      Step.of("Use --wait 5m instead of asking again, because a new run may miss the problem.")
+          .as(Step.Action.WAIT);
 
   public StopReason {
     advice = List.copyOf(advice);

@@ -39,18 +39,15 @@ public enum Cause implements Keyed {
   /** The volume is full. */
   DISK_FULL(
       "disk full",
-      Step.run(
-              "Free space on the data volume, but delete nothing in etcd's directory. To see the"
-                  + " volumes",
-              HostCommand.FREE_SPACE)
+      Step.of("Free space on the data volume, but delete nothing in etcd's directory.")
+          .then(Step.run("To see the volumes", HostCommand.FREE_SPACE))
           .on("%"),
       Step.of("Then give etcd its own volume, so that nothing else can fill it.")),
   /** The thin pool under the volume is full, or nearly so. */
   POOL_FULL(
       "thin pool running out of space",
-      Step.run(
-              "Extend the pool with lvextend. To see its data and metadata",
-              HostCommand.LOGICAL_VOLUMES)
+      Step.of("Extend the pool with lvextend.")
+          .then(Step.run("To see its data and metadata", HostCommand.LOGICAL_VOLUMES))
           .on("%")),
   /** A thin pool's usage, or the redundancy of an LVM RAID or of multipath, cannot be read. */
   LAYER_NOT_VISIBLE("storage layer not monitored", LayerSteps.SHOW_POOL),
@@ -64,8 +61,8 @@ public enum Cause implements Keyed {
   /** The database is near or at its quota. */
   QUOTA(
       "database running out of space",
-      Step.check(
-          "Free space in the database, or raise --quota-backend-bytes. To see what fills it", "%")),
+      Step.of("Free space in the database, or raise --quota-backend-bytes.")
+          .then(Step.check("To see what fills it", "%"))),
   /** The kernel or etcd's log shows that the process gets no CPU time or is paused. */
   CPU_STARVED(
       "CPU starved",
@@ -149,9 +146,8 @@ public enum Cause implements Keyed {
   /** Requests are waiting, and the cluster commits nothing. */
   WRITES_STALLED(
       "writes are not committing",
-      Step.run(
-              "Check the disks, and any storage that the members share. To see errors",
-              HostCommand.KERNEL_ERRORS)
+      Step.of("Check the disks, and any storage that the members share.")
+          .then(Step.run("To see errors", HostCommand.KERNEL_ERRORS))
           .on(Role.EACH_MEMBER)),
   /** The leader changes frequently. */
   LEADER_FLAPPING(
@@ -180,9 +176,8 @@ public enum Cause implements Keyed {
   /** Some of the member's watchers lag behind, so their clients use stale data. */
   SLOW_WATCHERS(
       "watchers fall behind",
-      Step.run(
-              "Restart the client that hangs or is short of CPU. To find one with a large Send-Q",
-              HostCommand.CONNECTIONS)
+      Step.of("Restart the client that hangs or is short of CPU.")
+          .then(Step.run("To find one with a large Send-Q", HostCommand.CONNECTIONS))
           .on("%")),
   /**
    * The member has so many committed entries waiting to be applied that it rejects writes, or soon
@@ -285,9 +280,8 @@ public enum Cause implements Keyed {
   // the explain command reports the causes below it.
   CLOCK(
       "clock is wrong",
-      Step.run(
-              "Synchronize the clocks of all members with NTP. To turn it on",
-              HostCommand.TIME_SYNC)
+      Step.of("Synchronize the clocks of all members with NTP.")
+          .then(Step.run("To turn it on", HostCommand.TIME_SYNC))
           .on("%")),
   /** The member's process was stopped by an external signal. */
   STOPPED(
@@ -298,10 +292,10 @@ public enum Cause implements Keyed {
   /** No member was running for a while, and no member's log states an error that explains it. */
   DOWN_TOGETHER(
       "members were down at the same time",
-      Step.run(
-          "Look for what the members share, such as a host, power, or a script that restarts them."
-              + " To see whether a node rebooted",
-          HostCommand.BOOTS)),
+      Step.of(
+              "Look for what the members share, such as a host, power, or a script that restarts"
+                  + " them.")
+          .then(Step.run("To see whether a node rebooted", HostCommand.BOOTS))),
   /** The members started with empty data directories, so they formed a new, empty cluster. */
   RECREATED(
       "members started again without their data",
@@ -312,9 +306,8 @@ public enum Cause implements Keyed {
   /** The kernel killed the member's process because the host or the cgroup ran out of memory. */
   OUT_OF_MEMORY(
       "out of memory",
-      Step.run(
-              "Give etcd more memory, and look for large requests. To see what the kernel killed",
-              HostCommand.OOM_KILLS)
+      Step.of("Give etcd more memory, and look for large requests.")
+          .then(Step.run("To see what the kernel killed", HostCommand.OOM_KILLS))
           .on("%")),
   /** The member's data directory is damaged or incomplete. */
   DATA_DAMAGED(
@@ -376,10 +369,8 @@ public enum Cause implements Keyed {
   /** The member rejects data that a newer etcd wrote, or that an older one left behind. */
   DATA_VERSION(
       "data from another etcd version",
-      Step.run(
-              "Start the version that wrote the data, and upgrade one minor version at a time. To"
-                  + " check for v2 data with the old etcdutl",
-              HostCommand.V2_STORE)
+      Step.of("Start the version that wrote the data, and upgrade one minor version at a time.")
+          .then(Step.run("To check for v2 data with the old etcdutl", HostCommand.V2_STORE))
           .on("%")),
   /** One end of a connection uses TLS, and the other does not. */
   ONE_SIDED_TLS(
@@ -633,7 +624,7 @@ public enum Cause implements Keyed {
 
   static List<Step> forNode(List<Step> templates, Where node) {
     return templates.stream()
-        .map(step -> step.withText(step.text().replace("%", node.text())))
+        .map(step -> step.fillText("%", node.text()))
         .map(step -> step.isOn("%") ? step.on(node) : step)
         .toList();
   }

@@ -104,11 +104,11 @@ public final class Remedies {
       case SHARED ->
           owner.name().isEmpty()
               ? shared(limit)
-              : Step.run(
+              : Step.of(
                       "Keep that limit, because it protects the node. Stop or limit "
                           + Step.name(owner.name())
-                          + ", which holds the most memory. To see the largest processes",
-                      HostCommand.MEMORY_USERS)
+                          + ", which holds the most memory.")
+                  .then(Step.run("To see the largest processes", HostCommand.MEMORY_USERS))
                   .on("%");
     };
   }
@@ -150,7 +150,9 @@ public final class Remedies {
             + " out of that cgroup.";
     // The finding itself names the processes that write.
     return limit.place().contains("/cpu.")
-        ? Step.run(text + " To see the busiest processes", HostCommand.CPU_USERS).on("%")
+        ? Step.of(text)
+            .then(Step.run("To see the busiest processes", HostCommand.CPU_USERS))
+            .on("%")
         : Step.of(text);
   }
 
@@ -188,10 +190,10 @@ public final class Remedies {
     return switch (reason.kind()) {
       case DEVICE, BUSY_DEVICE ->
           List.of(
-              Step.run(
+              Step.of(
                       "Check the storage for throttling, exhausted burst credits and errors, or"
-                          + " move etcd to a faster disk. To see errors",
-                      HostCommand.KERNEL_ERRORS)
+                          + " move etcd to a faster disk.")
+                  .then(Step.run("To see errors", HostCommand.KERNEL_ERRORS))
                   .on("%"));
       case DISCARDS ->
           List.of(

@@ -26,7 +26,7 @@ public final class StopText {
             answer.verdict().key() + headline(answer),
             advice(answer)
                 .flatMap(List::stream)
-                .filter(step -> !step.equals(StopReason.WAIT))
+                .filter(step -> step.action() != Step.Action.WAIT)
                 .toList()));
   }
 

@@ -157,8 +157,9 @@ public record ClusterChecklist(WatchReport watch) {
     if (responding().anyMatch(MemberReport::diskUnseen)) {
       return List.of(
           Step.check(
-              "To see the disks, pass --metrics-endpoints, or check from the node",
-              Role.EACH_MEMBER));
+                  "To see the disks, pass --metrics-endpoints, or check from the node",
+                  Role.EACH_MEMBER)
+              .optional());
     }
     return watch.findings().stream()
         .filter(found -> found.cause().permanent() || Measure.SWAPPED_BYTES.isIn(found.evidence()))

@@ -215,9 +215,8 @@ record EpisodeText(Episode episode, Instant now) {
       steps.addAll(HistoryText.next(main.finding(), episode.member().equals(local)));
     } else if (episode.cause() == Cause.NETWORK_PARTITION && episode.member().equals(local)) {
       steps.add(
-          Step.run(
-              "Check the cable and the switch port. To see each change of the link",
-              HostCommand.LINK_CHANGES));
+          Step.of("Check the cable and the switch port.")
+              .then(Step.run("To see each change of the link", HostCommand.LINK_CHANGES)));
     } else if (mayBeOwnNetwork(local)) {
       steps.add(Step.of("Either this node was cut off, or its peers hung. Their logs show which."));
       steps.add(

@@ -245,7 +245,9 @@ public record SupervisionText(CheckReport present, Supervision node, Installatio
 
   private static List<Step> correct(String text, Unit unit) {
     return List.of(
-        Step.run(text + ". To see its files", "systemctl --no-pager cat").value(unit.argument()),
+        Step.of(text + ".")
+            .then(Step.run("To see its files", "systemctl --no-pager cat"))
+            .value(unit.argument()),
         afterEdit(unit));
   }
 

@@ -155,7 +155,10 @@ public final class DiskHeader {
         facts.add("on " + String.join(", ", device.backing()));
       }
     }
-    if (target.virtualization() != null && !target.virtualization().equals("none")) {
+    if (target.container() != null) {
+      facts.add("container: " + target.container());
+    }
+    if (target.guest()) {
       facts.add("virtualized: " + target.virtualization());
     }
     return String.join(", ", facts);

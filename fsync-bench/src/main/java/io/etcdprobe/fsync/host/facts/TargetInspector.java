@@ -96,6 +96,7 @@ public final class TargetInspector {
 
   TargetFacts facts(Path realDirectory, Mount mount, long totalBytes, long freeBytes) {
     StorageStack stack = new StackReader(sys).read(mount);
+    Virtualization virtualization = new Virtualization(proc, sys, Path.of("/"));
     return new TargetFacts(
         realDirectory.toString(),
         mount.type(),
@@ -105,7 +106,8 @@ public final class TargetInspector {
         totalBytes,
         stack == null ? freeBytes : stack.freeBytes(freeBytes),
         new DeviceFacts(sys).of(mount),
-        new Virtualisation(proc, sys, Path.of("/")).detect(),
+        virtualization.machine(),
+        virtualization.container(),
         stack);
   }
 

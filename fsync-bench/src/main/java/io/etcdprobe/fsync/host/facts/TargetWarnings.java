@@ -166,24 +166,13 @@ final class TargetWarnings {
               device.name()
                   + " looks like a cloud volume, whose burst credits can outlast this test"));
     }
-    if (Boolean.TRUE.equals(device.rotational()) && !isVirtual(device) && !isGuest(target)) {
+    if (Boolean.TRUE.equals(device.rotational()) && !isVirtual(device) && !target.guest()) {
       warnings.add(
           info(
               "rotational",
               device.name()
                   + " reports that it is a spinning disk, where fsync usually takes 10ms or more"));
     }
-  }
-
-  /**
-   * Returns whether the measured disk is in a virtual machine. This matters because a hypervisor
-   * may report any disk as rotational, even a disk named sda.
-   */
-  private static boolean isGuest(TargetFacts target) {
-    String machine = target.virtualization();
-    return machine != null
-        && !machine.equals("none")
-        && (!machine.startsWith("container") || machine.contains(" on "));
   }
 
   /**
@@ -246,7 +235,7 @@ final class TargetWarnings {
    */
   private static boolean hasNoVolatileCache(TargetFacts target) {
     TargetFacts.BlockDevice device = target.device();
-    if (device == null || isGuest(target)) {
+    if (device == null || target.guest()) {
       return false;
     }
     boolean cached = !"write through".equals(device.writeCache());

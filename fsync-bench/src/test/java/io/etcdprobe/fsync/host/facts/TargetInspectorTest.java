@@ -209,8 +209,6 @@ class TargetInspectorTest {
   @Test
   void ignoresRotationalFlagOfVirtualDisk() {
     assertThat(codes(on("vmware", "sda", "write back"))).isEmpty();
-    assertThat(codes(on("container (docker) on kvm", "sda", "write back"))).isEmpty();
-    assertThat(codes(on("container (docker)", "sda", "write back"))).containsExactly("rotational");
     assertThat(codes(on("none", "sda", "write back"))).containsExactly("rotational");
     assertThat(codes(target("ext4", List.of(), 500, device("vda", true)))).isEmpty();
     assertThat(codes(target("ext4", List.of(), 500, device("dm-0", true, "vda2")))).isEmpty();
@@ -233,7 +231,17 @@ class TargetInspectorTest {
     BlockDevice block =
         new BlockDevice(device, null, null, true, null, cache, null, null, null, null, List.of());
     return new TargetFacts(
-        "/d", "ext4", "/", "/dev/x", List.of("rw"), 1000 * GB, 500 * GB, block, machine, null);
+        "/d",
+        "ext4",
+        "/",
+        "/dev/x",
+        List.of("rw"),
+        1000 * GB,
+        500 * GB,
+        block,
+        machine,
+        null,
+        null);
   }
 
   /**

@@ -37,6 +37,7 @@ public final class ClientPort {
         .words("&& sudo ss -K sport = :CLIENT_PORT")
         .fill("CLIENT_PORT", port)
         .as(Step.Action.FAIL_OVER)
+        .optional()
         .on(member);
   }
 

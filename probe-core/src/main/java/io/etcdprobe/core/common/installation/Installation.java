@@ -216,13 +216,16 @@ public record Installation(
   private static boolean repeats(Step step, Step earlier) {
     return step.command().isEmpty()
         ? step.equals(earlier)
-        : step.action() == Step.Action.CHECK && step.withText("").equals(earlier.withText(""));
+        : step.action() == Step.Action.CHECK
+            && earlier.action() == Step.Action.CHECK
+            && step.command().equals(earlier.command())
+            && Objects.equals(step.node(), earlier.node());
   }
 
   private List<Step> lookUp(Step step) {
     return switch (step.action()) {
       case null -> List.of(step);
-      case MOVE_LEADER, RERUN_ON_NODE, SHOW_TIMELINE -> List.of(step);
+      case MOVE_LEADER, RERUN_ON_NODE, WAIT, SHOW_TIMELINE -> List.of(step);
       case CHECK -> check(step);
       case FAIL_OVER ->
           List.of(ClientPort.forPrograms(step, isHere(step) ? shell.has() : _ -> true));
@@ -284,7 +287,9 @@ public record Installation(
     Step words = Step.of(step.text());
     return isHere(step) || kind == InstallationKind.POD
         ? List.of(words)
-        : List.of(words, Step.check("To get the commands", Objects.requireNonNull(step.node())));
+        : List.of(
+            words,
+            Step.check("To get the commands", Objects.requireNonNull(step.node())).optional());
   }
 
   private Step readLog(Step step) {

@@ -51,7 +51,7 @@ record KubectlCall(Installation here) {
     if (here.kind() == InstallationKind.KUBEADM) {
       return Optional.of(step.node() == null ? step.on(Role.CONTROL_PLANE) : step);
     }
-    return Shell.withoutCommand(step);
+    return step.withoutCommand();
   }
 
   private Step plugin(Step step, List<String> words) {

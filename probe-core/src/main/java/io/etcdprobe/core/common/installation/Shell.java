@@ -7,8 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * The shell in which the user will paste the steps.
@@ -58,9 +56,6 @@ public record Shell(
   private static final String SUDO = "sudo";
   private static final Set<String> SEPARATORS = Set.of("|", "&&", ";");
   static final Set<String> CONNECTING = Set.of("check", "watch", "top", "can-stop", "defrag");
-
-  /** Matches a last sentence that only introduces a command. */
-  private static final Pattern INTRODUCTION = Pattern.compile("(^|(?<=\\.) )To [^.]*$");
 
   public Shell {
     options = List.copyOf(options);
@@ -120,7 +115,7 @@ public record Shell(
           && !enter.contains(name)
           && !name.startsWith("-")
           && !has.test(name)) {
-        return withoutCommand(linked);
+        return linked.withoutCommand();
       }
       if (sudo && user != User.ROOT && (!here || has.test(SUDO))) {
         words.add(SUDO);
@@ -134,7 +129,7 @@ public record Shell(
    * Fills in {@link #RUNBOOK}. The space keeps a path that ends with it from being filled again.
    */
   Step fillRunbook(Step step) {
-    return step.withText(step.text().replace(" " + RUNBOOK, " " + runbook));
+    return step.fillText(" " + RUNBOOK, " " + runbook);
   }
 
   /** Adds the connection options to a command that connects, and returns whether there are any. */
@@ -159,14 +154,5 @@ public record Shell(
       }
     }
     return commands;
-  }
-
-  static Optional<Step> withoutCommand(Step step) {
-    Matcher introduction = INTRODUCTION.matcher(step.text());
-    String text = introduction.find() ? introduction.replaceFirst("") : step.text() + ".";
-    // The text of a failover is about its firewall rule.
-    return text.isEmpty() || step.action() == Step.Action.FAIL_OVER
-        ? Optional.empty()
-        : Optional.of(Step.of(text));
   }
 }

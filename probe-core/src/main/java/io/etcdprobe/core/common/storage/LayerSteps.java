@@ -55,9 +55,8 @@ public record LayerSteps(Function<String, Argument> origin) {
               List.of(Step.of("If the pool stays read-only, repair it as lvmthin(7) describes.")));
       case POOL_FAILED ->
           List.of(
-              Step.run(
-                  "Repair the pool as lvmthin(7) describes. To see why it failed",
-                  HostCommand.KERNEL_ERRORS));
+              Step.of("Repair the pool as lvmthin(7) describes.")
+                  .then(Step.run("To see why it failed", HostCommand.KERNEL_ERRORS)));
       case NO_PATH, PATHS_LOST ->
           List.of(
               run(
@@ -67,13 +66,14 @@ public record LayerSteps(Function<String, Argument> origin) {
       case DEGRADED ->
           List.of(
               fault.part() == null
-                  ? run(
-                      "Add a working disk to the array. To see which one is missing",
-                      HostCommand.RAID_DETAILS,
-                      "/dev/" + layer)
-                  : Step.run(
-                      "Remove no disk until that has finished. To see the progress",
-                      HostCommand.RAID_STATE));
+                  ? Step.of("Add a working disk to the array.")
+                      .then(
+                          run(
+                              "To see which one is missing",
+                              HostCommand.RAID_DETAILS,
+                              "/dev/" + layer))
+                  : Step.of("Remove no disk until that has finished.")
+                      .then(Step.run("To see the progress", HostCommand.RAID_STATE)));
       case SYNCING ->
           List.of(
               Step.run(
@@ -108,21 +108,16 @@ public record LayerSteps(Function<String, Argument> origin) {
                   HostCommand.KERNEL_ERRORS));
       case DEGRADED_VOLUME ->
           List.of(
-              Step.run(
-                  "Add a working disk to the volume group, and use lvconvert --repair. To see which"
-                      + " one is missing",
-                  HostCommand.VOLUME_HEALTH));
+              Step.of("Add a working disk to the volume group, and use lvconvert --repair.")
+                  .then(Step.run("To see which one is missing", HostCommand.VOLUME_HEALTH)));
       case SLOW_CRYPT ->
           List.of(
-              Step.run(
-                  "Encryption needs free CPUs, and a bulk writer on the same device delays it. To"
-                      + " see the busiest processes",
-                  HostCommand.CPU_USERS));
+              Step.of("Encryption needs free CPUs, and a bulk writer on the same device delays it.")
+                  .then(Step.run("To see the busiest processes", HostCommand.CPU_USERS)));
       case SLOW_VOLUME ->
           List.of(
-              Step.run(
-                  "Remove its snapshots, or move etcd to a plain volume. To see them",
-                  HostCommand.LOGICAL_VOLUMES));
+              Step.of("Remove its snapshots, or move etcd to a plain volume.")
+                  .then(Step.run("To see them", HostCommand.LOGICAL_VOLUMES)));
     };
   }
 
@@ -135,10 +130,10 @@ public record LayerSteps(Function<String, Argument> origin) {
         Step.run("Extend the pool", HostCommand.EXTEND_POOL)
             .fill("SIZE", number(Math.max(1, (sizeBytes / 5) >> 30)))
             .value(origin.apply(pool), "POOL"),
-        Step.run(
-            "If its volume group has less room, use a smaller size, add a disk or remove snapshots."
-                + " To see which volumes fill the pool",
-            HostCommand.LOGICAL_VOLUMES));
+        Step.of(
+                "If its volume group has less room, use a smaller size, add a disk or remove"
+                    + " snapshots.")
+            .then(Step.run("To see which volumes fill the pool", HostCommand.LOGICAL_VOLUMES)));
   }
 
   /** Returns the step that doubles a pool's metadata. */

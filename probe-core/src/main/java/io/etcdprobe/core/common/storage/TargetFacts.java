@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param freeBytes the bytes available to an unprivileged user, and at most those of a visible thin
  *     pool
  * @param device the block device; null for a file system without one
- * @param virtualization {@code none}, a hypervisor ({@code kvm}, {@code firecracker}) or a
- *     container engine
+ * @param virtualization {@code none} or a hypervisor, such as {@code kvm}; null if unknown
+ * @param container the container engine; null outside of a container
  * @param stack the layers under the file system; null without a block device
  */
 public record TargetFacts(
@@ -31,11 +31,17 @@ public record TargetFacts(
     long freeBytes,
     @Nullable BlockDevice device,
     @Nullable String virtualization,
+    @Nullable String container,
     @Nullable StorageStack stack) {
 
   /** Copies the list. */
   public TargetFacts {
     mountOptions = List.copyOf(mountOptions);
+  }
+
+  /** Returns whether the machine is known to run under a hypervisor. */
+  public boolean guest() {
+    return virtualization != null && !virtualization.equals("none");
   }
 
   /**

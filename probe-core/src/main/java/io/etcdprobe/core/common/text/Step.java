@@ -1,5 +1,6 @@
 package io.etcdprobe.core.common.text;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.google.errorprone.annotations.CompileTimeConstant;
 import io.etcdprobe.core.common.json.Advice;
 import io.etcdprobe.core.common.json.Keyed;
@@ -7,6 +8,7 @@ import io.etcdprobe.core.common.text.Argument.Trusted;
 import io.etcdprobe.core.common.text.Argument.Untrusted;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -23,8 +25,15 @@ import org.jspecify.annotations.Nullable;
  * @param action what the step does; null if that does not affect how it is selected or adapted
  * @param node the member on whose node the command must run, or a phrase such as "each member";
  *     null if it runs where etcd-probe ran
+ * @param fallback the sentences to show if the command cannot run; empty to leave the step out, and
+ *     null if the text makes sense alone
  */
-public record Step(String text, List<String> command, @Nullable Action action, @Nullable Where node)
+public record Step(
+    String text,
+    List<String> command,
+    @Nullable Action action,
+    @Nullable Where node,
+    @JsonIgnore @Nullable String fallback)
     implements Advice {
 
   /** What a step does. Code selects and adapts steps by this, and not by their text. */
@@ -37,6 +46,8 @@ public record Step(String text, List<String> command, @Nullable Action action, @
     FAIL_OVER,
     /** Repeats the present command on a member's node. */
     RERUN_ON_NODE,
+    /** Repeats the present command until it succeeds. */
+    WAIT,
     /** Shows the evidence for a past incident. */
     SHOW_TIMELINE,
     /** Runs etcdctl. */
@@ -92,7 +103,7 @@ public record Step(String text, List<String> command, @Nullable Action action, @
 
   /** Creates a step that runs where etcd-probe ran. */
   public Step(String text, List<String> command) {
-    this(text, command, null, null);
+    this(text, command, null, null, null);
   }
 
   /** Creates a step without a command, from full sentences. */
@@ -149,7 +160,7 @@ public record Step(String text, List<String> command, @Nullable Action action, @
    * @param flags each {@code --name=value} to set it, or {@code --name} to remove it
    */
   public static Step changeFlags(String text, @Nullable String node, List<String> flags) {
-    return new Step(text, flags, Action.CHANGE_FLAGS, null).on(node);
+    return new Step(text, flags, Action.CHANGE_FLAGS, null, null).on(node);
   }
 
   /** Creates a step that starts a member. The text is a full sentence. */
@@ -191,12 +202,12 @@ public record Step(String text, List<String> command, @Nullable Action action, @
 
   /** Returns a copy with another {@link #action}. */
   public Step as(@Nullable Action other) {
-    return new Step(text, command, other, node);
+    return new Step(text, command, other, node, fallback);
   }
 
   /** Returns a copy with another {@link #node}. */
   public Step on(@Nullable Where other) {
-    return new Step(text, command, action, other);
+    return new Step(text, command, action, other, fallback);
   }
 
   /** Returns a copy that runs on a member's node, or where etcd-probe ran if the name is null. */
@@ -206,7 +217,7 @@ public record Step(String text, List<String> command, @Nullable Action action, @
 
   /** Returns a copy that runs where etcd-probe ran. */
   public Step here() {
-    return new Step(text, command, action, null);
+    return new Step(text, command, action, null, fallback);
   }
 
   /** Returns whether the step names this member as its node. */
@@ -216,12 +227,35 @@ public record Step(String text, List<String> command, @Nullable Action action, @
 
   /** Returns a copy with another text. */
   public Step withText(String other) {
-    return new Step(other, command, action, node);
+    return new Step(other, command, action, node, fallback);
+  }
+
+  /** Returns a copy with a value in place of a placeholder in its texts. */
+  public Step fillText(String placeholder, String value) {
+    String alone = fallback == null ? null : fallback.replace(placeholder, value);
+    return new Step(text.replace(placeholder, value), command, action, node, alone);
+  }
+
+  /** Returns a copy that is left out if its command cannot run. */
+  public Step optional() {
+    return new Step(text, command, action, node, "");
+  }
+
+  /** Returns this step's sentences, followed by a step that is left out if it cannot run. */
+  public Step then(Step optional) {
+    return new Step(
+        text + " " + optional.text, optional.command, optional.action, optional.node, text);
+  }
+
+  /** Returns what is left of this step if its command cannot run. */
+  public Optional<Step> withoutCommand() {
+    String alone = Objects.requireNonNullElse(fallback, text + ".");
+    return alone.isEmpty() ? Optional.empty() : Optional.of(of(alone));
   }
 
   /** Returns a copy with another command. */
   public Step withCommand(List<String> other) {
-    return new Step(text, other, action, node);
+    return new Step(text, other, action, node, fallback);
   }
 
   /**

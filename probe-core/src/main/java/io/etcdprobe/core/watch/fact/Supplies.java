@@ -28,10 +28,8 @@ public final class Supplies {
 
   private static final List<Step> FREE_INODES =
       List.of(
-          Step.run(
-              "Delete the many small files on that volume, but none in etcd's directory. To see the"
-                  + " volumes",
-              HostCommand.FREE_INODES));
+          Step.of("Delete the many small files on that volume, but none in etcd's directory.")
+              .then(Step.run("To see the volumes", HostCommand.FREE_INODES)));
 
   /**
    * A file system, and what it is to the member.

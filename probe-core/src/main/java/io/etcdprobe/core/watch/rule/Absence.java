@@ -37,7 +37,8 @@ public final class Absence {
       List<Step> first =
           facts.majorityRefuses()
               ? List.of(
-                  Step.check("Start etcd on " + Step.name(down) + ". To see why it is down", down))
+                  Step.of("Start etcd on " + Step.name(down) + ".")
+                      .then(Step.check("To see why it is down", down)))
               : findReason(down, member);
       return absent.advice(Step.concat(first, giveUp(id, facts, false)));
     }

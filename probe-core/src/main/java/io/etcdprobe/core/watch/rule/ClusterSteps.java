@@ -90,7 +90,8 @@ public final class ClusterSteps {
   public static List<Step> hangingDisk(MemberWindow member) {
     return List.of(
         Step.check("See what the write is waiting for", member.name()),
-        Step.run("Check the disk and its storage. To see errors", HostCommand.KERNEL_ERRORS)
+        Step.of("Check the disk and its storage.")
+            .then(Step.run("To see errors", HostCommand.KERNEL_ERRORS))
             .on(member.name()));
   }
 

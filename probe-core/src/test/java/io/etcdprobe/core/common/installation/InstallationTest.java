@@ -128,9 +128,11 @@ class InstallationTest {
     assertThat(
             fit(
                 shell,
-                Step.run("Look for a job. To list the timers", HostCommand.TIMERS).on("m1"),
+                Step.of("Look for a job.")
+                    .then(Step.run("To list the timers", HostCommand.TIMERS))
+                    .on("m1"),
                 Step.run("Turn on NTP", HostCommand.TIME_SYNC),
-                Step.run("To see it", HostCommand.TIME_STATUS),
+                Step.run("To see it", HostCommand.TIME_STATUS).optional(),
                 Step.run("Turn on NTP", HostCommand.TIME_SYNC).on("m2"),
                 Step.run("See errors", HostCommand.KERNEL_ERRORS)))
         .isEqualTo(
@@ -347,5 +349,15 @@ class InstallationTest {
         .isThrownBy(() -> Step.run("Stop", "sudo systemctl stop").reported("m1"));
     assertThatIllegalStateException()
         .isThrownBy(() -> Step.run("Stop", "etcd-probe can-stop && systemctl stop").reported("m1"));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void leavesNoIntroductionToAMissingProgram(Cause cause) {
+    cause.advice("m1").stream()
+        .filter(step -> step.action() == null && !step.command().isEmpty())
+        .filter(step -> !step.command().contains(Shell.PROGRAM))
+        .flatMap(step -> step.withoutCommand().stream())
+        .forEach(step -> assertThat(step.text()).doesNotContainPattern("To [^.]*\\.$|%"));
   }
 }

@@ -223,10 +223,10 @@ public final class DiskStallRule implements MemberRule {
         .evidence(Measure.LONGEST_FSYNC_SECONDS, longest / 1e9, EtcdMetric.WAL_FSYNC)
         .evidence("stalls", member.stalls().size(), EtcdMetric.WAL_FSYNC)
         .advice(
-            Step.run(
+            Step.of(
                     "Look for a scheduled job on the node or its storage, such as a backup or log"
-                        + " rotation. To list the timers",
-                    HostCommand.TIMERS)
+                        + " rotation.")
+                .then(Step.run("To list the timers", HostCommand.TIMERS))
                 .on(member.name()));
   }
 }

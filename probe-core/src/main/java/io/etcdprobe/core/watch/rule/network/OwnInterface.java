@@ -77,10 +77,8 @@ record OwnInterface(NavigableMap<Long, InterfaceReading> readings) {
                       Plural.of(last.carrierLosses(), "time")))
           .evidence(Measure.CARRIER_LOSSES, carrierLosses(), SOURCE)
           .advice(
-              Step.run(
-                      "Check the cable, the transceiver and the switch port. To see each change of"
-                          + " the link",
-                      HostCommand.LINK_CHANGES)
+              Step.of("Check the cable, the transceiver and the switch port.")
+                  .then(Step.run("To see each change of the link", HostCommand.LINK_CHANGES))
                   .on(fault.member()));
     }
     double received = plateau(InterfaceReading::receivedBytes);

@@ -60,7 +60,8 @@ public final class HostRule implements MemberRule {
                   .formatted(ValueText.percent(memory)))
           .evidence(Measure.MEMORY_PRESSURE_RATIO, memory, "/proc/pressure/memory")
           .advice(
-              Step.run("Free or add memory. To see what uses it", HostCommand.MEMORY_USERS)
+              Step.of("Free or add memory.")
+                  .then(Step.run("To see what uses it", HostCommand.MEMORY_USERS))
                   .on(member.name()));
     }
     double cpu = shortage.cpu();

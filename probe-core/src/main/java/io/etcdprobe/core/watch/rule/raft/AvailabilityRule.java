@@ -271,11 +271,8 @@ public final class AvailabilityRule implements Rule {
         .evidence(Measure.QUORUM, quorum.needed(), "Cluster.MemberList")
         .advice(
             quorum.margin() < 0
-                ? Step.check(
-                    "Start the members that are down until "
-                        + quorum.needed()
-                        + " are up. To see why one is down",
-                    Role.THAT_MEMBER)
+                ? Step.of("Start the members that are down until " + quorum.needed() + " are up.")
+                    .then(Step.check("To see why one is down", Role.THAT_MEMBER))
                 : Step.check("Check the disk and the network", Role.EACH_MEMBER));
   }
 

@@ -194,6 +194,7 @@ public final class RaftRule implements Rule {
                                     "To see whether the link is too narrow, look for a large"
                                         + " Send-Q",
                                     HostCommand.CONNECTIONS)
+                                .optional()
                                 .on(leader.name()))))
                 .after(Thresholds.LASTING_NANOS));
       }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class VirtualisationTest {
+class VirtualizationTest {
 
   private static final String GUEST = "model name : AMD EPYC\nflags\t\t: fpu hypervisor lahf_lm\n";
   private static final String BARE = "model name : my hypervisor 9000\nflags\t\t: fpu lahf_lm\n";
@@ -26,7 +26,7 @@ class VirtualisationTest {
   }
 
   private @Nullable String detect() {
-    return new Virtualisation(root.resolve("proc"), root.resolve("sys"), root).detect();
+    return new Virtualization(root.resolve("proc"), root.resolve("sys"), root).machine();
   }
 
   @Test
@@ -106,17 +106,15 @@ class VirtualisationTest {
 
   @Test
   void detectsContainerAndUnderlyingMachine() throws Exception {
-    file(".dockerenv", "");
-    assertThat(detect()).isEqualTo("container (docker)");
+    var found = new Virtualization(root.resolve("proc"), root.resolve("sys"), root);
+    assertThat(found.container()).isNull();
 
-    file("proc/cpuinfo", GUEST);
-    assertThat(detect()).isEqualTo("container (docker) on hypervisor");
-
-    file("proc/cpuinfo", BARE);
-    assertThat(detect()).isEqualTo("container (docker)");
-
-    Files.delete(root.resolve(".dockerenv"));
     file("run/.containerenv", "");
-    assertThat(detect()).isEqualTo("container (podman)");
+    assertThat(found.container()).isEqualTo("podman");
+
+    file(".dockerenv", "");
+    file("proc/cpuinfo", GUEST);
+    assertThat(found.container()).isEqualTo("docker");
+    assertThat(found.machine()).isEqualTo("hypervisor");
   }
 }

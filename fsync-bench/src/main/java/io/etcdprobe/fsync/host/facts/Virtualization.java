@@ -15,31 +15,18 @@ import org.jspecify.annotations.Nullable;
  * @param sys the sys file system, for the firmware tables
  * @param root the root directory, for the marker files of container engines
  */
-record Virtualisation(Path proc, Path sys, Path root) {
+record Virtualization(Path proc, Path sys, Path root) {
 
-  /**
-   * Returns the kind of machine, such as {@code none}, {@code kvm} or {@code container (docker) on
-   * kvm}, or null if unknown.
-   */
-  @Nullable String detect() {
-    String machine = machine();
-    String container = container();
-    if (container == null) {
-      return machine;
-    }
-    return machine == null || machine.equals("none")
-        ? "container (" + container + ")"
-        : "container (" + container + ") on " + machine;
-  }
-
-  private @Nullable String container() {
+  /** Returns the container engine, or null outside of a container. */
+  @Nullable String container() {
     if (Files.exists(root.resolve(".dockerenv"))) {
       return "docker";
     }
     return Files.exists(root.resolve("run/.containerenv")) ? "podman" : null;
   }
 
-  private @Nullable String machine() {
+  /** Returns the hypervisor, {@code none} on bare metal, or null if unknown. */
+  @Nullable String machine() {
     String xen = SmallFile.text(sys.resolve("hypervisor/type"));
     if (xen != null) {
       return xen;
