@@ -70,6 +70,9 @@ final class LostWrites {
     Duration outage = outage(moment, committed);
     boolean unavailable = outage.compareTo(OUTAGE) >= 0;
     countFailures(moment, unavailable);
+    if (unavailable) {
+      pages.clear();
+    }
     return unavailable ? unavailable(moment, outage) : failing(moment);
   }
 
@@ -201,8 +204,8 @@ final class LostWrites {
   private static boolean isHeld(String culprit, Page page, Moment moment) {
     return !moment.passed(HOLD, page.lastFailure())
         && delays(moment)
-            .anyMatch(
-                each -> each.member().equals(culprit) && each.severity() == Severity.CRITICAL);
+            .filter(each -> each.severity() == Severity.CRITICAL && !moment.away(each.member()))
+            .anyMatch(each -> culprit.equals(Finding.CLUSTER) || each.member().equals(culprit));
   }
 
   private static Problem failing(

@@ -283,6 +283,28 @@ class ProblemTrackerTest {
   }
 
   @Test
+  void pagesOnceIfAllDisksFailRequestsOnAndOff() {
+    for (String member : MEMBERS) {
+      found(member, Cause.DISK_SLOW, CRITICAL, 100, 450);
+      polled(member, State.FAILING, 100, 200);
+      polled(member, State.FAILING, 350, 400);
+    }
+
+    assertThat(problems(Problem.Kind.REQUESTS_FAILING))
+        .containsExactly("requests-failing cluster 115-450");
+  }
+
+  @Test
+  void holdsNoPageForAMemberThatWentDown() {
+    found("m3", Cause.DISK_SLOW, CRITICAL, 100, 450);
+    polled("m3", State.FAILING, 100, 200);
+    down("m3", 250, 450);
+
+    assertThat(problems(Problem.Kind.REQUESTS_FAILING))
+        .containsExactly("requests-failing m3 115-249");
+  }
+
+  @Test
   void endsAPageFiveMinutesAfterTheLastFailure() {
     found("m3", Cause.DISK_SLOW, CRITICAL, 100, 1000);
     polled("m3", State.FAILING, 100, 200);
