@@ -12,6 +12,7 @@ import io.etcdprobe.core.explain.Explanation.Working;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.LookbackPeriod;
 import io.etcdprobe.core.explain.Observations;
+import io.etcdprobe.core.explain.SavedReports;
 import io.etcdprobe.core.explain.ShortDelays;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventStore;
@@ -620,6 +621,7 @@ public final class EvidenceReader {
     List<SourceSummary> summaries = new ArrayList<>(assigned.summaries());
     summaries.replaceAll(
         each -> each.id().isEmpty() ? each.withMember(writer, each.name(), each.label()) : each);
+    SavedReports reports = logs.watched().finish();
     summaries.addAll(logs.watched().summaries());
     ElectionTiming known =
         given.timing() == null
@@ -687,7 +689,7 @@ public final class EvidenceReader {
         Assessment.of(
             logged
                 .withCounters(totals, LookbackPeriod.DEFAULT.recent())
-                .and(Observations.of(history.history(), logs.watched().finish())),
+                .and(Observations.of(history.history(), reports)),
             now);
     // A record can reach into the time range with only a part of its trouble.
     List<Incident> all =

@@ -19,8 +19,9 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -59,6 +60,9 @@ final class ProbeRecords {
     }
   }
 
+  /** An event whose finding has the severity from before it. */
+  private record LaterEvent(Instant time, Finding finding, Origin origin) {}
+
   private final long fromNanos;
   private final long toNanos;
   private final List<SavedReports.Entry> findings = new ArrayList<>();
@@ -72,8 +76,8 @@ final class ProbeRecords {
   private final Map<Key, SavedReports.Entry> open = new LinkedHashMap<>();
   private final Map<Life, Instant> ends = new HashMap<>();
 
-  /** The findings of which the current file has had an event after the selected time. */
-  private final Set<Life> changedLater = new HashSet<>();
+  /** Each finding's first event after the selected time, which shows what it was until then. */
+  private final Map<Life, LaterEvent> changedLater = new LinkedHashMap<>();
 
   private Instant now = Instant.MIN;
 
@@ -95,7 +99,6 @@ final class ProbeRecords {
   void file() {
     findings.addAll(open.values());
     open.clear();
-    changedLater.clear();
     leader = "";
     change = null;
   }
@@ -105,6 +108,8 @@ final class ProbeRecords {
     file();
     // After a rotation, the end of a finding is in another file.
     findings.replaceAll(each -> endedLater(each) ? each.closed(true) : each);
+    changedLater.values().forEach(this::extendToEnd);
+    changedLater.clear();
     return new SavedReports(findings, changes);
   }
 
@@ -149,22 +154,38 @@ final class ProbeRecords {
         && nanos(Instant.parse(text(record, "since"))) <= toNanos;
   }
 
-  /** The first event after the selected time shows what a finding was at the end of that time. */
   private void laterEvent(JsonNode record, Finding found, Origin origin) {
-    now = Instant.EPOCH.plusNanos(toNanos);
-    Life life = Life.of(found);
+    boolean began = text(record, "event").equals(FindingEvent.Kind.BEGAN.key());
     Severity before =
         Stream.of(Severity.values())
             .filter(each -> each.key().equals(text(record, "severity_before")))
             .findFirst()
-            .orElse(found.severity());
-    if (changedLater.add(life)
-        && before != Severity.INFO
-        && !text(record, "event").equals(FindingEvent.Kind.BEGAN.key())
-        && selected(RecordedFinding.of(found, now).to())) {
-      add(found.withSeverity(before), origin);
-      close(life.key(), false);
+            .orElse(began ? Severity.INFO : found.severity());
+    changedLater.merge(
+        Life.of(found),
+        new LaterEvent(time(record), found.withSeverity(before), origin),
+        BinaryOperator.minBy(Comparator.comparing(LaterEvent::time)));
+  }
+
+  /** Adds the part of a warning that lies before the end of the selected time. */
+  private void extendToEnd(LaterEvent later) {
+    now = Instant.EPOCH.plusNanos(toNanos);
+    Finding found = later.finding();
+    RecordedFinding whole = RecordedFinding.of(found, later.time());
+    Instant to = Collections.min(List.of(whole.to(), now));
+    if (found.severity() == Severity.INFO || whole.from().isAfter(to) || !selected(to)) {
+      return;
     }
+    Life life = Life.of(found);
+    findings.stream()
+        .filter(each -> each.lasts() && Life.of(each.finding().finding()).equals(life))
+        .findFirst()
+        .ifPresent(known -> {
+          findings.remove(known);
+          open.put(life.key(), known);
+        });
+    add(new RecordedFinding(whole.finding(), whole.from(), to), later.origin());
+    close(life.key(), false);
   }
 
   private void read(JsonNode record, Origin origin) {
@@ -193,7 +214,7 @@ final class ProbeRecords {
       parse(each, origin)
           .filter(found -> found.severity() != Severity.INFO)
           .ifPresent(found -> {
-            add(found, origin);
+            add(RecordedFinding.of(found, now), origin);
             gone.remove(new Key(found.member(), found.cause()));
           });
     }
@@ -207,7 +228,7 @@ final class ProbeRecords {
       close(key, false);
     }
     if (!note || open.containsKey(key)) {
-      add(found, origin);
+      add(RecordedFinding.of(found, now), origin);
     }
     if (note || event.equals(FindingEvent.Kind.ENDED.key())) {
       close(key, true);
@@ -226,9 +247,9 @@ final class ProbeRecords {
     }
   }
 
-  private void add(Finding found, Origin origin) {
+  private void add(RecordedFinding whole, Origin origin) {
+    Finding found = whole.finding();
     seen(found.member());
-    RecordedFinding whole = RecordedFinding.of(found, now);
     // A warning about delays keeps the start of the note that it grew from, which can be hours old.
     RecordedFinding latest = found.harm().isPresent() ? whole : whole.notBefore(now.minus(LATE));
     open.merge(

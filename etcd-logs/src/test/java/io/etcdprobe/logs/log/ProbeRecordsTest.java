@@ -307,4 +307,16 @@ class ProbeRecordsTest {
 
     assertThat(records.finish().findings()).hasSize(count);
   }
+
+  @Test
+  void ignoresAFindingThatWasOnlyANoteAtTheSelectedTime() {
+    long to = Instant.parse("2026-12-18T02:30:00Z").getEpochSecond() * 1_000_000_000L;
+    ProbeRecords records = new ProbeRecords(0, to);
+
+    records.line(alarm("04:00:00", "ended", ""), "events", 1);
+    records.file();
+    records.line(alarm("03:00:00", "worse", ",\"severity_before\":\"info\""), "events.1", 1);
+
+    assertThat(records.finish().findings()).isEmpty();
+  }
 }
