@@ -256,8 +256,13 @@ class NextStepsIT extends ThreeNodes {
     m1.eventually("test -s /var/lib/etcd/backup");
 
     follow(
-        "can wait",
-        _ -> {},
+        "",
+        screen -> {
+          // This node has no systemd, so there is no unit to limit. StacksIT covers that step.
+          if (screen.tells("reduce the disk I/O of nightly-backup")) {
+            m1.run("kill " + pid);
+          }
+        },
         () -> {
           m1.run("! grep -s '^State:.[DRS]' /proc/" + pid + "/status");
           assertHealthy();

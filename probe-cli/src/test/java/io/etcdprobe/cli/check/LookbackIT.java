@@ -59,7 +59,7 @@ class LookbackIT {
 
       assertThat(afterward(List.of(), "check", endpoints).text())
           .startsWith("WARNING")
-          .contains("ago. m1: disk stalls", "slow fsync");
+          .contains("m1: disk stalls", " ago.", "slow fsync");
       assertThat(afterward(Namespaces.REMOTE, "check", endpoints).text())
           .startsWith("WARNING m1: disk stalled or etcd paused")
           .contains("of uptime", "Counters have no dates");

@@ -16,6 +16,7 @@ import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdMember;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -173,8 +174,7 @@ final class FidelityRound {
    */
   Pair besideEtcd(Side side, TraceFs sideTrace) throws Exception {
     settle();
-    try (EtcdMember member =
-        cleanup.own(EtcdMember.prepare(EtcdBuild.of(surroundings.etcd()), directory))) {
+    try (EtcdMember member = prepareMember()) {
       surroundings.admit(member.pid());
       trace.follow(Set.of(member.pid()));
       member.start();
@@ -205,8 +205,7 @@ final class FidelityRound {
   }
 
   private Measurement etcd(Load load) throws Exception {
-    try (EtcdMember member =
-        cleanup.own(EtcdMember.prepare(EtcdBuild.of(surroundings.etcd()), directory))) {
+    try (EtcdMember member = prepareMember()) {
       surroundings.admit(member.pid());
       trace.follow(Set.of(member.pid()));
       member.start();
@@ -226,6 +225,12 @@ final class FidelityRound {
         return seen(account, answered, LatencyRecorder.emptyHistogram());
       }
     }
+  }
+
+  private EtcdMember prepareMember() throws IOException {
+    EtcdMember member = EtcdMember.prepare(EtcdBuild.of(surroundings.etcd()), directory);
+    cleanup.own(() -> Files.deleteIfExists(member.log()));
+    return cleanup.own(member);
   }
 
   private ProbeJob job(Load load) {
