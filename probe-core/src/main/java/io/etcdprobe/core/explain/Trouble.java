@@ -210,10 +210,6 @@ final class Trouble {
     if (family() == Family.UNKNOWN) {
       return !logged && gap <= Grouping.NEAR_NANOS;
     }
-    boolean same =
-        claims.stream()
-            .anyMatch(
-                each -> alike(cause(each), cause) || measures(each, next) || measures(next, each));
     if (family() == Family.EXIT) {
       // One round of a crash loop may show only the restart, and not why the process exited.
       return (alike(cause(), cause)
@@ -222,8 +218,14 @@ final class Trouble {
               || !logged)
           && gap <= (logged ? Restart.BACKOFF.toNanos() : RECURS_NANOS);
     }
-    boolean loops = same && next.course().stream().anyMatch(each -> each.is(EventType.DIED));
-    return gap <= (loops ? Restart.BACKOFF.toNanos() : same ? RECURS_NANOS : Grouping.NEAR_NANOS);
+    boolean loops = next.course().stream().anyMatch(each -> each.is(EventType.DIED));
+    long recurs = loops ? Restart.BACKOFF.toNanos() : RECURS_NANOS;
+    // A symptom early in long trouble must not tie another fault to that trouble's end.
+    return gap <= Grouping.NEAR_NANOS
+        || claims.stream()
+            .filter(each -> each.time().gapNanos(next.time()) <= recurs)
+            .anyMatch(
+                each -> alike(cause(each), cause) || measures(each, next) || measures(next, each));
   }
 
   /** A log shows any stall as a slow fsync, so a measured reason may be the same trouble. */

@@ -141,6 +141,18 @@ class AssessmentTest {
   }
 
   @Test
+  void doesNotTieLaterStallsToAnEarlySymptomOfASlowLink() {
+    found("m1", Cause.NETWORK_SLOW, 100, 190);
+    found("m1", Cause.UNRESPONSIVE, 160, 172);
+    found("m1", Cause.UNRESPONSIVE, 245, 250);
+    found("m1", Cause.UNRESPONSIVE, 270, 275);
+
+    assertThat(assess(400).incidents())
+        .extracting(each -> each.culprit().orElseThrow().cause())
+        .containsExactly(Cause.NETWORK_SLOW, Cause.UNRESPONSIVE);
+  }
+
+  @Test
   void keepsARestartPlannedOnABusyCluster() {
     WeekBuilder.MEMBERS.forEach(member -> polled(member, SLOW, 70, 95));
     polled("m2", DOWN, 100, 150);
