@@ -601,6 +601,7 @@ public final class EvidenceReader {
           each -> withoutEtcd.contains(each) ? SourceFacts.unread(each.name(), null) : each);
     }
     sources.addAll(assigned.notes());
+    SavedReports reports = logs.watched().finish();
     logs.watched().problems().forEach((file, problem) -> sources.add(missed(file, problem)));
     long untimed = logs.controlPlane().untimed();
     if (untimed >= LookbackPeriod.RECURRING && sources.stream().anyMatch(SourceFacts::useful)) {
@@ -621,7 +622,6 @@ public final class EvidenceReader {
     List<SourceSummary> summaries = new ArrayList<>(assigned.summaries());
     summaries.replaceAll(
         each -> each.id().isEmpty() ? each.withMember(writer, each.name(), each.label()) : each);
-    SavedReports reports = logs.watched().finish();
     summaries.addAll(logs.watched().summaries());
     ElectionTiming known =
         given.timing() == null

@@ -18,10 +18,12 @@ import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -45,6 +47,9 @@ final class ProbeRecords {
   /** The most findings and leader changes that are kept. */
   private static final int MAX_ENTRIES = 5_000;
 
+  /** The most warnings before the selected time that are followed to their end. */
+  private static final int MAX_EARLIER = 50_000;
+
   /** A leader change was a planned transfer only if a report confirms that within this time. */
   private static final Duration PROOF = Duration.ofSeconds(30);
 
@@ -63,6 +68,13 @@ final class ProbeRecords {
   /** An event whose finding has the severity from before it. */
   private record LaterEvent(Instant time, Finding finding, Origin origin) {}
 
+  /** An event before the selected time, and whether a warning went on after it. */
+  private record EarlierEvent(Instant time, Life life, boolean warns, String source) {
+    EarlierEvent latest(EarlierEvent other) {
+      return other.time.isBefore(time) ? this : other;
+    }
+  }
+
   private final long fromNanos;
   private final long toNanos;
   private final List<SavedReports.Entry> findings = new ArrayList<>();
@@ -78,6 +90,9 @@ final class ProbeRecords {
 
   /** Each finding's first event after the selected time, which shows what it was until then. */
   private final Map<Life, LaterEvent> changedLater = new LinkedHashMap<>();
+
+  /** Each warning's last event before the selected time. */
+  private final Map<Life, EarlierEvent> earlier = new LinkedHashMap<>();
 
   private Instant now = Instant.MIN;
 
@@ -108,9 +123,30 @@ final class ProbeRecords {
     file();
     // After a rotation, the end of a finding is in another file.
     findings.replaceAll(each -> endedLater(each) ? each.closed(true) : each);
+    reportMissingEnds();
     changedLater.values().forEach(this::extendToEnd);
     changedLater.clear();
     return new SavedReports(findings, changes);
+  }
+
+  /** A warning without a later line may have gone on, or its sidecar may have been stopped. */
+  private void reportMissingEnds() {
+    Set<Life> followed = new HashSet<>(changedLater.keySet());
+    findings.forEach(each -> followed.add(Life.of(each.finding().finding())));
+    // A restarted sidecar reports the same problem as a new finding.
+    Map<Map.Entry<String, Key>, EarlierEvent> latest = new LinkedHashMap<>();
+    for (EarlierEvent each : earlier.values()) {
+      latest.merge(Map.entry(each.source(), each.life().key()), each, EarlierEvent::latest);
+    }
+    for (EarlierEvent last : latest.values()) {
+      if (last.warns() && !followed.contains(last.life())) {
+        problems.putIfAbsent(
+            last.source(),
+            "does not show the end of an earlier warning. To see it, use --from "
+                + last.time().truncatedTo(ChronoUnit.SECONDS));
+      }
+    }
+    earlier.clear();
   }
 
   private boolean endedLater(SavedReports.Entry entry) {
@@ -128,10 +164,13 @@ final class ProbeRecords {
     try {
       JsonNode record = Json.mapper().readTree(json);
       Instant time = time(record);
+      Origin origin = Origin.line(source, number);
+      if (nanos(time) < fromNanos && record.has("since")) {
+        Cause.of(text(record, "cause")).ifPresent(cause -> earlierEvent(record, cause, source));
+      }
       if (!selected(time) && !beganEarlier(record, time)) {
         return true;
       }
-      Origin origin = Origin.line(source, number);
       if (findings.size() + open.size() + changes.size() + changedLater.size() >= MAX_ENTRIES) {
         List.copyOf(open.keySet()).forEach(key -> close(key, false));
         problems.put(source, "has too many findings. Select a time with --from and --to");
@@ -154,16 +193,36 @@ final class ProbeRecords {
         && nanos(Instant.parse(text(record, "since"))) <= toNanos;
   }
 
-  private void laterEvent(JsonNode record, Finding found, Origin origin) {
-    boolean began = text(record, "event").equals(FindingEvent.Kind.BEGAN.key());
-    Severity before =
+  private void earlierEvent(JsonNode record, Cause cause, String source) {
+    boolean note = text(record, "severity").equals(Severity.INFO.key());
+    if (earlier.size() >= MAX_EARLIER) {
+      problems.put(source, "has too many findings before --from. Remove its oldest lines");
+    } else if (!note || is(FindingEvent.Kind.BETTER, record)) {
+      Life life =
+          new Life(new Key(text(record, "member"), cause), Instant.parse(text(record, "since")));
+      boolean warns = !note && !is(FindingEvent.Kind.ENDED, record);
+      earlier.merge(
+          life, new EarlierEvent(time(record), life, warns, source), EarlierEvent::latest);
+    }
+  }
+
+  private static boolean is(FindingEvent.Kind kind, JsonNode event) {
+    return text(event, "event").equals(kind.key());
+  }
+
+  /** Returns an event's finding with the severity that it had until then. */
+  private static Finding before(JsonNode event, Finding found) {
+    return found.withSeverity(
         Stream.of(Severity.values())
-            .filter(each -> each.key().equals(text(record, "severity_before")))
+            .filter(each -> each.key().equals(text(event, "severity_before")))
             .findFirst()
-            .orElse(began ? Severity.INFO : found.severity());
+            .orElse(is(FindingEvent.Kind.BEGAN, event) ? Severity.INFO : found.severity()));
+  }
+
+  private void laterEvent(JsonNode record, Finding found, Origin origin) {
     changedLater.merge(
         Life.of(found),
-        new LaterEvent(time(record), found.withSeverity(before), origin),
+        new LaterEvent(time(record), before(record, found), origin),
         BinaryOperator.minBy(Comparator.comparing(LaterEvent::time)));
   }
 
@@ -195,7 +254,7 @@ final class ProbeRecords {
     } else if (event.isEmpty()) {
       report(record, origin);
     } else {
-      parse(record, origin).ifPresent(found -> event(event, found, origin));
+      parse(record, origin).ifPresent(found -> event(record, found, origin));
     }
   }
 
@@ -221,16 +280,21 @@ final class ProbeRecords {
     gone.forEach(key -> close(key, true));
   }
 
-  private void event(String event, Finding found, Origin origin) {
+  private void event(JsonNode event, Finding found, Origin origin) {
     Key key = new Key(found.member(), found.cause());
     boolean note = found.severity() == Severity.INFO;
-    if (event.equals(FindingEvent.Kind.BEGAN.key())) {
+    if (is(FindingEvent.Kind.BEGAN, event)) {
       close(key, false);
+    }
+    // Its earlier lines can be in another file, or before the selected time.
+    Finding before = before(event, found);
+    if (!open.containsKey(key) && before.severity().above(found.severity())) {
+      add(RecordedFinding.of(before, now), origin);
     }
     if (!note || open.containsKey(key)) {
       add(RecordedFinding.of(found, now), origin);
     }
-    if (note || event.equals(FindingEvent.Kind.ENDED.key())) {
+    if (note || is(FindingEvent.Kind.ENDED, event)) {
       close(key, true);
     }
   }

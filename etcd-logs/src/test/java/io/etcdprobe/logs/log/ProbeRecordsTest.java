@@ -319,4 +319,45 @@ class ProbeRecordsTest {
 
     assertThat(records.finish().findings()).isEmpty();
   }
+
+  private static Status from(String time, String... lines) {
+    long nanos = Instant.parse("2026-12-18T" + time + "Z").getEpochSecond() * 1_000_000_000L;
+    EvidenceReader later =
+        new EvidenceReader(new EvidenceReader.Given(ZoneOffset.UTC, nanos, Long.MAX_VALUE, null));
+    String healthy = report(time, "m1") + "\n" + report("05:00:00", "m1") + "\n";
+    later.read(new ByteArrayInputStream(healthy.getBytes(StandardCharsets.UTF_8)), "watch.jsonl");
+    String events = String.join("\n", lines) + "\n";
+    later.read(new ByteArrayInputStream(events.getBytes(StandardCharsets.UTF_8)), "events");
+    return later.explain("test").verdict();
+  }
+
+  @Test
+  void isOkOnlyIfAWarningBeforeTheSelectedTimeHasEnded() {
+    String began = alarm("02:00:00", "began", "");
+
+    assertThat(from("04:00:00", began, alarm("03:00:00", "ended", ""))).isEqualTo(Status.OK);
+    assertThat(from("04:00:00", began)).isEqualTo(Status.UNKNOWN);
+  }
+
+  @Test
+  void reportsAnEarlierFindingThatBecomesANoteInTheSelectedTime() {
+    String better =
+        alarm("04:30:00", "better", ",\"severity_before\":\"critical\"")
+            .replaceFirst("critical", "info");
+
+    assertThat(from("04:00:00", alarm("02:00:00", "began", ""), better)).isEqualTo(Status.CRITICAL);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"m1.events, 0", "m2.events, 1"})
+  void takesTheEndOfAnEarlierProblemOnlyFromTheSameSidecar(String file, int problems) {
+    long from = Instant.parse("2026-12-18T04:00:00Z").getEpochSecond() * 1_000_000_000L;
+    ProbeRecords records = new ProbeRecords(from, Long.MAX_VALUE);
+
+    records.line(alarm("02:00:00", "began", ""), "m1.events", 1);
+    records.line(alarm("03:00:00", "ended", "").replace("T02:00", "T02:30"), file, 2);
+    records.finish();
+
+    assertThat(records.problems()).hasSize(problems);
+  }
 }
