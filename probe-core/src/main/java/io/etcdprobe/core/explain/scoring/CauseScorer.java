@@ -508,7 +508,6 @@ final class CauseScorer {
     suspects.sort(
         Comparator.comparingDouble((Candidate suspect) -> -suspect.share())
             .thenComparing(Candidate::member)
-
             // A disk is the more common cause, and the one that the user can measure.
             .thenComparing(suspect -> !DISK.contains(suspect.cause()))
             // An exit would usually have left more evidence.

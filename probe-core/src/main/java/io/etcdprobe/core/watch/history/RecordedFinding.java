@@ -111,7 +111,7 @@ public record RecordedFinding(Finding finding, Instant from, Instant to) {
     if (lingers || (stalled() && !later.stalled())) {
       return new RecordedFinding(kept, from, to);
     }
-    return later.stalled() && !stalled()
+    return later.stalled() && lengthNanos() == 0
         ? new RecordedFinding(kept, later.from, later.to)
         : new RecordedFinding(
             kept,
