@@ -30,6 +30,9 @@ final class WatchedMember {
    */
   private static final int KEPT = 120;
 
+  /** After a hang, there are four reads a second, and the rules still look back a minute. */
+  private static final int KEPT_READS = 300;
+
   private static final long KEPT_NANOS = 65 * SECOND;
 
   /**
@@ -52,7 +55,7 @@ final class WatchedMember {
   final RecentResults<List<MemberInfo>> members =
       new RecentResults<>(KEPT_OF_RARE, KEPT_METRICS_NANOS);
   final RecentResults<Long> puts = new RecentResults<>(KEPT, KEPT_NANOS);
-  final RecentResults<Long> linearizable = new RecentResults<>(KEPT, KEPT_NANOS);
+  final RecentResults<Long> linearizable = new RecentResults<>(KEPT_READS, KEPT_NANOS);
   final RecentResults<Long> serializable = new RecentResults<>(KEPT, KEPT_NANOS);
   final TimingMeter timingMeter = new TimingMeter();
   final DailyStalls stalls;

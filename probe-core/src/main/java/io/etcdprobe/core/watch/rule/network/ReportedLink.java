@@ -177,12 +177,16 @@ record ReportedLink(MemberWindow from, MemberWindow to, double seconds, ClusterW
   }
 
   /**
-   * Returns whether a member that is usually fast has just paused, which raises the average too.
+   * Returns whether a member that is usually fast, or fast again, has just paused. That raises the
+   * average too.
    */
   private static boolean paused(MemberWindow member, ClusterWindow cluster) {
     List<ReadResult<RaftReading>> polls =
         Lookback.within(member.raft(), cluster.nowNanos(), FALLEN_NANOS);
-    return Lookback.median(polls) < cluster.timing(member).heartbeatNanos() / 2
+    List<ReadResult<RaftReading>> latest =
+        Lookback.within(polls, cluster.nowNanos(), Thresholds.WINDOW_NANOS);
+    return Math.min(Lookback.median(polls), Lookback.median(latest))
+            < cluster.timing(member).heartbeatNanos() / 2
         && polls.stream().anyMatch(each -> each.nanos() >= Lookback.SECOND);
   }
 

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -112,7 +113,7 @@ record RequestLink(
   private Match compare(PathState fault) {
     return switch (fault.fault()) {
       case CUT -> workedWithin(surelyCutNanos(fault.path())) ? Match.CLEAR : Match.UNKNOWN;
-      case FAR -> compareDelay(fault.path().roundTripNanos());
+      case FAR -> compareDelay(fault.path());
       // With less loss, all reads can be fast by chance.
       case LOSES ->
           fault.loss().share() >= PathState.HEAVY_LOSS && neverLate() ? Match.CLEAR : Match.UNKNOWN;
@@ -144,7 +145,8 @@ record RequestLink(
   /**
    * Compares the fastest requests with and without the quorum, because a busy CPU only adds time.
    */
-  private Match compareDelay(long roundTripNanos) {
+  private Match compareDelay(PeerPath slow) {
+    long roundTripNanos = slow.roundTripNanos();
     OptionalLong read = Lookback.fastest(recentReads(Thresholds.SETTLING_NANOS));
     OptionalLong alone =
         Lookback.fastest(
@@ -155,9 +157,33 @@ record RequestLink(
     long extra = read.getAsLong() - alone.getAsLong();
     // A request on a new connection takes several round trips, so only a fast read clears the link.
     long ours = facts.behindBadLink(follower, 0) ? roundTripNanos : 0;
-    return 3 * extra >= 2 * roundTripNanos
-        ? Match.SAME
-        : read.getAsLong() < ours + roundTripNanos / 3 ? Match.CLEAR : Match.UNKNOWN;
+    long fast = ours + roundTripNanos / 3;
+    if (3 * extra >= 2 * roundTripNanos) {
+      return Match.SAME;
+    }
+    // The kernel's round trip is a median over 5s, so it outlasts a fault of both links.
+    boolean bothRecovered = wasSlowerThan(fast) && respondsFast(slow);
+    return read.getAsLong() < fast && !bothRecovered ? Match.CLEAR : Match.UNKNOWN;
+  }
+
+  /** Returns whether a path's peer has just responded to us in less than its round trip. */
+  private boolean respondsFast(PeerPath path) {
+    long now = facts.window().nowNanos();
+    return facts.window().members().stream()
+        .filter(each -> each.id().equals(path.peer()))
+        .<ReadResult<?>>flatMap(
+            peer -> Stream.concat(peer.raft().stream(), peer.canary().linearizable().stream()))
+        .filter(each -> each.ok() && now - each.endNanos() <= Thresholds.SETTLING_NANOS)
+        .anyMatch(each -> each.nanos() < path.roundTripNanos() / 2);
+  }
+
+  /** Returns whether no read was that fast 5 to 10s ago. */
+  private boolean wasSlowerThan(long fastNanos) {
+    List<ReadResult<Long>> before =
+        recentReads(2 * Thresholds.FRESH_NANOS).stream()
+            .filter(each -> facts.window().nowNanos() - each.startNanos() > Thresholds.FRESH_NANOS)
+            .toList();
+    return !before.isEmpty() && Lookback.fastest(before).orElse(Long.MAX_VALUE) >= fastNanos;
   }
 
   private boolean neverLate() {
