@@ -471,11 +471,13 @@ public final class IncidentFinder {
             .min()
             .orElse(Long.MAX_VALUE);
     for (TimeRange span : spans(starts, List.of(), STARTUP_NANOS)) {
-      // If the members were connected to each other earlier, this is not the startup of a new
+      // If the members were connected or had a leader earlier, this is not the startup of a new
       // cluster. That is true even if their logs are very short.
       boolean ranBefore =
           timeline.within(span.fromNanos() - STARTUP_NANOS, span.fromNanos()).stream()
-              .anyMatch(event -> event.is(EventType.CONNECTION_CLOSED));
+              .anyMatch(event ->
+                  event.is(EventType.CONNECTION_CLOSED)
+                      || (event.is(EventType.LEADER_FOUND) && event.toNanos() < span.fromNanos()));
       if (first < span.fromNanos() - STARTUP_NANOS || ranBefore) {
         break;
       }

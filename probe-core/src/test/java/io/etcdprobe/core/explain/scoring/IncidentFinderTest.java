@@ -139,6 +139,18 @@ class IncidentFinderTest {
   }
 
   @Test
+  void doesNotTakeARestartWithoutAQuorumForTheStartOfTheCluster() {
+    Story story =
+        Story.since(0, "a")
+            .then(1, "a", EventType.LEADER_FOUND, "b")
+            .then(5, "a", EventType.STARTED)
+            .then(7, "a", EventType.CAMPAIGN)
+            .then(12, "a", EventType.NOT_PUBLISHED);
+
+    assertThat(story.judged()).hasSize(1);
+  }
+
+  @Test
   void detectsLossOfTheFirstLeaderSoonAfterStartup() {
     Story story = new Story();
     for (String member : List.of("a", "b", "c")) {
