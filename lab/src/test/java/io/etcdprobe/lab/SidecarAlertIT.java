@@ -4,11 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.etcdprobe.lab.cluster.Group;
+import io.etcdprobe.lab.cluster.Cluster;
 import io.etcdprobe.lab.cluster.Layout;
-import io.etcdprobe.lab.cluster.LoopDisk;
 import io.etcdprobe.lab.cluster.Member;
-import io.etcdprobe.lab.cluster.Scratch;
 import io.etcdprobe.lab.deploy.Certificates;
 import io.etcdprobe.lab.deploy.PrometheusRelease;
 import io.etcdprobe.lab.deploy.PrometheusServer;
@@ -24,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
@@ -38,7 +37,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Nightly
 class SidecarAlertIT {
 
-  private static final int DISK_MIB = 300;
   private static final Duration TIMEOUT = Duration.ofSeconds(45);
 
   private static final String LONG_STALL =
@@ -60,12 +58,9 @@ class SidecarAlertIT {
     Require.programs("etcd", "openssl");
     Path program = Tool.distribution().resolve("bin/etcd-probe");
     try (Cleanup cleanup = new Cleanup("alert")) {
-      Scratch scratch = cleanup.own(new Scratch(Files.createDirectory(directory.resolve("lab"))));
-      LoopDisk disk =
-          cleanup.own(new LoopDisk(scratch.directory(), "m1", LoopDisk.FileSystem.EXT4, DISK_MIB));
-      Group group = cleanup.own(new Group(scratch.name(), "m1"));
-
-      Member member = startMember(cleanup, scratch, disk, group);
+      Testbed testbed = cleanup.own(new Testbed(directory, Path.of("etcd")));
+      Cluster.Plan plan = new Cluster.Plan(Layout.PLAIN, 0, List.of(), 1, Set.of());
+      Member member = testbed.start(plan).cluster().member("m1");
       int port = FreePorts.one();
       startSidecar(cleanup, program, directory, member, port);
       List<PrometheusServer> servers = new ArrayList<>();
@@ -80,7 +75,7 @@ class SidecarAlertIT {
         assertThat(value(prometheus, LONG_STALL)).as("before the fault").isFalse();
       }
 
-      group.limitWrites(disk.device(), 1);
+      member.group().limitWrites(member.disk().device(), 1);
       try {
         for (PrometheusServer prometheus : servers) {
           await(
@@ -89,7 +84,7 @@ class SidecarAlertIT {
               () -> value(prometheus, LONG_STALL) && value(prometheus, DISK_ALERT));
         }
       } finally {
-        group.limitWrites(disk.device(), 0);
+        member.group().limitWrites(member.disk().device(), 0);
       }
 
       for (PrometheusServer prometheus : servers) {
@@ -118,26 +113,6 @@ class SidecarAlertIT {
                   Files.readString(directory.resolve("sidecar.log"))),
           late);
     }
-  }
-
-  private static Member startMember(Cleanup cleanup, Scratch scratch, LoopDisk disk, Group group)
-      throws IOException {
-    int peer = FreePorts.one();
-    Member member =
-        cleanup.own(
-            new Member(
-                "m1",
-                Path.of("etcd"),
-                scratch.directory(),
-                disk,
-                group,
-                Layout.PLAIN.addresses(
-                    1,
-                    new Layout.Ports(
-                        FreePorts.one(), FreePorts.one(), FreePorts.one(), peer, peer)),
-                List.of()));
-    member.start("m1=" + member.addresses().advertisePeer(), "new");
-    return member;
   }
 
   /** Starts a sidecar that uses the member's disk and cgroups, as a real sidecar would. */

@@ -37,7 +37,7 @@ public final class Member implements AutoCloseable {
    * @param addresses the URLs that the member listens on and advertises
    * @param extraArguments additional command-line arguments for etcd
    */
-  public Member(
+  Member(
       String name,
       Path program,
       Path directory,
@@ -96,7 +96,7 @@ public final class Member implements AutoCloseable {
    * @param cluster the initial cluster, in the form {@code NAME=URL,...}
    * @param state the initial cluster state, either {@code new} or {@code existing}
    */
-  public synchronized void start(String cluster, String state) throws IOException {
+  synchronized void start(String cluster, String state) throws IOException {
     List<String> command =
         new ArrayList<>(
             List.of(
