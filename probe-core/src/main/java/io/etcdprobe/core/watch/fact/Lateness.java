@@ -24,7 +24,7 @@ public final class Lateness {
 
   private final long medianNanos;
 
-  Lateness(MemberWindow member, ClusterWindow cluster) {
+  Lateness(MemberWindow member, ClusterWindow cluster, List<PathState> inbound) {
     own = Responses.of(member, cluster);
     others =
         cluster.members().stream()
@@ -35,13 +35,23 @@ public final class Lateness {
 
     long median = own.median(own.forMedian());
     long now = cluster.nowNanos();
+    long limit = cluster.timing(member).heartbeatNanos() / 2;
     boolean always =
-        own.late(own.forMedian(), cluster.timing(member).heartbeatNanos() / 2)
+        own.late(own.forMedian(), limit)
+            && own.late(notDelayedBy(inbound, own.forMedian()), limit)
             && !ProbeLateness.of(cluster).starved(now - Thresholds.SHORT_WINDOW_NANOS, now)
             && others.stream()
                 .allMatch(
                     other -> other.median(other.forMedian()) <= median / Thresholds.OUTLIER_FACTOR);
     medianNanos = always ? median : 0;
+  }
+
+  private static List<ReadResult<RaftReading>> notDelayedBy(
+      List<PathState> links, List<ReadResult<RaftReading>> responses) {
+    return responses.stream()
+        .filter(each ->
+            links.stream().noneMatch(link -> link.delayed(each.startNanos(), each.endNanos())))
+        .toList();
   }
 
   /**

@@ -69,7 +69,7 @@ public record MemberFacts(
       MemberWindow member, ClusterWindow cluster, List<PathState> paths, List<PathState> inbound) {
     MetricsReading metrics = Lookback.fresh(member.metrics(), cluster.nowNanos());
     boolean exited = inbound.stream().anyMatch(state -> state.path().ended());
-    List<Pause> pauses = Pauses.of(member, cluster);
+    List<Pause> pauses = Pauses.of(member, cluster, inbound);
     return new MemberFacts(
         member,
         Liveness.unreachable(member, cluster),
@@ -83,7 +83,7 @@ public record MemberFacts(
         metrics != null && metrics.value(EtcdMetric.SNAPSHOT_APPLYING) >= 1,
         Defragmentation.of(member),
         pauses,
-        new Lateness(member, cluster),
+        new Lateness(member, cluster, inbound),
         OwnLoad.of(member, cluster),
         WalSyncs.disabledByFlag(member) || WalSyncs.neverSyncs(member, cluster),
         WalSyncs.longestSeconds(member, cluster),

@@ -168,6 +168,24 @@ public record PathState(PeerPath path, Fault fault) {
   }
 
   /**
+   * Returns whether the link was slow enough to explain one of our requests at the time of that
+   * request, whatever its state is now. It must also have been slow before or afterward, because a
+   * frozen host acknowledges late too. The times are on the monotonic clock.
+   */
+  boolean delayed(long startNanos, long endNanos) {
+    long from = startNanos - Thresholds.FRESH_NANOS;
+    long to = endNanos + Thresholds.FRESH_NANOS;
+    return (wasSlow(from, startNanos) || wasSlow(endNanos, to))
+        && PathTraffic.roundTripsBetween(path.samples(), from, to).stream()
+            .anyMatch(trip -> TRIPS_PER_REQUEST * trip >= endNanos - startNanos);
+  }
+
+  private boolean wasSlow(long fromNanos, long toNanos) {
+    return PathTraffic.median(PathTraffic.roundTripsBetween(path.samples(), fromNanos, toNanos))
+        >= path.leastRoundTripNanos() + DELAYED_ACK_NANOS;
+  }
+
+  /**
    * Returns the connections that are stuck on a large segment. They keep retransmitting the
    * segment, possibly because it is too large for the link.
    */

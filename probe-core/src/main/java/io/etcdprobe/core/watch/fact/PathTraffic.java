@@ -87,15 +87,16 @@ public record PathTraffic(
 
   /** Compares each sample with the one before it. They are ordered oldest first. */
   static PathTraffic of(List<PeerPath.Sample> samples) {
+    long now = samples.getLast().atNanos();
+    List<Long> roundTrips = roundTripsBetween(samples, now - Thresholds.FRESH_NANOS, now);
     Tally outgoing = new Tally();
     Tally incoming = new Tally();
     Tally acknowledgments = new Tally();
-    List<Long> roundTrips = new ArrayList<>();
+
     Map<Long, Long> spikes = new HashMap<>();
     for (int i = 1; i < samples.size(); i++) {
       PeerPath.Sample before = samples.get(i - 1);
       PeerPath.Sample sample = samples.get(i);
-      long now = samples.getLast().atNanos();
       long age = now / Lookback.SECOND - sample.atNanos() / Lookback.SECOND;
       for (TcpConnection tcp : sample.open()) {
         TcpConnection then = before.find(tcp);
@@ -123,9 +124,7 @@ public record PathTraffic(
       // A client's connection is left out, because the server's work delays its acknowledgments.
       for (TcpConnection tcp : sample.member()) {
         long trip = tcp.open() ? roundTrip(before.find(tcp), tcp) : 0;
-        if (trip > 0 && now - sample.atNanos() < Thresholds.FRESH_NANOS) {
-          roundTrips.add(trip);
-        }
+
         if (trip >= tcp.path().leastRoundTripNanos() + Retransmissions.RETRANSMIT_NANOS) {
           spikes.merge(age, trip, Math::max);
         }
@@ -164,6 +163,27 @@ public record PathTraffic(
 
   /** Returns the median of the recent round trips in nanoseconds, or 0 if there was none. */
   public long roundTripNanos() {
+    return median(roundTrips);
+  }
+
+  /** Returns the round trips that the member's connections measured between two monotonic times. */
+  static List<Long> roundTripsBetween(List<PeerPath.Sample> samples, long fromNanos, long toNanos) {
+    List<Long> trips = new ArrayList<>();
+    for (int i = 1; i < samples.size(); i++) {
+      PeerPath.Sample sample = samples.get(i);
+      if (sample.atNanos() - fromNanos > 0 && sample.atNanos() - toNanos <= 0) {
+        for (TcpConnection tcp : sample.member()) {
+          long trip = tcp.open() ? roundTrip(samples.get(i - 1).find(tcp), tcp) : 0;
+          if (trip > 0) {
+            trips.add(trip);
+          }
+        }
+      }
+    }
+    return trips;
+  }
+
+  static long median(List<Long> roundTrips) {
     return roundTrips.stream()
         .sorted()
         .skip(Math.max(0, roundTrips.size() - 1) / 2)

@@ -39,6 +39,7 @@ final class Pauses {
 
   private final MemberWindow member;
   private final ClusterWindow cluster;
+  private final List<PathState> inbound;
   private final List<Request> requests;
   private final List<Request> ofOthers = new ArrayList<>();
   private final StallSeverity scale;
@@ -50,7 +51,8 @@ final class Pauses {
 
   private final List<Pause> found = new ArrayList<>();
 
-  private Pauses(MemberWindow member, ClusterWindow cluster) {
+  private Pauses(MemberWindow member, ClusterWindow cluster, List<PathState> inbound) {
+    this.inbound = inbound;
     this.member = member;
     this.cluster = cluster;
     this.requests = ResponseTimes.of(member);
@@ -67,12 +69,14 @@ final class Pauses {
    * Returns the member's pauses, oldest first. A pause must last at least two heartbeat intervals
    * to count as a stall. Pauses are detected from responses that are at least one heartbeat
    * interval late.
+   *
+   * @param inbound the link from this node to the member, if the kernel shows one
    */
-  static List<Pause> of(MemberWindow member, ClusterWindow cluster) {
+  static List<Pause> of(MemberWindow member, ClusterWindow cluster, List<PathState> inbound) {
     if (!ResponseTimes.anyLate(member, cluster.timing(member).heartbeatNanos())) {
       return List.of();
     }
-    Pauses pauses = new Pauses(member, cluster);
+    Pauses pauses = new Pauses(member, cluster, inbound);
     for (int i = 0; i < pauses.requests.size(); i++) {
       pauses.addPause(i, pauses.requests.get(i));
     }
@@ -125,7 +129,9 @@ final class Pauses {
     return isWitness(request)
         && request.lateNanos() >= cluster.timing(member).heartbeatNanos()
         && !ProbeLateness.of(cluster)
-            .explains(request.startNanos(), request.endNanos(), request.lateNanos());
+            .explains(request.startNanos(), request.endNanos(), request.lateNanos())
+        && inbound.stream()
+            .noneMatch(link -> link.delayed(request.startNanos(), request.endNanos()));
   }
 
   /**
