@@ -35,6 +35,7 @@ class OneMembersLogTest {
           leader-paused          | OPEN nobody, ask m1
           follower-restarted     | QUIET
           two-of-three-stopped   | EXPLAINED m1: member-down, no quorum without m1 and m3
+          restarted-alone        | EXPLAINED m2: member-down, no quorum without m2 and m3
           leader-slow            | OPEN nobody, ask m3
           leader-cut-off         | EXPLAINED m3: network-partition
           peer-cut-off           | OPEN nobody, ask m1

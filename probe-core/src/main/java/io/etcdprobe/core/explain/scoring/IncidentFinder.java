@@ -604,8 +604,10 @@ public final class IncidentFinder {
             .filter(each -> out.contains(each.member()))
             .toList();
     // Keep the order if the first suspect also exited, because its exit may be the reason why the
-    // other members are missing.
-    return down.size() < out.size() || suspects.getFirst().cause().endsProcess()
+    // other members are missing. But a member that waits for a quorum is restarted by systemd too.
+    Suspect first = suspects.getFirst();
+    boolean guessed = onlyDown(first) && first.confidence() == Confidence.LOW;
+    return down.size() < out.size() || (first.cause().endsProcess() && !guessed)
         ? suspects
         : Stream.concat(down.stream(), suspects.stream()).distinct().toList();
   }
