@@ -120,9 +120,10 @@ public record Suppression(
     String effect = problem.member();
     return switch (scope) {
       case SAME_MEMBER -> cause.equals(effect);
+      // The followers name a leader that is too slow to respond to us.
       case LEADER ->
           !cause.equals(effect)
-              && facts.window().leader().filter(leader -> leader.name().equals(cause)).isPresent();
+              && cause.equals(facts.window().displayName(facts.window().leaderId()));
       case ANY_MEMBER -> !cause.equals(effect) && effect.equals(Finding.CLUSTER);
       case BEHIND_LINK -> behindLink(cause, problem, facts);
       case CLUSTER -> !cause.equals(effect) && cause.equals(Finding.CLUSTER);

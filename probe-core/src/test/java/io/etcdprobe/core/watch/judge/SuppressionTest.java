@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.sidecar.PeerConnection;
@@ -93,6 +94,21 @@ class SuppressionTest {
     }
 
     assertThat(mutual.stream().distinct()).isEmpty();
+  }
+
+  @Test
+  void aLeaderThatDoesNotRespondToUsStillExplainsItsFollowersFailures() {
+    Facts facts =
+        Facts.of(
+            Samples.cluster(
+                Samples.leader().healthy(5).silent(ReadError.Kind.TIMEOUT, 10),
+                Samples.follower("m2").healthy(15),
+                Samples.follower("m3").healthy(15)));
+    Suspicion link = Suspicion.of("m1", Cause.NETWORK_SLOW, Severity.CRITICAL);
+    Suspicion failures = Suspicion.of("m2", Cause.OVERLOAD, Severity.WARNING);
+
+    assertThat(facts.window().leader()).isEmpty();
+    assertThat(SuppressionTable.ROWS).anyMatch(row -> row.applies(link, failures, facts));
   }
 
   @Test

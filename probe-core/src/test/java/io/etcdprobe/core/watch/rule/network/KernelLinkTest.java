@@ -200,6 +200,21 @@ class KernelLinkTest {
         .isEqualTo(narrow ? List.of("m3 NETWORK_SLOW") : List.of());
   }
 
+  /** One long round trip is what a frozen host causes. */
+  @ParameterizedTest
+  @CsvSource({"6, 300, 0", "6, 60, 1", "1, 700, 1", "6, 1, 1"})
+  void takesALateResponseForAPauseUnlessTheLinkWasThatSlowThen(
+      int seconds, long millis, int pauses) {
+    seconds(20, Wire::healthy, Wire::healthy);
+    toM2.all.forEach(stream -> stream.roundTrip = millis * MS);
+    seconds(seconds, Wire::healthy, Wire::healthy);
+    second.lateRaft(800 * MS);
+    toM2.all.forEach(stream -> stream.roundTrip = 300_000);
+    seconds(10, Wire::healthy, Wire::healthy);
+
+    assertThat(Facts.of(window()).members().get(1).pauses()).hasSize(pauses);
+  }
+
   @Test
   void reportsPeerThatSendsNothingBack() {
     seconds(20, Wire::healthy, Wire::healthy);
