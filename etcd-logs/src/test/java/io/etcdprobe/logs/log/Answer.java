@@ -3,7 +3,6 @@ package io.etcdprobe.logs.log;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.Incident.Culprit;
-import io.etcdprobe.core.explain.MissingInput;
 import io.etcdprobe.core.explain.evidence.ProcessTotals;
 import io.etcdprobe.core.timeline.Harm;
 import java.io.ByteArrayInputStream;
@@ -85,10 +84,14 @@ final class Answer {
     }
     if (incident.culprit().isEmpty()) {
       incident.missing().stream()
-          .filter(missing ->
-              missing.kind() == MissingInput.Kind.LOG
-                  || missing.kind() == MissingInput.Kind.MEMBER_NAME)
-          .map(missing -> ", ask " + missing.members().getFirst().split("[ :]", -1)[0])
+          .map(missing ->
+              switch (missing.kind()) {
+                case LOG, MEMBER_NAME ->
+                    ", ask " + missing.members().getFirst().split("[ :]", -1)[0];
+                case LEADER_LOG -> ", ask leader";
+                case OTHER_LOG -> ", ask another";
+                default -> "";
+              })
           .forEach(text::append);
     }
     return text.toString();

@@ -256,7 +256,7 @@ class BundlesTest {
                     .culprit()
                     .orElseThrow()
                     .advice()))
-        .contains("this member");
+        .contains("(on that member)");
   }
 
   @Test

@@ -36,7 +36,7 @@ class ExcerptsTest {
             + " stats\",\"start time\":\"2026-12-01T06:30:01.1Z\",\"time spent\":\"%s\",\"response"
             + " type\":\"/etcdserverpb.Lease/LeaseGrant\"}\n";
 
-    assertThat(Answer.of(stats.formatted("7.000912s"))).isEqualTo("OPEN\nnobody, ask the");
+    assertThat(Answer.of(stats.formatted("7.000912s"))).isEqualTo("OPEN\nnobody, ask leader");
     assertThat(Answer.of(stats.formatted("312.5ms"))).isEqualTo("UNKNOWN");
   }
 
@@ -94,7 +94,7 @@ class ExcerptsTest {
           """
           EXPLAINED m1: overload or disk-stall | apply entries took too long [3.1s for 7 entries]
           UNKNOWN                    | apply entries took too long [310ms for 7 entries]
-          OPEN nobody, ask the       | read-only range request "key:1" with result "size:5" took too long (3.1s) to execute
+          OPEN nobody, ask leader    | read-only range request "key:1" with result "size:5" took too long (3.1s) to execute
           UNKNOWN                    | read-only range request "key:1" with result "size:5" took too long (310ms) to execute
           """)
   void blamesMemberForSlowApplyButNotSlowRead(String answer, String message) {

@@ -89,9 +89,9 @@ record ProblemText(Problem problem) {
    * @param local the name of the sidecar's member; empty if it has none
    */
   String next(String local) {
-    Where here = local.isEmpty() ? Role.MEMBERS_NODE : new Where.Named(local);
+    Where here = local.isEmpty() ? Role.MEMBERS_NODE : Where.of(local);
     String member = lead().map(Finding::member).orElse(problem.id().member());
-    Where there = member.equals(Finding.CLUSTER) ? here : new Where.Named(member);
+    Where there = member.equals(Finding.CLUSTER) ? here : Where.of(member);
     List<Step> steps = new ArrayList<>();
     if (problem.id().kind() == Problem.Kind.AT_RISK) {
       // The finding's steps are for a stall that goes on.

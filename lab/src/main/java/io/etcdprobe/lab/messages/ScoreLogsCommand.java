@@ -27,6 +27,8 @@ public final class ScoreLogsCommand implements Callable<Integer> {
   private static final Set<MissingInput.Kind> ASKS_FOR_LOGS =
       Set.of(
           MissingInput.Kind.LOG,
+          MissingInput.Kind.LEADER_LOG,
+          MissingInput.Kind.OTHER_LOG,
           MissingInput.Kind.LOGS,
           MissingInput.Kind.LOGS_OR_METRICS,
           MissingInput.Kind.ALL_LOGS,

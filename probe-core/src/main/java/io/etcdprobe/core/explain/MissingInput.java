@@ -16,6 +16,10 @@ public record MissingInput(Kind kind, List<String> members) {
   public enum Kind implements Keyed {
     /** The log of a member that was not read at all. */
     LOG,
+    /** The log of the leader, whose name is unknown. */
+    LEADER_LOG,
+    /** The log of any other member, because none is known by name. */
+    OTHER_LOG,
     /** The log of a member that ran while the quorum may have been lost. */
     WITNESS_LOG,
     /** The name that belongs to a member ID. */

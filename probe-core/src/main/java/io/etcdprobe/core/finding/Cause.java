@@ -618,8 +618,7 @@ public enum Cause implements Keyed {
    * Returns the steps with a member's name in place of each {@code %}, in texts and as the node.
    */
   public static List<Step> forMember(List<Step> templates, String member) {
-    return forNode(
-        templates, member.equals(Finding.CLUSTER) ? Role.EACH_MEMBER : new Where.Named(member));
+    return forNode(templates, member.equals(Finding.CLUSTER) ? Role.EACH_MEMBER : Where.of(member));
   }
 
   static List<Step> forNode(List<Step> templates, Where node) {

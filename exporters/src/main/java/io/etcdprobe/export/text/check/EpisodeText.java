@@ -194,7 +194,7 @@ record EpisodeText(Episode episode, Instant now) {
       return List.of(
           Step.check(
               "See whether the other members had a leader",
-              witnesses.isEmpty() ? Role.EACH_MEMBER : new Where.Named(witnesses.getFirst())));
+              witnesses.isEmpty() ? Role.EACH_MEMBER : Where.of(witnesses.getFirst())));
     }
     if (episode.status() == Status.UNKNOWN) {
       return List.of(
@@ -233,7 +233,7 @@ record EpisodeText(Episode episode, Instant now) {
       Where where =
           episode.member().equals(Finding.CLUSTER)
               ? Role.OTHER_MEMBERS
-              : new Where.Named(episode.member());
+              : Where.of(episode.member());
       steps.add(Step.check("This node's log does not show the reason. Look for it", where));
     } else if (culprit().filter(each -> each.cause().affectsAllMembers()).isPresent()) {
       steps.add(HistoryText.WATCH);

@@ -71,7 +71,7 @@ public final class CounterText {
                 "sudo etcd-probe explain")
             .on(
                 problem.kind().blamesMember()
-                    ? new Where.Named(problem.totals().member())
+                    ? Where.of(problem.totals().member())
                     : Role.EACH_MEMBER));
   }
 }

@@ -46,7 +46,8 @@ record IncidentText(
    */
   private static final int LOCATION_COLUMNS = 64;
 
-  private static final Set<Kind> WHOLE_LOGS = Set.of(Kind.LOG, Kind.ETCD_LOGS, Kind.ALL_LOGS);
+  private static final Set<Kind> WHOLE_LOGS =
+      Set.of(Kind.LOG, Kind.LEADER_LOG, Kind.OTHER_LOG, Kind.ETCD_LOGS, Kind.ALL_LOGS);
 
   private static final List<Step> WHERE_LOGS_ARE =
       List.of(
@@ -247,7 +248,7 @@ record IncidentText(
         ? List.of(
             Step.of(
                 "Start %s first, to restore the quorum."
-                    .formatted(Step.name(layout.name(WordList.of(outage.members()))))))
+                    .formatted(layout.name(WordList.of(MissingText.safeNames(outage.members()))))))
         : List.of();
   }
 

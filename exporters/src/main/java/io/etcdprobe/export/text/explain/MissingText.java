@@ -1,8 +1,9 @@
 package io.etcdprobe.export.text.explain;
 
-import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.common.text.Where;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.explain.MissingInput;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -15,7 +16,7 @@ public record MissingText(String what, String detail) {
 
   /** Describes an input. */
   public static MissingText of(MissingInput missing) {
-    List<String> members = missing.members().stream().map(Step::name).toList();
+    List<String> members = safeNames(missing.members());
     String names = String.join(", ", members);
     String then = " from that time";
     return switch (missing.kind()) {
@@ -23,6 +24,8 @@ public record MissingText(String what, String detail) {
           new MissingText(
               (members.size() > 1 ? "the logs of " : "the log of ") + WordList.of(members),
               " from that minute");
+      case LEADER_LOG -> new MissingText("the log of the leader", " from that minute");
+      case OTHER_LOG -> new MissingText("the log of another member", " from that minute");
       case WITNESS_LOG ->
           new MissingText(
               "the log of " + (members.isEmpty() ? "another member" : String.join(" or ", members)),
@@ -48,6 +51,17 @@ public record MissingText(String what, String detail) {
       case ALL_LOGS -> new MissingText("the logs of all etcd members", then);
       case ALL_METRICS -> new MissingText("the metrics of all etcd members", then);
     };
+  }
+
+  /** Returns the labels that are names, and then one phrase for all others. */
+  static List<String> safeNames(List<String> labels) {
+    List<String> names = new ArrayList<>(labels);
+    names.removeIf(label -> !(Where.of(label) instanceof Where.Named));
+    int unnamed = labels.size() - names.size();
+    if (unnamed > 0) {
+      names.add(unnamed == 1 ? "the unnamed member" : "the unnamed members");
+    }
+    return names;
   }
 
   /** Returns the whole phrase. */

@@ -17,8 +17,6 @@ public final class ClientPort {
 
   private static final Pattern PORT = Pattern.compile(":(\\d+)/?$");
   private static final String DEFAULT_PORT = "2379";
-  private static final String UNDO = " (to undo, run the rule with -D in place of -I)";
-
   private static final String NFT_UNDO = "nft delete table inet etcd";
 
   private ClientPort() {}
@@ -31,27 +29,41 @@ public final class ClientPort {
         number.equals(DEFAULT_PORT)
             ? new Trusted(DEFAULT_PORT)
             : new Untrusted(number, "only the member says that its client port is " + number);
-    return Step.run(text + UNDO, "sudo etcd-probe can-stop")
-        .reported(member)
-        .script("&& " + rule("-I", endpoint))
+    Step iptables =
+        canStop(text + " (to undo, run the rule with -D in place of -I)", member)
+            .script("&& " + rule("-I", endpoint, "CLIENT_PORT"));
+    Step nft =
+        canStop(text + " (to undo, run " + NFT_UNDO + ")", member)
+            .words("&& sudo nft add table inet etcd")
+            .words(
+                "&& sudo nft add chain inet etcd clients '{ type filter hook input priority -1; }'")
+            .words("&& sudo nft add rule inet etcd clients tcp dport CLIENT_PORT")
+            .words("reject with tcp reset");
+    return thenReset(iptables, port).orElse(thenReset(nft, port).optional());
+  }
+
+  private static Step canStop(String text, String member) {
+    return Step.run(text, "sudo etcd-probe can-stop").reported(member).on(member);
+  }
+
+  private static Step thenReset(Step reject, Argument port) {
+    return reject
         .words("&& sudo ss -K sport = :CLIENT_PORT")
         .fill("CLIENT_PORT", port)
-        .as(Step.Action.FAIL_OVER)
-        .optional()
-        .on(member);
+        .as(Step.Action.FAIL_OVER);
   }
 
   /** Returns the steps that undo {@link #block}. */
   public static List<Step> unblock(String endpoint) {
     return List.of(
         Step.of("If you added it to move clients away, remove it")
-            .script(rule("-D", endpoint).replace("CLIENT_PORT", port(endpoint))),
+            .script(rule("-D", endpoint, port(endpoint))),
         Step.of("If you used nft").words("sudo " + NFT_UNDO));
   }
 
-  private static String rule(String action, String endpoint) {
-    return "sudo %s %s INPUT -p tcp --dport CLIENT_PORT -j REJECT --reject-with tcp-reset"
-        .formatted(endpoint.contains("[") ? "ip6tables" : "iptables", action);
+  private static String rule(String action, String endpoint, String port) {
+    return "sudo %s %s INPUT -p tcp --dport %s -j REJECT --reject-with tcp-reset"
+        .formatted(endpoint.contains("[") ? "ip6tables" : "iptables", action, port);
   }
 
   private static String port(String endpoint) {
@@ -61,18 +73,9 @@ public final class ClientPort {
 
   /** Returns the step with nft in place of iptables, if the node has only that. */
   static Step forPrograms(Step step, Predicate<String> has) {
-    List<String> words = step.command();
-    int rule = words.indexOf("--dport");
-    if (rule < 0 || has.test("iptables") || !has.test("nft")) {
-      return step;
-    }
-    String port = words.get(rule + 1);
-    return step.withText(step.text().replace(UNDO, " (to undo, run " + NFT_UNDO + ")"))
-        .withCommand(words.subList(0, words.indexOf("&&")))
-        .words("&& sudo nft add table inet etcd")
-        .words("&& sudo nft add chain inet etcd clients '{ type filter hook input priority -1; }'")
-        .script(
-            "&& sudo nft add rule inet etcd clients tcp dport " + port + " reject with tcp reset")
-        .script("&& sudo ss -K sport = :" + port);
+    Step nft = step.fallback();
+    return nft != null && !nft.command().isEmpty() && !has.test("iptables") && has.test("nft")
+        ? nft.on(step.node())
+        : step;
   }
 }

@@ -25,15 +25,15 @@ import org.jspecify.annotations.Nullable;
  * @param action what the step does; null if that does not affect how it is selected or adapted
  * @param node the member on whose node the command must run, or a phrase such as "each member";
  *     null if it runs where etcd-probe ran
- * @param fallback the sentences to show if the command cannot run; empty to leave the step out, and
- *     null if the text makes sense alone
+ * @param fallback the step to show if the command cannot run. Its text is empty to leave the step
+ *     out. It is null if the text makes sense alone
  */
 public record Step(
     String text,
     List<String> command,
     @Nullable Action action,
     @Nullable Where node,
-    @JsonIgnore @Nullable String fallback)
+    @JsonIgnore @Nullable Step fallback)
     implements Advice {
 
   /** What a step does. Code selects and adapts steps by this, and not by their text. */
@@ -68,15 +68,6 @@ public record Step(
     RENEW_CERTIFICATES
   }
 
-  /** The label of an unnamed member that is the only one with a log. */
-  public static final String THIS_MEMBER = "this member";
-
-  /** The label of an unnamed leader. */
-  public static final String THE_LEADER = "the leader";
-
-  /** The label of an unnamed member without a log. */
-  public static final String ANOTHER_MEMBER = "another member";
-
   /** The only words that a shell may interpret. All other words are literal. */
   public static final Set<String> OPERATORS = Set.of("|", "&&", ";", "</dev/null", "2>/dev/null");
 
@@ -85,17 +76,13 @@ public record Step(
 
   private static final Pattern WORD = Pattern.compile("'([^']*)'|;|[^ ;]+");
 
-  /** The labels that {@code explain} uses as the name of a member that no log names. */
-  private static final Set<String> LABELS = Set.of(THIS_MEMBER, THE_LEADER, ANOTHER_MEMBER);
-
   /** Matches one name, or a list such as "m1, m2 and m3". A name may have its (host:port). */
   private static final Pattern NAMES =
       Pattern.compile(
           "NAME(?:(?:, | and )NAME){0,15}"
               .replace(
                   "NAME",
-                  "(?:the member (?:in|below line) )?[\\p{L}\\d_.:/@%+=*\\[\\]-]{1,253}"
-                      + "(?: \\([\\w.:\\[\\]-]{1,253}:\\d+\\))?"));
+                  "[\\p{L}\\d_.:/@%+=*\\[\\]-]{1,253}" + "(?: \\([\\w.:\\[\\]-]{1,253}:\\d+\\))?"));
 
   public Step {
     command = List.copyOf(command);
@@ -123,7 +110,7 @@ public record Step(
 
   /** Creates a step that runs {@code check} on a node. It is left out if that is what just ran. */
   public static Step check(String text, String node) {
-    return check(text, new Where.Named(node));
+    return check(text, Where.of(node));
   }
 
   /** Works like {@link #check(String, String)}, for a node that may have no name. */
@@ -179,7 +166,7 @@ public record Step(
    */
   public static String name(String untrusted) {
     Matcher names = NAMES.matcher(untrusted);
-    if (untrusted.isEmpty() || LABELS.contains(untrusted) || names.matches()) {
+    if (untrusted.isEmpty() || names.matches()) {
       return untrusted;
     }
     return (names.lookingAt() ? names.group() : "") + "...";
@@ -212,7 +199,7 @@ public record Step(
 
   /** Returns a copy that runs on a member's node, or where etcd-probe ran if the name is null. */
   public Step on(@Nullable String member) {
-    return member == null ? here() : on(new Where.Named(member));
+    return member == null ? here() : on(Where.of(member));
   }
 
   /** Returns a copy that runs where etcd-probe ran. */
@@ -232,25 +219,33 @@ public record Step(
 
   /** Returns a copy with a value in place of a placeholder in its texts. */
   public Step fillText(String placeholder, String value) {
-    String alone = fallback == null ? null : fallback.replace(placeholder, value);
+    Step alone = fallback == null ? null : fallback.fillText(placeholder, value);
     return new Step(text.replace(placeholder, value), command, action, node, alone);
   }
 
   /** Returns a copy that is left out if its command cannot run. */
   public Step optional() {
-    return new Step(text, command, action, node, "");
+    return orElse(of(""));
+  }
+
+  /** Returns a copy with another {@link #fallback}. */
+  public Step orElse(Step other) {
+    return new Step(text, command, action, node, other);
   }
 
   /** Returns this step's sentences, followed by a step that is left out if it cannot run. */
   public Step then(Step optional) {
     return new Step(
-        text + " " + optional.text, optional.command, optional.action, optional.node, text);
+        text + " " + optional.text, optional.command, optional.action, optional.node, of(text));
   }
 
   /** Returns what is left of this step if its command cannot run. */
   public Optional<Step> withoutCommand() {
-    String alone = Objects.requireNonNullElse(fallback, text + ".");
-    return alone.isEmpty() ? Optional.empty() : Optional.of(of(alone));
+    Step other = Objects.requireNonNullElse(fallback, of(text + "."));
+    if (!other.command.isEmpty()) {
+      return other.withoutCommand();
+    }
+    return other.text.isEmpty() ? Optional.empty() : Optional.of(other);
   }
 
   /** Returns a copy with another command. */

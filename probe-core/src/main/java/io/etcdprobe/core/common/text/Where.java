@@ -11,8 +11,14 @@ public sealed interface Where {
   String text();
 
   /**
-   * Reads a stored {@link #text}. Use {@link Named} for a name, so that it cannot pose as a role.
+   * Returns the node of a member, or those of a list of members. A label that does not look like a
+   * name is not repeated, because it could add an instruction of its own.
    */
+  static Where of(String label) {
+    return Step.name(label).equals(label) ? new Named(label) : Role.THAT_MEMBER;
+  }
+
+  /** Reads a stored {@link #text}. Use {@link #of} for a name, so that it cannot pose as a role. */
   @JsonCreator
   static Where restore(String text) {
     for (Role role : Role.values()) {
@@ -45,7 +51,7 @@ public sealed interface Where {
     ANOTHER_MEMBER("another member"),
     /** Any member. */
     ANY_MEMBER("a member"),
-    /** The member that the step's text describes. */
+    /** The member that the result or the step's text describes. */
     THAT_MEMBER("that member"),
     /** The only member in question. */
     MEMBERS_NODE("the member's node"),

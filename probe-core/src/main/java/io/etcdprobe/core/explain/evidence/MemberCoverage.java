@@ -1,6 +1,5 @@
 package io.etcdprobe.core.explain.evidence;
 
-import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.TimeRange;
 import java.util.List;
@@ -34,7 +33,7 @@ public record MemberCoverage(
    * The placeholder name for a member that cannot be identified. It is used if this member is the
    * only one with a log.
    */
-  public static final String THIS = Step.THIS_MEMBER;
+  public static final String THIS = "this member";
 
   /**
    * A log is assumed to cover this much time after its last line, because etcd logs nothing while

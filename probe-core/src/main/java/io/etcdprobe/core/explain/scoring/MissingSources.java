@@ -1,6 +1,5 @@
 package io.etcdprobe.core.explain.scoring;
 
-import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.explain.MissingInput;
 import io.etcdprobe.core.explain.MissingInput.Kind;
 import io.etcdprobe.core.explain.event.Event;
@@ -82,10 +81,7 @@ record MissingSources(List<MemberCoverage> members, List<UnreadMember> others, l
     }
     List<MissingInput> missing = new ArrayList<>();
     if (!named) {
-      concerned(course, leader).stream()
-          .filter(this::unread)
-          .limit(MAX_LOGS)
-          .forEach(member -> missing.add(logOf(member)));
+      concerned(course, leader).stream().limit(MAX_LOGS).forEach(missing::add);
       if (missing.isEmpty()
           && course.stream().anyMatch(event -> event.is(EventType.NOT_PUBLISHED))) {
         missing.add(MissingInput.of(Kind.STARTUP_LOG));
@@ -109,11 +105,11 @@ record MissingSources(List<MemberCoverage> members, List<UnreadMember> others, l
   }
 
   /**
-   * Returns the members whose logs might explain the incident. These are the leader if other
+   * Returns the unread logs that might explain the incident. These are from the leader if other
    * members waited for it, and any member that was unreachable or campaigned.
    */
-  private Set<String> concerned(List<Event> course, String leader) {
-    SequencedSet<String> concerned = new LinkedHashSet<>();
+  private Set<MissingInput> concerned(List<Event> course, String leader) {
+    SequencedSet<MissingInput> concerned = new LinkedHashSet<>();
     // Only a leader sends heartbeats, so a late heartbeat means that the leader's log or metrics
     // were read.
     boolean leaderRead = course.stream().anyMatch(event -> event.is(EventType.LATE_HEARTBEAT));
@@ -121,13 +117,13 @@ record MissingSources(List<MemberCoverage> members, List<UnreadMember> others, l
       switch (event.type()) {
         case SLOW_READ_INDEX, SLOW_REQUEST -> {
           if (leader.isEmpty() && members.size() == 1 && !leaderRead) {
-            concerned.add(Step.THE_LEADER);
+            concerned.add(MissingInput.of(Kind.LEADER_LOG));
           } else if (event.type() == EventType.SLOW_READ_INDEX && !event.member().equals(leader)) {
-            concerned.addFirst(leader);
+            unreadLog(leader).ifPresent(concerned::addFirst);
           }
         }
         case VOTE_IGNORED, HIGHER_TERM, UNREACHABLE, REFUSED, PEER_OUT, UNKNOWN_PEER ->
-            concerned.add(event.peer());
+            unreadLog(event.peer()).ifPresent(concerned::add);
         default -> {
           // Other events do not point to another member.
         }
@@ -137,13 +133,16 @@ record MissingSources(List<MemberCoverage> members, List<UnreadMember> others, l
         && course.stream()
             .noneMatch(event -> event.is(EventType.LEADER_FOUND, EventType.BECAME_LEADER))) {
       // The election produced no leader, so ask for the logs of the members that did not vote.
-      others.forEach(other -> concerned.add(other.name()));
-      if (concerned.remove(Step.THE_LEADER) && others.isEmpty()) {
-        concerned.add(Step.ANOTHER_MEMBER);
+      others.forEach(other -> unreadLog(other.name()).ifPresent(concerned::add));
+      if (concerned.remove(MissingInput.of(Kind.LEADER_LOG)) && others.isEmpty()) {
+        concerned.add(MissingInput.of(Kind.OTHER_LOG));
       }
     }
-    concerned.remove("");
     return concerned;
+  }
+
+  private Optional<MissingInput> unreadLog(String member) {
+    return !member.isEmpty() && unread(member) ? Optional.of(logOf(member)) : Optional.empty();
   }
 
   private static boolean showsLeader(MemberCoverage member, Event lost) {

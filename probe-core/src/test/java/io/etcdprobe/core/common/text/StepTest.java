@@ -13,7 +13,7 @@ class StepTest {
 
   @Test
   void memberCannotPoseAsAllMembers() {
-    assertThat(Step.check("Look", "each member").node()).isEqualTo(new Where.Named("each..."));
+    assertThat(Step.check("Look", "each member").node()).isEqualTo(Where.Role.THAT_MEMBER);
   }
 
   @Test

@@ -164,7 +164,7 @@ public final class CertificateRule implements Rule {
   }
 
   private static @Nullable Where node(CertificateChain chain) {
-    return chain.member().equals(Finding.CLUSTER) ? null : new Where.Named(chain.member());
+    return chain.member().equals(Finding.CLUSTER) ? null : Where.of(chain.member());
   }
 
   /** Returns the advice for a certificate that kubeadm did not issue. */
