@@ -35,10 +35,10 @@ public final class Lateness {
 
     long median = own.median(own.forMedian());
     long now = cluster.nowNanos();
-    long limit = cluster.timing(member).heartbeatNanos() / 2;
+    long heartbeat = cluster.timing(member).heartbeatNanos();
     boolean always =
-        own.late(own.forMedian(), limit)
-            && own.late(notDelayedBy(inbound, own.forMedian()), limit)
+        own.late(own.forMedian(), heartbeat / 2)
+            && own.late(notDelayedBy(inbound, own.forMedian(), heartbeat), heartbeat / 2)
             && !ProbeLateness.of(cluster).starved(now - Thresholds.SHORT_WINDOW_NANOS, now)
             && others.stream()
                 .allMatch(
@@ -47,10 +47,12 @@ public final class Lateness {
   }
 
   private static List<ReadResult<RaftReading>> notDelayedBy(
-      List<PathState> links, List<ReadResult<RaftReading>> responses) {
+      List<PathState> links, List<ReadResult<RaftReading>> responses, long heartbeatNanos) {
     return responses.stream()
         .filter(each ->
-            links.stream().noneMatch(link -> link.delayed(each.startNanos(), each.endNanos())))
+            links.stream()
+                .noneMatch(
+                    link -> link.delayed(each.startNanos(), each.endNanos(), heartbeatNanos)))
         .toList();
   }
 

@@ -172,17 +172,23 @@ public record PathState(PeerPath path, Fault fault) {
    * request, whatever its state is now. It must also have been slow before or afterward, because a
    * frozen host acknowledges late too. The times are on the monotonic clock.
    */
-  boolean delayed(long startNanos, long endNanos) {
+  boolean delayed(long startNanos, long endNanos, long heartbeatNanos) {
     long from = startNanos - Thresholds.FRESH_NANOS;
     long to = endNanos + Thresholds.FRESH_NANOS;
-    return (wasSlow(from, startNanos) || wasSlow(endNanos, to))
+    // The first reading after a request still has the round trips from during it.
+    long lasting =
+        Math.max(median(from, startNanos), median(endNanos + Thresholds.LASTING_NANOS, to));
+    return lasting >= path.leastRoundTripNanos() + farNanos(heartbeatNanos)
         && PathTraffic.roundTripsBetween(path.samples(), from, to).stream()
             .anyMatch(trip -> TRIPS_PER_REQUEST * trip >= endNanos - startNanos);
   }
 
-  private boolean wasSlow(long fromNanos, long toNanos) {
-    return PathTraffic.median(PathTraffic.roundTripsBetween(path.samples(), fromNanos, toNanos))
-        >= path.leastRoundTripNanos() + DELAYED_ACK_NANOS;
+  private long median(long fromNanos, long toNanos) {
+    return PathTraffic.median(PathTraffic.roundTripsBetween(path.samples(), fromNanos, toNanos));
+  }
+
+  private static long farNanos(long heartbeatNanos) {
+    return Math.max(heartbeatNanos / 2, DELAYED_ACK_NANOS);
   }
 
   /**
@@ -271,7 +277,7 @@ public record PathState(PeerPath path, Fault fault) {
     if (!loses && backlog != null && backlog.nanos() >= heartbeat + 2 * path.roundTripNanos()) {
       return Fault.NARROW;
     }
-    if (far(path, Math.max(heartbeat / 2, DELAYED_ACK_NANOS), loses || interrupted)) {
+    if (far(path, farNanos(heartbeat), loses || interrupted)) {
       return Fault.FAR;
     }
     if (!interrupted && spikes(path.traffic())) {

@@ -126,12 +126,13 @@ final class Pauses {
   }
 
   private boolean provesPause(Request request) {
+    long heartbeat = cluster.timing(member).heartbeatNanos();
     return isWitness(request)
-        && request.lateNanos() >= cluster.timing(member).heartbeatNanos()
+        && request.lateNanos() >= heartbeat
         && !ProbeLateness.of(cluster)
             .explains(request.startNanos(), request.endNanos(), request.lateNanos())
         && inbound.stream()
-            .noneMatch(link -> link.delayed(request.startNanos(), request.endNanos()));
+            .noneMatch(link -> link.delayed(request.startNanos(), request.endNanos(), heartbeat));
   }
 
   /**

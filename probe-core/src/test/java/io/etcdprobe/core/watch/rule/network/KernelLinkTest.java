@@ -210,7 +210,7 @@ class KernelLinkTest {
     seconds(seconds, Wire::healthy, Wire::healthy);
     second.lateRaft(800 * MS);
     toM2.all.forEach(stream -> stream.roundTrip = 300_000);
-    seconds(10, Wire::healthy, Wire::healthy);
+    seconds(15, Wire::healthy, Wire::healthy);
 
     assertThat(Facts.of(window()).members().get(1).pauses()).hasSize(pauses);
   }
