@@ -1,12 +1,14 @@
 package io.etcdprobe.core.watch.judge;
 
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.fact.HarmedRequests;
 import io.etcdprobe.core.watch.judge.Evaluation.Fired;
 import io.etcdprobe.core.watch.judge.Evaluation.Suppressed;
 import io.etcdprobe.core.watch.rule.Suspicion;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -38,7 +40,12 @@ final class Suppressor {
    * @param ended the findings that have ended recently
    */
   Suppressor(List<Suspicion> present, List<Finding> open, List<Finding> ended, Facts facts) {
-    this.present = present;
+    // The first cause that fits takes over an effect's severity, and steal can go on beside
+    // anything.
+    this.present =
+        present.stream()
+            .sorted(Comparator.comparing(each -> Measure.CPU_STEAL_RATIO.isIn(each.evidence())))
+            .toList();
     this.open = open;
     this.recent =
         Stream.concat(ended.stream(), open.stream())

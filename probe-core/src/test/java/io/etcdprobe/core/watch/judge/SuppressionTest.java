@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.watch.fact.Facts;
@@ -109,6 +110,22 @@ class SuppressionTest {
 
     assertThat(facts.window().leader()).isEmpty();
     assertThat(SuppressionTable.ROWS).anyMatch(row -> row.applies(link, failures, facts));
+  }
+
+  @Test
+  void aHangIsDescribedByItsBlockageAndNotByTheStealBesideIt() {
+    Suspicion starved = Suspicion.of("m3", Cause.CPU_STARVED, Severity.WARNING).asMeasured();
+    List<Suspicion> present =
+        List.of(
+            Suspicion.of("m3", Cause.UNRESPONSIVE, Severity.CRITICAL),
+            starved.evidence(Measure.CPU_STEAL_RATIO, 0.12, "/proc/stat"),
+            starved.evidence(Measure.BLOCKED_SECONDS, 9, "threads"));
+
+    assertThat(
+            new ClusterJudge(List.of(_ -> present), () -> {}).evaluate(FACTS.window()).findings())
+        .singleElement()
+        .matches(each -> each.severity() == Severity.CRITICAL)
+        .matches(each -> Measure.BLOCKED_SECONDS.isIn(each.evidence()));
   }
 
   @Test
