@@ -6,6 +6,8 @@ import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.common.text.Plural;
 import io.etcdprobe.core.timeline.Harm;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
@@ -30,6 +32,9 @@ public record Headline(String title, Optional<Finding> finding) {
   /** The cause if a disk refuses all writes, which need not be because of an error. */
   public static final String READ_ONLY = "disk is read-only";
 
+  /** A stall that was seen this recently goes on, because its samples arrive every second. */
+  private static final Duration STALL_GAP = Duration.ofSeconds(2);
+
   /** Returns the headline of a report, with its main cause. */
   public static Headline of(WatchReport report) {
     return of(report, 1, Headline::title);
@@ -43,16 +48,13 @@ public record Headline(String title, Optional<Finding> finding) {
    * @param titles describes a cause that only one member has
    */
   public static Headline of(WatchReport report, int causes, Function<Finding, String> titles) {
-    Optional<Finding> lead = lead(report.findings());
+    Optional<Finding> lead = lead(report.findings()).map(first -> actionable(first, report));
     if (lead.isEmpty()) {
       return new Headline(
           report.status() == Status.UNKNOWN ? whyUnknown(report) : healthy(report) + caveat(report),
           lead);
     }
-    Optional<Finding> outage =
-        report.findings().stream()
-            .filter(each -> each.harm().filter(Harm.Kind::outage).isPresent())
-            .max(Ranked.by(each -> each.harm().orElseThrow()));
+    Optional<Finding> outage = worstOutage(report);
     List<List<Finding>> groups =
         byCause(
             Stream.concat(lead.stream(), report.findings().stream())
@@ -112,9 +114,13 @@ public record Headline(String title, Optional<Finding> finding) {
             .values());
   }
 
-  /** Lists the members of findings, such as {@code m1, m2}. */
+  /** Lists the members of findings, such as {@code m1, m2}. The cluster is listed only alone. */
   public static String members(List<Finding> findings) {
-    return findings.stream().map(Finding::member).sorted().collect(Collectors.joining(", "));
+    return findings.stream()
+        .map(Finding::member)
+        .filter(name -> findings.size() == 1 || !name.equals(Finding.CLUSTER))
+        .sorted()
+        .collect(Collectors.joining(", "));
   }
 
   /**
@@ -223,6 +229,31 @@ public record Headline(String title, Optional<Finding> finding) {
                 .thenComparing(finding -> finding.member().equals(Finding.CLUSTER))
                 .thenComparing(Finding::onlySteal)
                 .thenComparing(finding -> finding.cause().permanent()));
+  }
+
+  /**
+   * In an outage, each member that comes back counts. So a stall that goes on, and whose reason is
+   * known, leads instead of a member that is only known to be silent.
+   */
+  private static Finding actionable(Finding first, WatchReport report) {
+    if (first.cause() != Cause.UNRESPONSIVE
+        || first.reason() != null
+        || worstOutage(report).isEmpty()) {
+      return first;
+    }
+    Instant recent = report.time().minus(STALL_GAP);
+    return report.findings().stream()
+        .filter(each -> each.severity() != Severity.INFO && each.stallNanos() > 0)
+        .filter(each -> each.reason() != null && each.reason().kind() != WaitReason.DISK)
+        .filter(each -> each.latestStall() != null && each.latestStall().to().isAfter(recent))
+        .findFirst()
+        .orElse(first);
+  }
+
+  private static Optional<Finding> worstOutage(WatchReport report) {
+    return report.findings().stream()
+        .filter(each -> each.harm().filter(Harm.Kind::outage).isPresent())
+        .max(Ranked.by(each -> each.harm().orElseThrow()));
   }
 
   private static String whyUnknown(WatchReport report) {

@@ -3,16 +3,25 @@ package io.etcdprobe.core.watch.judge;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.stall.StallReason;
+import io.etcdprobe.core.common.stall.WaitDetail;
+import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Headline;
+import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.finding.StallPeriod;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests how the part about one member is extracted from a cluster report. */
 class WatchReportTest {
@@ -49,6 +58,27 @@ class WatchReportTest {
     assertThat(new SidecarVerdict("", three.of("m2")).local().members())
         .extracting(MemberReport::name)
         .containsExactly("m2");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"CRITICAL, 0, m2", "CRITICAL, 10, m3", "WARNING, 0, m3"})
+  void leadsAnOutageWithTheStallThatCanBeEnded(Severity writes, int endedAgo, String member) {
+    Instant now = Instant.EPOCH;
+    List<Evidence> blocked = List.of(new Evidence(Measure.BLOCKED_SECONDS, 9, "threads"));
+    WatchReport report =
+        report(
+            Status.CRITICAL,
+            new Finding(
+                Finding.CLUSTER, Cause.WRITES_STALLED, writes, now, "", List.of(), List.of()),
+            new Finding("m3", Cause.UNRESPONSIVE, Severity.CRITICAL, now, "", List.of(), List.of()),
+            new Finding("m2", Cause.DISK_STALL, Severity.WARNING, now, "", blocked, List.of())
+                .withLatestStall(new StallPeriod(now.minusSeconds(20), now.minusSeconds(endedAgo)))
+                .withReason(
+                    Cause.DISK_STALL,
+                    new StallReason(
+                        WaitReason.FROZEN_FILESYSTEM, WaitDetail.at("/data"), 1, Map.of())));
+
+    assertThat(Headline.of(report).finding()).map(Finding::member).contains(member);
   }
 
   /** Returns a report on three members, of which m3 is unreachable. */
