@@ -272,8 +272,10 @@ public record ClusterChecklist(WatchReport watch) {
 
   private Item measured(Topic topic) {
     if (watch.respondingCount() == 0) {
-      return new Item(
-          topic, null, doubts(Doubt.Kind.PROXY) ? "hidden by the proxy" : "no member responds");
+      // A member that hangs does not list the others, which may be healthy.
+      String silent =
+          sizeUnknown() ? "the only known member does not respond" : "no member responds";
+      return new Item(topic, null, doubts(Doubt.Kind.PROXY) ? "hidden by the proxy" : silent);
     }
     return switch (topic) {
       case QUORUM -> quorum();
