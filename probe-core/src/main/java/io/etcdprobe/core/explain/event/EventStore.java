@@ -248,6 +248,24 @@ public final class EventStore {
     return sorted;
   }
 
+  /**
+   * Orders events with the same timestamp. A delay comes before the election that it causes, and
+   * one line can report both the lost and the new leader. A process must start before it can exit.
+   */
+  private static int stage(EventType type) {
+    return switch (type) {
+      case SLOW_FDATASYNC, SLOW_COMMIT, LATE_HEARTBEAT -> 0;
+      case CAMPAIGN -> 1;
+      case BECAME_LEADER, HANDED_OVER, HANDING_OVER, LEADER_MOVED, DIRECT_VOTE -> 2;
+      case LEADER_LOST -> 3;
+      case LEADER_FOUND -> 4;
+      case PEER_ACTIVE, STARTED -> 6;
+      case RESTORED, REVISION_BUMPED, STARTED_EMPTY, DATA_LOST, STOPPED -> 7;
+      case DIED, FAILED -> 8;
+      default -> 5;
+    };
+  }
+
   private List<Event> sort() {
     latest.values().forEach(Joined::flush);
     makeRoom();
@@ -255,7 +273,8 @@ public final class EventStore {
     kinds.values().forEach(joined -> events.addAll(joined.events.values()));
     Comparator<Event> ties =
         Comparator.comparingLong(Event::toNanos)
-            .thenComparing(Event::type)
+            .thenComparingInt(event -> stage(event.type()))
+            .thenComparing(event -> event.type().name())
             .thenComparing(Event::member)
             .thenComparing(Event::peer);
     events.sort((one, other) ->
