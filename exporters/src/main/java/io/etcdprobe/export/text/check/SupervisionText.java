@@ -22,6 +22,7 @@ import io.etcdprobe.core.common.storage.LayerFault;
 import io.etcdprobe.core.common.storage.LayerSteps;
 import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.common.text.Where;
 import io.etcdprobe.core.explain.Incident.Culprit;
 import io.etcdprobe.core.explain.MemberLog;
 import io.etcdprobe.core.explain.event.Event;
@@ -318,7 +319,7 @@ public record SupervisionText(CheckReport present, Supervision node, Installatio
   private List<Step> afterExit(Culprit reason) {
     List<Step> steps =
         reason.advice().stream()
-            .map(step -> step.isOn(reason.member()) ? step.here() : step)
+            .map(step -> Where.of(reason.member()).equals(step.node()) ? step.here() : step)
             .map(this::withUser)
             .map(this::throughOtherMember)
             .toList();

@@ -4,6 +4,7 @@ import static io.etcdprobe.export.text.explain.ScreenLayout.row;
 
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.common.text.Where;
 import io.etcdprobe.core.common.text.Where.Role;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.explain.Explanation;
@@ -89,8 +90,9 @@ record IncidentText(
   }
 
   private Culprit renamed(Culprit culprit) {
+    String member = culprit.member();
     return new Culprit(
-        layout.name(culprit.member()),
+        Where.of(member) instanceof Where.Named ? Step.name(layout.name(member)) : member,
         culprit.cause(),
         culprit.confidence(),
         culprit.alternative(),
