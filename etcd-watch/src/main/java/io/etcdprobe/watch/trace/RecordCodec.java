@@ -46,7 +46,10 @@ final class RecordCodec implements Codec {
     for (RecordComponent component : declared) {
       String key =
           component.getName().replaceFirst("Nanos$", "Micros").replaceFirst("^nanos$", "micros");
-      Codec codec = component.getType() == type ? this : Codec.of(component.getGenericType(), !key.equals(component.getName()));
+      Codec codec =
+          component.getType() == type
+              ? this
+              : Codec.of(component.getGenericType(), !key.equals(component.getName()));
       positions.put(key, components.size());
       components.add(new Component(key, component.getAccessor(), codec));
     }

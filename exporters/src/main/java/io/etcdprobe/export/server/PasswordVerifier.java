@@ -1,6 +1,6 @@
 package io.etcdprobe.export.server;
 
-import io.etcdprobe.export.server.Users.Verdict;
+import io.etcdprobe.export.server.Users.Match;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -41,13 +41,13 @@ final class PasswordVerifier implements AutoCloseable {
    *
    * @throws InterruptedException if the request is canceled or the listener is closed
    */
-  @Nullable Verdict check(Users users, BasicCredentials credentials) throws InterruptedException {
-    Verdict known = users.known(credentials);
+  @Nullable Match check(Users users, BasicCredentials credentials) throws InterruptedException {
+    Match known = users.known(credentials);
     if (known != null) {
       return known;
     }
     try {
-      FutureTask<Verdict> result = worker.submit(() -> checkInTurn(users, credentials));
+      FutureTask<Match> result = worker.submit(() -> checkInTurn(users, credentials));
       try {
         return result.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
       } catch (TimeoutException late) {
@@ -62,15 +62,15 @@ final class PasswordVerifier implements AutoCloseable {
     }
   }
 
-  private static Verdict checkInTurn(Users users, BasicCredentials credentials)
+  private static Match checkInTurn(Users users, BasicCredentials credentials)
       throws InterruptedException {
-    Verdict known = users.known(credentials);
+    Match known = users.known(credentials);
     if (known != null) {
       return known;
     }
     long start = System.nanoTime();
-    Verdict found = users.check(credentials);
-    if (found == Verdict.WRONG) {
+    Match found = users.check(credentials);
+    if (found == Match.WRONG) {
       TimeUnit.NANOSECONDS.sleep(System.nanoTime() - start);
     }
     return found;

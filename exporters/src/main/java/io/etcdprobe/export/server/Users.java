@@ -39,7 +39,7 @@ final class Users {
   private static final int MAX_WRONG = 1024;
 
   /** The result of a password check. */
-  enum Verdict {
+  enum Match {
     RIGHT,
     WRONG
   }
@@ -52,11 +52,11 @@ final class Users {
   private final String dummyHash;
   private final SecretKeySpec key;
   private final Set<ByteBuffer> right = ConcurrentHashMap.newKeySet();
-  private final Map<ByteBuffer, Verdict> wrong =
+  private final Map<ByteBuffer, Match> wrong =
       Collections.synchronizedMap(
           new LinkedHashMap<>(16, 0.75f, true) {
             @Override
-            protected boolean removeEldestEntry(Map.Entry<ByteBuffer, Verdict> eldest) {
+            protected boolean removeEldestEntry(Map.Entry<ByteBuffer, Match> eldest) {
               return size() > MAX_WRONG;
             }
           });
@@ -95,16 +95,16 @@ final class Users {
   /**
    * Returns the cached result for the credentials, or null if there is none. This lookup is fast.
    */
-  @Nullable Verdict known(BasicCredentials basicCredentials) {
+  @Nullable Match known(BasicCredentials basicCredentials) {
     ByteBuffer digest = digest(basicCredentials);
-    return right.contains(digest) ? Verdict.RIGHT : wrong.get(digest);
+    return right.contains(digest) ? Match.RIGHT : wrong.get(digest);
   }
 
   /**
    * Verifies the credentials with bcrypt and caches the result. This takes tens to hundreds of
    * milliseconds.
    */
-  Verdict check(BasicCredentials basicCredentials) {
+  Match check(BasicCredentials basicCredentials) {
     String hash = hashes.get(basicCredentials.name());
     boolean matches =
         VERIFIER.verify(
@@ -114,13 +114,13 @@ final class Users {
             && hash != null;
     ByteBuffer digest = digest(basicCredentials);
     if (!matches) {
-      wrong.put(digest, Verdict.WRONG);
-      return Verdict.WRONG;
+      wrong.put(digest, Match.WRONG);
+      return Match.WRONG;
     }
     if (right.size() < MAX_RIGHT) {
       right.add(digest);
     }
-    return Verdict.RIGHT;
+    return Match.RIGHT;
   }
 
   private ByteBuffer digest(BasicCredentials basicCredentials) {

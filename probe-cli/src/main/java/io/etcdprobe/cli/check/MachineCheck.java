@@ -98,7 +98,7 @@ final class MachineCheck {
         "No etcd found, so this machine was checked as a future member. " + directory.reason();
     return new MachineChecklist(disk, inputs.readOrNull(SYNCHRONIZED, Posix::clockSynchronized))
         .report(
-            subject, new MachineChecklist.Advice(DiskAdvice.impact(disk), DiskAdvice.next(disk)));
+            subject, new MachineChecklist.Footer(DiskAdvice.impact(disk), DiskAdvice.next(disk)));
   }
 
   private DiskReport measure(DiskOptions options) throws ProbeException {

@@ -47,9 +47,9 @@ public record MachineChecklist(DiskReport disk, @Nullable Boolean clockSynchroni
    * @param impact the effect on clients; may be empty
    * @param next the recommended steps
    */
-  public record Advice(String impact, List<Step> next) {}
+  public record Footer(String impact, List<Step> next) {}
 
-  private record Row(Item item, String headline, Advice advice) {}
+  private record Row(Item item, String headline, Footer advice) {}
 
   /**
    * Builds the check report.
@@ -57,7 +57,7 @@ public record MachineChecklist(DiskReport disk, @Nullable Boolean clockSynchroni
    * @param subject a description of what was checked
    * @param ofDisk the advice that belongs to the verdict of the disk test
    */
-  public CheckReport report(String subject, Advice ofDisk) {
+  public CheckReport report(String subject, Footer ofDisk) {
     Row speed = speed(ofDisk);
     List<Row> rows = List.of(speed, fileSystem(), cpu(), clock());
     Row lead = first(rows, CRITICAL).or(() -> first(rows, WARNING)).orElse(speed);
@@ -84,7 +84,7 @@ public record MachineChecklist(DiskReport disk, @Nullable Boolean clockSynchroni
     return rows.stream().filter(row -> row.item().status() == status).findFirst();
   }
 
-  private Row speed(Advice ofDisk) {
+  private Row speed(Footer ofDisk) {
     List<Reason> reasons =
         disk.verdict().reasons().stream().filter(reason -> reason.bound() != Bound.TARGET).toList();
     Optional<Reason> problem =
@@ -154,13 +154,13 @@ public record MachineChecklist(DiskReport disk, @Nullable Boolean clockSynchroni
       return new Row(
           new Item(Topic.FILESYSTEM, WARNING, problem.get().text()),
           "The file system is not suitable for etcd",
-          new Advice("", problem.get().advice()));
+          new Footer("", problem.get().advice()));
     }
     boolean small = target.totalBytes() > 0 && target.freeBytes() < NEEDED_BYTES;
     return new Row(
         new Item(Topic.FILESYSTEM, small ? WARNING : OK, facts),
         "There is too little free space for etcd",
-        new Advice(
+        new Footer(
             "etcd exits when its volume is full.",
             List.of(
                 Step.of(
@@ -180,7 +180,7 @@ public record MachineChecklist(DiskReport disk, @Nullable Boolean clockSynchroni
     return new Row(
         new Item(Topic.CPU, status, text),
         "The hypervisor takes CPU time from this machine",
-        new Advice(
+        new Footer(
             "A leader that waits for a CPU sends its heartbeats late, which causes elections.",
             List.of(HostNoise.AGAINST_STEAL)));
   }
@@ -203,7 +203,7 @@ public record MachineChecklist(DiskReport disk, @Nullable Boolean clockSynchroni
     return new Row(
         clockItem(),
         "The clock is wrong",
-        new Advice(
+        new Footer(
             "If clocks drift apart, members can reject new certificates, and their logs can't be"
                 + " compared.",
             List.of(Step.run("Turn on a time service", HostCommand.TIME_SYNC))));

@@ -366,7 +366,7 @@ class CheckTextTest {
     return new MachineChecklist(disk, synchronizedClock)
         .report(
             "No etcd found, so this machine was checked as a future member",
-            new MachineChecklist.Advice(DiskAdvice.impact(disk), DiskAdvice.next(disk)));
+            new MachineChecklist.Footer(DiskAdvice.impact(disk), DiskAdvice.next(disk)));
   }
 
   private static String render(CheckReport report, Style style) {

@@ -46,7 +46,7 @@ class DiskReasonTest {
 
     assertThat(
             new MachineChecklist(report, true)
-                .report("", new MachineChecklist.Advice("", List.of()))
+                .report("", new MachineChecklist.Footer("", List.of()))
                 .headline())
         .isEqualTo("Disk writes stall because the file system was frozen");
   }
