@@ -65,6 +65,9 @@ public final class LogScrubber {
               // Raft, and the start of etcd 3.4.
               "\\p{XDigit}{12,16} (?:\\[|became|received|is |no leader|s[etw]|has |cast|failed)",
               "etcd Version: |(?:heartbeat|election) = \\d+ms$| *etcd \\[flags]$",
+              // Why etcd 3.4 exits. The journal has neither its level nor its package.
+              "(?:open|mkdir|stat) /\\S+: [a-z -]+$|listen tcp \\S+: bind: [a-z ]+$|tls: [A-Za-z"
+                  + " ]+$",
               // A stack trace, without the values that Go prints with a panic.
               "goroutine \\d+ \\[[\\w ,]+]:$|\\s+\\S+\\.go:\\d+(?: \\+0x\\w+)?$",
               "[\\w./@-]+\\.[\\w.()*]+\\([\\p{XDigit}x{}?,. ]*\\)$",

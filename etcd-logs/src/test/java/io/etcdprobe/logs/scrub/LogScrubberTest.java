@@ -54,12 +54,24 @@ class LogScrubberTest {
         "{\"log\":\"hush\\n\",\"stream\":\"stderr\",\"time\":\"2026-12-01T06:30:00.0Z\"}",
         "invalid value \"hush\" for flag -auth-token: parse error",
         "panic: open /etc/kubernetes/static-pod-certs/secrets/hush/tls.key: permission denied",
+        JOURNAL + "etcd[7]: open /etc/kubernetes/secrets/hush/tls.key: permission denied",
         "Error: wrong password hush",
         "panic: denied for the user hush",
         "hush"
       })
   void removesSecrets(String line) {
     assertThat(new LogScrubber().scrub(line)).doesNotContainIgnoringCase("hush");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "open /etc/etcd/m.key: permission denied",
+        "listen tcp 192.0.2.1:2380: bind: address already in use",
+        "tls: private key does not match public key"
+      })
+  void keepsTheReasonForAnExitInTheJournalOfEtcd34(String error) {
+    assertThat(new LogScrubber().scrub(JOURNAL + "etcd[7]: " + error)).endsWith(error);
   }
 
   @Test
