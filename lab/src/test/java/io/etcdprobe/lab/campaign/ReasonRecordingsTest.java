@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -45,6 +46,20 @@ class ReasonRecordingsTest {
     if (finding != null) {
       assertThat(result.at("/watch/findings").valueStream().map(ReasonRecordingsTest::claim))
           .contains(finding);
+    }
+  }
+
+  /** m2 was down, and m1's flushes took 1.5s for 66s. No write succeeded in that time. */
+  @Test
+  void describesAnOutageFromTwoFaults() throws IOException {
+    Path overlaps = Path.of("overlaps");
+    JsonNode during = new ObjectMapper().readTree(replay(overlaps, "during", "json"));
+
+    assertThat(during.at("/watch/findings").findValuesAsText("effect"))
+        .contains("no-commits")
+        .doesNotContain("no-spare-member");
+    for (String name : List.of("during", "after")) {
+      Generated.assertFile(overlaps.resolve(name + ".out"), replay(overlaps, name, "text"));
     }
   }
 

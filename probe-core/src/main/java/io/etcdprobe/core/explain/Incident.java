@@ -246,7 +246,7 @@ public record Incident(
   @JsonProperty(access = READ_ONLY)
   public @Nullable Harm harm() {
     // The latest of equal ones, such as elections.
-    Harm worst = Harm.worst(harms.reversed().stream()).orElse(null);
+    Harm worst = Harm.worst(harms.reversed().stream()).map(this::wholeOutage).orElse(null);
     List<Harm> failed = harms.stream().filter(each -> each.is(Harm.Kind.FAILED_REQUESTS)).toList();
     // An election itself fails the requests of a few seconds.
     return worst != null
@@ -254,6 +254,19 @@ public record Incident(
             && Harm.total(failed.stream()).compareTo(Timeline.GAP.multipliedBy(2)) >= 0
         ? Harm.worst(failed.stream()).orElseThrow()
         : worst;
+  }
+
+  /** A leader that is elected and commits nothing does not end an outage. */
+  private Harm wholeOutage(Harm gap) {
+    if (!gap.is(Harm.Kind.NO_LEADER)) {
+      return gap;
+    }
+    return harms.stream()
+        .filter(each -> each.is(Harm.Kind.WRITES_STALLED) && each.overlaps(gap.from(), gap.to()))
+        .filter(
+            stall -> stall.length().minus(gap.length()).compareTo(Timeline.GAP.multipliedBy(2)) > 0)
+        .findFirst()
+        .orElse(gap);
   }
 
   private boolean has(Harm.Kind... kinds) {

@@ -187,7 +187,9 @@ final class ImpactJudge {
     if (blocksRequests() && lostElection()) {
       return Effect.LEADERSHIP_LOST;
     }
-    if (member != null && facts.of(member).unresponsive()) {
+    if (member != null
+        && (facts.of(member).unresponsive()
+            || (cause == Cause.NETWORK_PARTITION && facts.of(member).unreachable() != null))) {
       return Effect.NO_RESPONSE;
     }
     // The median write latency does not show individual stalls.
@@ -253,6 +255,9 @@ final class ImpactJudge {
     }
     if (!facts.quorum().known()) {
       return Effect.QUORUM_UNKNOWN;
+    }
+    if (cause == Cause.MEMBER_DOWN && margin == 0 && clusterStalls()) {
+      return Effect.NO_COMMITS;
     }
     return margin < 0
         ? Effect.QUORUM_LOST

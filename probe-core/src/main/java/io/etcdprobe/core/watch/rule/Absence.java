@@ -108,7 +108,7 @@ public final class Absence {
   }
 
   /**
-   * Returns how to give up a member. A removal needs a quorum.
+   * Returns how to give up a member. A removal needs a quorum and a leader.
    *
    * @param local whether the member is this node's, so that the node is there to replace it
    */
@@ -119,6 +119,9 @@ public final class Absence {
     if (local && facts.quorum().margin() >= 0) {
       return List.of(
           Step.of("If it has lost its data, follow \"Replace a member\" in docs/runbook.md."));
+    }
+    if (facts.quorum().margin() >= 0 && facts.window().leaderId().isEmpty()) {
+      return List.of();
     }
     return List.of(
         facts.quorum().margin() < 0
