@@ -169,7 +169,18 @@ final class LostWrites {
     }
     failures.values().removeIf(List::isEmpty);
     failingSince.keySet().retainAll(failures.keySet());
-    failures.forEach((member, own) -> failingSince.putIfAbsent(member, own.getFirst().from()));
+    failures.forEach((member, own) -> {
+      Optional<Instant> present =
+          own.stream()
+              .filter(each -> moment.goesOn(each.to()))
+              .map(Harm::from)
+              .min(Instant::compareTo);
+      present.ifPresent(from -> failingSince.putIfAbsent(member, from));
+      // A moment of failures, as in a restart, is not the start of what comes later.
+      if (present.isEmpty() && !failedFor(AFFECTED, member)) {
+        failingSince.remove(member);
+      }
+    });
   }
 
   /** Returns one problem for each member that is to blame for requests that keep failing. */
