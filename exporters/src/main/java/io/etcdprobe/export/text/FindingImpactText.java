@@ -70,7 +70,9 @@ public final class FindingImpactText {
       case NO_LEADER -> "No write can commit without a leader. " + withoutLeader();
 
       case NOT_REACHABLE ->
-          "Clients may be unaffected, but a problem on " + name + " would go unnoticed.";
+          finding.severity() == Severity.INFO
+              ? "Clients may be unaffected, but a problem on " + name + " would go unnoticed."
+              : "Clients on this network path cannot use " + name + ".";
       case PEER_LINK_DOWN ->
           "Clients are not affected now, but if the leader fails, the others may not be able to"
               + " elect one.";

@@ -122,7 +122,7 @@ public enum Cause implements Keyed {
   /** etcd-probe cannot reach the member, but the rest of the cluster can. */
   NOT_REACHABLE(
       "not reachable from here",
-      Step.of("Pass --endpoints that reach % from here."),
+      Step.of("Check the firewall for the client port of %, or pass --endpoints that reach it."),
       Step.check("Or check it from its own node", "%")),
   /** The member was added but never started, so it counts toward the quorum but cannot vote. */
   NOT_STARTED(

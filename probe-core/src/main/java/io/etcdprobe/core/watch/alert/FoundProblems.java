@@ -127,13 +127,14 @@ final class FoundProblems {
     if (streak.since().equals(moment.now())) {
       streak.setApart(followsChronic(id, streak));
     }
-    if (disturbsOthers(id) && !streak.lasted(CHRONIC)) {
+    if (disturbsOthers(id, streak) && !streak.lasted(CHRONIC)) {
       troubled = moment.now();
     }
   }
 
-  private static boolean disturbsOthers(Problem.Id id) {
+  private static boolean disturbsOthers(Problem.Id id, Streak streak) {
     return (id.kind() == Kind.DEGRADED || id.kind() == Kind.MEMBER_DOWN)
+        && streak.finding().cause() != Cause.NOT_REACHABLE
         && !id.member().equals(Finding.CLUSTER);
   }
 
@@ -273,7 +274,7 @@ final class FoundProblems {
         && !lostQuorum
         && (ofCluster || !streak.lasted(CHRONIC))
         && streaks.entrySet().stream()
-            .filter(each -> disturbsOthers(each.getKey()))
+            .filter(each -> disturbsOthers(each.getKey(), each.getValue()))
             .filter(each -> !each.getKey().member().equals(id.member()))
             .map(Map.Entry::getValue)
             .filter(other -> ofCluster || !Moment.mayBeEffect(other.finding()))

@@ -142,6 +142,27 @@ class ProblemTrackerTest {
   }
 
   @Test
+  void doesNotDateFailuresFromABriefOneBeforeThem() {
+    polled("m1", State.FAILING, 50, 53);
+    polled("m1", State.FAILING, 100, 160);
+    ProblemTracker tracker = new ProblemTracker();
+    for (int second = 0; second < 130; second++) {
+      tracker.update(moment(second), at(second));
+    }
+
+    assertThat(tracker.update(moment(130), at(130)))
+        .extracting(each -> each.length().toSeconds())
+        .containsExactly(30L);
+  }
+
+  @Test
+  void reportsAPeerWhoseClientPortWasClosed() {
+    found("m2", Cause.NOT_REACHABLE, Severity.WARNING, 100, 500);
+
+    assertThat(problems()).containsExactly("member-down m2 100-500");
+  }
+
+  @Test
   void reportsAnOutageWithoutAnyFinding() {
     polled("m1", State.STALLED, 100, 120);
     withoutCommit.set(101, 120);

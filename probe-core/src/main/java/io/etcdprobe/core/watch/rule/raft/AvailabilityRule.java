@@ -39,6 +39,9 @@ import java.util.List;
  */
 public final class AvailabilityRule implements Rule {
 
+  /** By then, a restart or a bad link has shown itself, so only the client port is left. */
+  private static final long CLOSED_NANOS = 30 * Lookback.SECOND;
+
   @Override
   public List<Suspicion> suspect(Facts facts) {
     ClusterWindow cluster = facts.window();
@@ -144,11 +147,14 @@ public final class AvailabilityRule implements Rule {
             member,
             Cause.MEMBER_DOWN,
             facts.cannotSpare(member) ? Severity.CRITICAL : Severity.WARNING)
-        .text(
-            "no response for %s (%s)%s"
-                .formatted(ValueText.nanos(since), reason(member, error), others))
+        .text("no response for %s (%s)%s".formatted(silence(since), reason(member, error), others))
         .evidence(Measure.SILENT_SECONDS, since / 1e9, "/debug/vars")
         .evidence(Measure.MEMBERS_RESPONDING, quorum.serving(), "/debug/vars");
+  }
+
+  /** Only the requests of about a minute are kept, so a longer silence has no known length. */
+  private static String silence(double nanos) {
+    return nanos > Thresholds.LONG_WINDOW_NANOS ? "over a minute" : ValueText.nanos(nanos);
   }
 
   private static String alone(ClusterWindow cluster) {
@@ -164,10 +170,13 @@ public final class AvailabilityRule implements Rule {
     // A member that shuts down closes its client port first, and replicates a little longer.
     boolean mayBeStopping =
         reached && member.everAnswered() && error.kind() == ReadError.Kind.REFUSED;
-    return Suspicion.of(member, Cause.NOT_REACHABLE, reached ? Severity.INFO : Severity.WARNING)
+    // A port that we never reached may be closed on purpose, but one that worked had clients.
+    boolean lost = member.everAnswered() && since >= CLOSED_NANOS;
+    return Suspicion.of(
+            member, Cause.NOT_REACHABLE, reached && !lost ? Severity.INFO : Severity.WARNING)
         .text(
             "no response for "
-                + ValueText.nanos(since)
+                + silence(since)
                 + " ("
                 + reason(member, error)
                 + "), "

@@ -157,6 +157,17 @@ class AvailabilityRuleTest {
     assertThat(found.getFirst().text()).contains("2 of 3 members are available (quorum is 2)");
   }
 
+  @ParameterizedTest
+  @CsvSource({"0, INFO", "5, WARNING", "30, INFO"})
+  void warnsIfAClientPortThatWorkedStaysUnreachable(int worked, Severity severity) {
+    Samples lost =
+        Samples.follower("m3").healthy(worked).silent(ReadError.Kind.NO_CONNECTION, 40 - worked);
+
+    assertThat(judge(writing(Samples.leader(), "m3", 40), Samples.follower("m2").healthy(40), lost))
+        .extracting(Suspicion::member, Suspicion::cause, Suspicion::severity)
+        .containsExactly(tuple("m3", Cause.NOT_REACHABLE, severity));
+  }
+
   @Test
   void doesNotReportMemberDownWhenItsNameNeverResolved() {
     Samples neverResolved = Samples.follower("m1").silent(ReadError.Kind.UNRESOLVABLE, 10);
