@@ -76,7 +76,9 @@ public final class SettingOptions {
    */
   private static String[] described(Setting<?> setting) {
     String[] lines = setting.meaning().split("\\. ", 2);
-    if (setting.fallback() != null && setting.type().form() != ValueType.Form.SWITCH) {
+    if (setting.fallback() != null
+        && setting.type().form() != ValueType.Form.SWITCH
+        && !lines[0].contains("(default: ")) {
       lines[0] += " (default: " + setting.fallback() + ")";
     }
     if (lines.length > 1) {
