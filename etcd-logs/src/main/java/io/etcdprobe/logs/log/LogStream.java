@@ -82,7 +82,7 @@ final class LogStream {
 
   private final String key;
   private final String nearbyKey;
-  private final String label;
+  private final LogLabel label;
   private final EventStore events;
   private final long fromNanos;
   private final long toNanos;
@@ -131,7 +131,7 @@ final class LogStream {
    * @param fromNanos events before this time, in nanoseconds since the epoch, are ignored
    * @param toNanos events after this time are ignored
    */
-  LogStream(String key, String label, EventStore events, long fromNanos, long toNanos) {
+  LogStream(String key, LogLabel label, EventStore events, long fromNanos, long toNanos) {
     this.key = key;
     this.writer = key;
     this.nearbyKey = key + LogStreams.NEARBY;
@@ -162,6 +162,10 @@ final class LogStream {
   /** Returns the key that identifies this member's log in the {@link EventStore}. */
   String key() {
     return key;
+  }
+
+  LogLabel label() {
+    return label;
   }
 
   /** Records that the log has a line at level info, the level at which elections are logged. */
@@ -525,7 +529,7 @@ final class LogStream {
   SourceSummary summary() {
     return new SourceSummary(
         key,
-        label,
+        label.text(),
         id,
         name,
         new TimeRange(first, last),

@@ -93,7 +93,7 @@ final class LogStreams {
     this.events = events;
     this.fromNanos = fromNanos;
     this.toNanos = toNanos;
-    this.cluster = new LogStream(Finding.CLUSTER, "", events, fromNanos, toNanos);
+    this.cluster = new LogStream(Finding.CLUSTER, LogLabel.NONE, events, fromNanos, toNanos);
   }
 
   /**
@@ -162,10 +162,10 @@ final class LogStreams {
    */
   @Nullable LogStream of(LogRecord record, String host) {
     String named = record.origin().member().isEmpty() ? host : record.origin().member();
-    String prefix = named.isEmpty() ? heading.member() : named;
+    LogLabel prefix = named.isEmpty() ? heading.member() : LogLabel.of(named);
     // The log of an etcd container has only one writer, so ignore the line prefix. What looks like
     // a prefix may be the rest of a truncated first line.
-    String origin = name.program() == Program.ETCD ? "" : prefix;
+    String origin = name.program() == Program.ETCD ? "" : prefix.text();
     identified = false;
     LogStream known = current;
     if (known != null && origin.equals(currentOrigin)) {
@@ -174,7 +174,10 @@ final class LogStreams {
     String log = log(origin);
     LogStream stream = latest.get(log);
     if (stream == null) {
-      stream = stream(log, origin.isEmpty() || origin.equals("localhost") ? name.label() : origin);
+      stream =
+          stream(
+              log,
+              origin.isEmpty() || origin.equals("localhost") ? LogLabel.of(name.label()) : prefix);
     }
     return stream == null ? null : select(origin, stream);
   }
@@ -183,7 +186,7 @@ final class LogStreams {
     return origin.isEmpty() ? name.key() : name.key() + " " + origin;
   }
 
-  private @Nullable LogStream stream(String key, String label) {
+  private @Nullable LogStream stream(String key, LogLabel label) {
     LogStream stream = streams.get(key);
     if (stream == null && streams.size() < MAX_STREAMS) {
       stream = new LogStream(key, label, events, fromNanos, toNanos);
@@ -261,7 +264,7 @@ final class LogStreams {
    */
   private LogStream other(LogStream stream, String member) {
     String log = log(currentOrigin);
-    String label = name.program() == Program.ETCD ? name.label() : "";
+    LogLabel label = name.program() == Program.ETCD ? LogLabel.of(name.label()) : LogLabel.NONE;
     LogStream other =
         streams.values().stream()
             .filter(each -> each.is(member))
@@ -363,6 +366,7 @@ final class LogStreams {
         .map(stream ->
             new MemberLogs.Log(
                 stream.summary(),
+                stream.label().named(),
                 Objects.requireNonNull(files.get(stream.key())),
                 stream.clusterFacts(),
                 stream.running()))

@@ -2,7 +2,6 @@ package io.etcdprobe.logs.log;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -13,11 +12,6 @@ import java.util.regex.Pattern;
  * {@code m1:} in a ticket, and a command pasted with its output. Not thread-safe.
  */
 final class MemberHeading {
-
-  /**
-   * The start of the label for a member whose name is unknown, as in "the member below line 12".
-   */
-  static final String UNNAMED = "the member ";
 
   private static final int MAX_HEADING_LENGTH = 200;
 
@@ -88,14 +82,14 @@ final class MemberHeading {
   private static final Pattern NUMBERED =
       Pattern.compile("\\b((?i:node|member|master|server|host) \\d{1,2})(?![\\w-]|\\.\\d)");
 
-  private String member = "";
+  private LogLabel member = LogLabel.NONE;
   private Program program = Program.UNKNOWN;
 
   /** The markup, such as {@code ###}, of the most recent title that named a member. */
   private String marks = "";
 
-  /** Returns the member whose lines follow, or an empty string before the first heading. */
-  String member() {
+  /** Returns the member whose lines follow, or no label before the first heading. */
+  LogLabel member() {
     return member;
   }
 
@@ -131,7 +125,7 @@ final class MemberHeading {
     // versions of minikube put it before each line.
     if (!section(text.startsWith("* ") ? text.substring(2) : text) && program == Program.UNKNOWN) {
       title(text, number);
-      member = FILE.matcher(member).matches() ? ofFile(LogName.of(member)) : member;
+      member = FILE.matcher(member.text()).matches() ? ofFile(LogName.of(member.text())) : member;
     }
   }
 
@@ -144,48 +138,52 @@ final class MemberHeading {
     Matcher minikube = MINIKUBE.matcher(text);
     Matcher tail = TAIL.matcher(text);
     if (dump.matches()) {
-      member = dump.group(2);
+      member = LogLabel.of(dump.group(2));
       program = Program.named(dump.group(1));
     } else if (minikube.matches()) {
-      member = "";
+      member = LogLabel.NONE;
       program = Program.named(minikube.group(1));
       program = program == Program.UNKNOWN ? Program.OTHER : program;
     } else if (tail.matches()) {
       LogName file = LogName.of(tail.group(1));
       program = file.program();
-      member = program == Program.KERNEL ? file.label() : ofFile(file);
+      member = program == Program.KERNEL ? LogLabel.of(file.label()) : ofFile(file);
     } else {
       return false;
     }
     return true;
   }
 
-  private static String ofFile(LogName file) {
+  private static LogLabel ofFile(LogName file) {
     if (!file.label().isEmpty()) {
-      return file.label();
+      return LogLabel.of(file.label());
     }
     return file.shortName().equals(file.directory())
-        ? file.directory()
-        : UNNAMED + "in " + file.file();
+        ? LogLabel.of(file.directory())
+        : LogLabel.inFile(file.file());
   }
 
   private void title(String text, long number) {
-    String unnamed = member.isEmpty() ? "" : UNNAMED + "below line " + number;
+    LogLabel unnamed = member.equals(LogLabel.NONE) ? member : LogLabel.belowLine(number);
     for (Pattern whole : new Pattern[] {ANSIBLE, POD}) {
       Matcher match = whole.matcher(text);
       if (match.matches()) {
-        member = match.group(1);
+        member = LogLabel.of(match.group(1));
         return;
       }
     }
     Matcher prompt = PROMPT.matcher(text);
     Matcher title = TITLE.matcher(text);
-    String quoted = text.contains(" logs ") ? ofCommand(text, "").orElse("") : "";
+    LogLabel quoted =
+        text.contains(" logs ")
+            ? ofCommand(text, LogLabel.NONE).orElse(LogLabel.NONE)
+            : LogLabel.NONE;
     if (prompt.matches()) {
       member =
-          ofCommand(prompt.group(2), Objects.requireNonNullElse(prompt.group(1), member))
+          ofCommand(
+                  prompt.group(2), prompt.group(1) == null ? member : LogLabel.of(prompt.group(1)))
               .orElse(unnamed);
-    } else if (!quoted.isEmpty()) {
+    } else if (quoted.named()) {
       member = quoted;
     } else if (title.matches()) {
       int words = title.group(1) == null ? 2 : 1;
@@ -193,7 +191,7 @@ final class MemberHeading {
       List<String> names = names(NAME, title.group(words));
       names = names.isEmpty() ? names(NUMBERED, title.group(words)) : names;
       if (names.size() == 1) {
-        member = names.getFirst();
+        member = LogLabel.of(names.getFirst());
         marks = before;
       } else if (names.size() > 1
           || ROLE.matcher(text).find()
@@ -214,18 +212,21 @@ final class MemberHeading {
    *
    * @param host the host where the command was run
    */
-  private static Optional<String> ofCommand(String command, String host) {
+  private static Optional<LogLabel> ofCommand(String command, LogLabel host) {
     List<String> words = operands(command.split("\\|", 2)[0]);
     int ssh = words.indexOf("ssh");
-    String where =
-        ssh < 0 || ssh + 1 == words.size() ? host : words.get(ssh + 1).replaceFirst(".*@", "");
+    LogLabel where =
+        ssh < 0 || ssh + 1 == words.size()
+            ? host
+            : LogLabel.of(words.get(ssh + 1).replaceFirst(".*@", ""));
     int logs = words.indexOf("logs");
-    Optional<String> container =
+    Optional<LogLabel> container =
         logs < 0
             ? Optional.empty()
             : words.stream()
                 .skip(logs)
                 .filter(word -> word.contains("etcd") && !word.equals("etcd"))
+                .map(LogLabel::of)
                 .findFirst();
     if (logs >= 0 && words.stream().anyMatch(KUBECTL.asMatchPredicate())) {
       return container;
@@ -238,7 +239,7 @@ final class MemberHeading {
         words.stream().filter(word -> prints && COLLECTED.matcher(word).matches()).toList();
     return files.size() > 1
         ? Optional.empty()
-        : Optional.of(files.isEmpty() ? where : files.getFirst());
+        : Optional.of(files.isEmpty() ? where : LogLabel.of(files.getFirst()));
   }
 
   /** Returns the words of a command, without options and their values. */

@@ -30,10 +30,16 @@ final class MemberLogs {
    *
    * @param summary the summary of these lines. Its label is the writer's name, taken from a line
    *     prefix or from the file path. If neither has a name, the label is empty
+   * @param labeled whether that label is a name
    * @param cluster what the log shows about the writer's cluster
    * @param running true if etcd wrote one of the lines, or if a line mentions the etcd process
    */
-  record Log(SourceSummary summary, LogName file, LogClusters.Facts cluster, boolean running) {
+  record Log(
+      SourceSummary summary,
+      boolean labeled,
+      LogName file,
+      LogClusters.Facts cluster,
+      boolean running) {
 
     String key() {
       return summary.key();
@@ -54,10 +60,6 @@ final class MemberLogs {
       return !summary.id().isEmpty() || !summary.name().isEmpty();
     }
 
-    boolean labeled() {
-      return !summary.label().isEmpty() && !summary.label().startsWith(MemberHeading.UNNAMED);
-    }
-
     private boolean anonymous() {
       return !identified() && summary.label().isEmpty();
     }
@@ -72,15 +74,20 @@ final class MemberLogs {
       return labeled() ? summary.label() : summary.id();
     }
 
-    private Log withLabel(String label) {
+    private Log withLabel(LogLabel label) {
       return new Log(
-          summary.withMember(summary.id(), summary.name(), label), file, cluster, running);
+          summary.withMember(summary.id(), summary.name(), label.text()),
+          label.named(),
+          file,
+          cluster,
+          running);
     }
 
     private Log partOf(Log other) {
       SourceSummary member = other.summary;
       return new Log(
           summary.withMember(member.id(), member.name(), member.label()),
+          other.labeled,
           file,
           other.cluster,
           running);
@@ -100,8 +107,10 @@ final class MemberLogs {
     logs = new ArrayList<>(read);
     // Files in different directories may have the same name. First, label each such file with its
     // directory name. Then the other files in those directories can get the same label.
-    logs.replaceAll(log -> sharesFileName(log) ? log.withLabel(log.file.directory()) : log);
-    logs.replaceAll(log -> inDirectoryOfMember(log) ? log.withLabel(log.file.directory()) : log);
+    logs.replaceAll(
+        log -> sharesFileName(log) ? log.withLabel(LogLabel.of(log.file.directory())) : log);
+    logs.replaceAll(
+        log -> inDirectoryOfMember(log) ? log.withLabel(LogLabel.of(log.file.directory())) : log);
     LogClusters.requireOne(logs, peers);
     leaveOutWorkers(peers);
     // dmesg names no host. If there is only one member's log, assume that the kernel log is from
@@ -186,7 +195,7 @@ final class MemberLogs {
                 log.file.file(),
                 "names no member, so it was read as a continuation of " + previous.file.file()));
       } else if (log.anonymous()) {
-        named = log.withLabel(MemberHeading.UNNAMED + "in " + place(log));
+        named = log.withLabel(LogLabel.inFile(place(log)));
       }
       logs.set(logs.indexOf(log), named);
       previous = named;
@@ -223,7 +232,9 @@ final class MemberLogs {
           if (log.labeled() || !(alone || log.identified())) {
             return log.summary;
           }
-          return log.withLabel(log.identified() ? "" : MemberCoverage.THIS).summary;
+          return log.withLabel(
+                  log.identified() ? LogLabel.NONE : new LogLabel(MemberCoverage.THIS, false))
+              .summary;
         })
         .toList();
   }

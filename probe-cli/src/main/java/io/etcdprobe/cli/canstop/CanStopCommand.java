@@ -51,7 +51,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -97,6 +96,7 @@ import picocli.CommandLine.Spec;
 public final class CanStopCommand extends ProbeCommand {
 
   private static final Duration INTERVAL = Duration.ofSeconds(1);
+  private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(10);
 
   private static final Input<String> HOLDER = Input.of("holder", String.class);
 
@@ -190,6 +190,9 @@ public final class CanStopCommand extends ProbeCommand {
 
   /** How the cluster's member on this machine is installed; null if a sidecar answers. */
   private @Nullable Installation installation;
+
+  /** The answer in the latest progress line; null before the first. */
+  private @Nullable StopAnswer shown;
 
   @Override
   public Integer call() throws Exception {
@@ -312,7 +315,7 @@ public final class CanStopCommand extends ProbeCommand {
             handover,
             environment()::nanoTime,
             new Interrupt(stop, environment().inputs()),
-            progress())
+            this::progress)
         .watching(duration);
   }
 
@@ -390,21 +393,14 @@ public final class CanStopCommand extends ProbeCommand {
     }
   }
 
-  /**
-   * Returns a consumer that prints each answer to standard error. It skips an answer that differs
-   * from the previous one only in its durations.
-   */
-  private Consumer<StopAnswer> progress() {
-    StringBuilder last = new StringBuilder();
-    return answer -> {
-      String line = StopText.line(answer);
-      String gist = line.replaceAll("\\b[\\d.]+m?s\\b", "");
-      if (!gist.contentEquals(last)) {
-        environment().err().println("waiting: " + line);
-        last.setLength(0);
-        last.append(gist);
-      }
-    };
+  /** Prints why the command waits, whenever the verdict changes and otherwise at intervals. */
+  private void progress(StopAnswer answer) {
+    if (shown == null
+        || shown.verdict() != answer.verdict()
+        || answer.time().isAfter(shown.time().plus(PROGRESS_INTERVAL))) {
+      environment().err().println("waiting: " + StopText.line(answer));
+      shown = answer;
+    }
   }
 
   private int print(StopAnswer answer) throws IOException, ProbeException {

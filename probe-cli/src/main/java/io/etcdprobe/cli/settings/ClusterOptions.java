@@ -49,10 +49,11 @@ public record ClusterOptions(
 
   public static final Setting<List<String>> ENDPOINTS =
       Setting.of(
-          "endpoints",
-          ValueType.of("URL,...", ValueType.Form.LIST, ValueType::parts),
-          "127.0.0.1:2379",
-          "client URLs (default: the etcd on this node). If none is found, 127.0.0.1:2379 is used");
+              "endpoints",
+              ValueType.of("URL,...", ValueType.Form.LIST, ValueType::parts),
+              "127.0.0.1:2379",
+              "client URLs. If none is found, 127.0.0.1:2379 is used")
+          .showingDefault("the etcd on this node");
   public static final Setting<List<String>> METRICS_ENDPOINTS =
       Setting.of(
           "metrics-endpoints",

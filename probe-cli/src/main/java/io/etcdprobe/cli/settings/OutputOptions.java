@@ -43,7 +43,7 @@ public record OutputOptions(
 
   /** The directory in which a sidecar saves its history, and in which other commands find it. */
   public static final Setting<Path> HISTORY =
-      new Setting<>(
+      Setting.ofFixed(
           "history",
           ValueType.of(
               "DIR|off",
@@ -51,8 +51,7 @@ public record OutputOptions(
               text ->
                   text.equals("off") ? null : ValueType.path(ValueType.filled(text, "DIR|off"))),
           "/var/lib/etcd-probe/history",
-          "the sidecar's history. It holds a week of latencies and incidents in at most 50 MB",
-          true);
+          "the sidecar's history. It holds a week of latencies and incidents in at most 50 MB");
 
   /**
    * The file that stores all collected data, so that {@code watch --replay} can evaluate it again.

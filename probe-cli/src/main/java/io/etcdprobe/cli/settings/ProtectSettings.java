@@ -20,7 +20,7 @@ public final class ProtectSettings {
           "protect",
           ValueType.of("MODE", ValueType.Form.SINGLE, ProtectSettings::mode),
           "off",
-          "move leadership off an unhealthy member: off, dry-run or on (default: off). It acts on a"
+          "move leadership off an unhealthy member: off, dry-run or on. It acts on a"
               + " confirmed disk or CPU problem, and dry-run only reports what it would do");
 
   public static final Setting<Path> STATE_DIR =

@@ -12,20 +12,30 @@ import org.jspecify.annotations.Nullable;
  * @param key the key in the configuration file. A dot means nesting, so {@code probe.interval} is
  *     the key {@code interval} under {@code probe}
  * @param fallback the default as a user would write it, or null for none
+ * @param shownDefault the default as the help describes it, or null to leave it out
  * @param meaning the description for the help and documentation, without the default
  * @param fixed whether a change takes effect only after a restart
  */
 public record Setting<T>(
-    String key, ValueType<T> type, @Nullable String fallback, String meaning, boolean fixed) {
+    String key,
+    ValueType<T> type,
+    @Nullable String fallback,
+    @Nullable String shownDefault,
+    String meaning,
+    boolean fixed) {
 
   static <T> Setting<T> of(
       String key, ValueType<T> type, @Nullable String fallback, String meaning) {
-    return new Setting<>(key, type, fallback, meaning, false);
+    return new Setting<>(key, type, fallback, fallback, meaning, false);
   }
 
   static <T> Setting<T> ofFixed(
       String key, ValueType<T> type, @Nullable String fallback, String meaning) {
-    return new Setting<>(key, type, fallback, meaning, true);
+    return new Setting<>(key, type, fallback, fallback, meaning, true);
+  }
+
+  Setting<T> showingDefault(String words) {
+    return new Setting<>(key, type, fallback, words, meaning, fixed);
   }
 
   /** Returns the option name, such as {@code --probe-interval}. */

@@ -76,10 +76,8 @@ public final class SettingOptions {
    */
   private static String[] described(Setting<?> setting) {
     String[] lines = setting.meaning().split("\\. ", 2);
-    if (setting.fallback() != null
-        && setting.type().form() != ValueType.Form.SWITCH
-        && !lines[0].contains("(default: ")) {
-      lines[0] += " (default: " + setting.fallback() + ")";
+    if (setting.shownDefault() != null && setting.type().form() != ValueType.Form.SWITCH) {
+      lines[0] += " (default: " + setting.shownDefault() + ")";
     }
     if (lines.length > 1) {
       lines[1] += ".";

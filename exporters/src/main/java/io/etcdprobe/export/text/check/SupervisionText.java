@@ -369,7 +369,7 @@ public record SupervisionText(CheckReport present, Supervision node, Installatio
     }
     List<MemberAvailability> self = cluster.find(installation.member());
     String id = self.size() == 1 ? self.getFirst().id() : null;
-    Step sent = cluster.etcdctl(step.text(), String.join(" ", step.etcdctlArguments()));
+    Step sent = cluster.etcdctl(step.text(), "").withArgumentsOf(step);
     return id == null ? sent : sent.fillReported(KnownError.MEMBER_ID, id);
   }
 

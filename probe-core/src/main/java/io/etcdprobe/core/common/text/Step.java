@@ -1,6 +1,8 @@
 package io.etcdprobe.core.common.text;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import com.google.errorprone.annotations.CompileTimeConstant;
 import io.etcdprobe.core.common.json.Advice;
 import io.etcdprobe.core.common.json.Keyed;
@@ -27,13 +29,15 @@ import org.jspecify.annotations.Nullable;
  *     null if it runs where etcd-probe ran
  * @param fallback the step to show if the command cannot run. Its text is empty to leave the step
  *     out. It is null if the text makes sense alone
+ * @param unfilled whether the text asks the user to fill in placeholders of the command
  */
 public record Step(
     String text,
     List<String> command,
     @Nullable Action action,
     @Nullable Where node,
-    @JsonIgnore @Nullable Step fallback)
+    @JsonIgnore @Nullable Step fallback,
+    @JsonIgnore @JsonSetter(nulls = Nulls.SET) boolean unfilled)
     implements Advice {
 
   /** What a step does. Code selects and adapts steps by this, and not by their text. */
@@ -90,7 +94,7 @@ public record Step(
 
   /** Creates a step that runs where etcd-probe ran. */
   public Step(String text, List<String> command) {
-    this(text, command, null, null, null);
+    this(text, command, null, null, null, false);
   }
 
   /** Creates a step without a command, from full sentences. */
@@ -147,7 +151,7 @@ public record Step(
    * @param flags each {@code --name=value} to set it, or {@code --name} to remove it
    */
   public static Step changeFlags(String text, @Nullable String node, List<String> flags) {
-    return new Step(text, flags, Action.CHANGE_FLAGS, null, null).on(node);
+    return new Step(text, flags, Action.CHANGE_FLAGS, null, null, false).on(node);
   }
 
   /** Creates a step that starts a member. The text is a full sentence. */
@@ -189,12 +193,12 @@ public record Step(
 
   /** Returns a copy with another {@link #action}. */
   public Step as(@Nullable Action other) {
-    return new Step(text, command, other, node, fallback);
+    return new Step(text, command, other, node, fallback, unfilled);
   }
 
   /** Returns a copy with another {@link #node}. */
   public Step on(@Nullable Where other) {
-    return new Step(text, command, action, other, fallback);
+    return new Step(text, command, action, other, fallback, unfilled);
   }
 
   /** Returns a copy that runs on a member's node, or where etcd-probe ran if the name is null. */
@@ -204,7 +208,7 @@ public record Step(
 
   /** Returns a copy that runs where etcd-probe ran. */
   public Step here() {
-    return new Step(text, command, action, null, fallback);
+    return new Step(text, command, action, null, fallback, unfilled);
   }
 
   /** Returns whether the step names this member as its node. */
@@ -214,13 +218,13 @@ public record Step(
 
   /** Returns a copy with another text. */
   public Step withText(String other) {
-    return new Step(other, command, action, node, fallback);
+    return new Step(other, command, action, node, fallback, unfilled);
   }
 
   /** Returns a copy with a value in place of a placeholder in its texts. */
   public Step fillText(String placeholder, String value) {
     Step alone = fallback == null ? null : fallback.fillText(placeholder, value);
-    return new Step(text.replace(placeholder, value), command, action, node, alone);
+    return new Step(text.replace(placeholder, value), command, action, node, alone, unfilled);
   }
 
   /** Returns a copy that is left out if its command cannot run. */
@@ -230,13 +234,18 @@ public record Step(
 
   /** Returns a copy with another {@link #fallback}. */
   public Step orElse(Step other) {
-    return new Step(text, command, action, node, other);
+    return new Step(text, command, action, node, other, unfilled);
   }
 
   /** Returns this step's sentences, followed by a step that is left out if it cannot run. */
   public Step then(Step optional) {
     return new Step(
-        text + " " + optional.text, optional.command, optional.action, optional.node, of(text));
+        text + " " + optional.text,
+        optional.command,
+        optional.action,
+        optional.node,
+        of(text),
+        optional.unfilled);
   }
 
   /** Returns what is left of this step if its command cannot run. */
@@ -250,7 +259,7 @@ public record Step(
 
   /** Returns a copy with another command. */
   public Step withCommand(List<String> other) {
-    return new Step(text, other, action, node, fallback);
+    return new Step(text, other, action, node, fallback, unfilled);
   }
 
   /**
@@ -309,7 +318,7 @@ public record Step(
 
   private Step without(Untrusted value) {
     String note = " (fill in the words in capitals, because " + value.reason() + ")";
-    return text.contains(note) ? this : withText(text + note);
+    return unfilled ? this : new Step(text + note, command, action, node, fallback, true);
   }
 
   /**
@@ -330,6 +339,11 @@ public record Step(
   /** Returns the words after {@code etcdctl} in a step whose action is {@link Action#ETCDCTL}. */
   public List<String> etcdctlArguments() {
     return command.subList(command.indexOf("etcdctl") + 1, command.size());
+  }
+
+  /** Appends the {@link #etcdctlArguments} of another step. */
+  public Step withArgumentsOf(Step other) {
+    return append(other.etcdctlArguments().stream());
   }
 
   /** Fills in a placeholder that is a whole word, with the checks of {@link #reported}. */
