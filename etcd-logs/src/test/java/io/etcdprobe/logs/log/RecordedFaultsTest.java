@@ -22,6 +22,7 @@ class RecordedFaultsTest {
     "delay-100-leader, node3, NETWORK_SLOW",
     "delay-1000-follower, node3, NETWORK_SLOW",
     "loss-40-leader, node3, NETWORK_LOSS",
+    "loss-45-follower, node3, NETWORK_PARTITION",
     "disk-100-follower, node3, DISK_STALL",
     "disk-100-leader, node3, DISK_STALL",
     "worn-disk.log, node1, DISK_STALL",

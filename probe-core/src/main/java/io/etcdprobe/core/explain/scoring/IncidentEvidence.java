@@ -10,6 +10,7 @@ import io.etcdprobe.core.explain.scoring.IncidentEvents.Surroundings;
 import io.etcdprobe.core.watch.fact.SavedSnapshot;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Extracts facts from the events of one incident, without scoring them. */
 final class IncidentEvidence extends ProcessEvidence {
@@ -18,6 +19,9 @@ final class IncidentEvidence extends ProcessEvidence {
   static final int MANY_HEARTBEATS = 10;
 
   private static final long UNAWARE_NANOS = 1_000_000_000L;
+
+  /** A pause is at least this long when a peer notices it: 5s, minus one keepalive interval. */
+  private static final long SILENT_NANOS = 3_000_000_000L;
 
   /**
    * Events on two members count as simultaneous if they are at most this far apart. This time is an
@@ -248,7 +252,11 @@ final class IncidentEvidence extends ProcessEvidence {
         several(lostBy)
             || lostBy.stream()
                 .anyMatch(event -> event.is(EventType.PEER_INACTIVE) && led(event.member()));
-    return lost && logs(member) && !ended(member) && !noticed ? lostBy : List.of();
+    // With heavy packet loss, only one side may lose a connection, but the member keeps logging.
+    boolean ran =
+        logged(of(member, EventType.SLOW_READ_INDEX, EventType.SLOW_REQUEST)).stream()
+            .anyMatch(own -> own.within(first - SILENT_NANOS, first - UNAWARE_NANOS));
+    return lost && logs(member) && !ended(member) && !noticed && !ran ? lostBy : List.of();
   }
 
   /**
@@ -295,13 +303,14 @@ final class IncidentEvidence extends ProcessEvidence {
 
   /**
    * Returns whether a sender's network link delayed its requests. This is the case if several
-   * members received the requests late. It is also the case if a leader received them late,
-   * although that leader sent its heartbeats on time.
+   * members received the requests late. It is also the case if a leader received any of them
+   * although it sent its heartbeats on time, because the sender then missed those too.
    */
   boolean held(String sender) {
     List<Event> late = about(sender, EventType.LATE_MESSAGE);
+    List<Event> refused = late.isEmpty() ? List.of() : about(sender, EventType.VOTE_IGNORED);
     return several(late)
-        || late.stream()
+        || Stream.concat(late.stream(), refused.stream())
             .map(Event::member)
             .anyMatch(reader ->
                 led(reader)
