@@ -169,6 +169,7 @@ groups:
             or label_replace(etcd_probe_problem_duration_seconds{kind="unavailable", cluster_id=""}, "cause", "no-cluster", "", "")
             or label_replace(time() - etcd_probe_last_report_timestamp_seconds > 60, "cause", "report-outdated", "", "")
             or label_replace(etcd_probe_disk_probe_state{state="failed"} == 1, "cause", "disk-probe-fails", "", "")
+            or label_replace(etcd_probe_self_history_failing == 1, "cause", "history-not-saved", "", "")
           )
 
       # A node that is down has its ticket already.

@@ -336,6 +336,17 @@ tests:
                 Read its pod's log, or the journal (on its node): `sudo journalctl -u etcd-probe -n 20`
               runbook_url: docs/runbook.md#alerts
 
+  - name: a sidecar that cannot save its history is reported
+    interval: 1m
+    input_series:
+      - {series: 'etcd_probe_self_history_failing{job="other", instance="n1:9579"}', values: '0x20'}
+      - {series: 'etcd_probe_self_history_failing{job="other", instance="n2:9579"}', values: '1x20'}
+    promql_expr_test:
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{alertname="EtcdProbeBlind", instance="n2:9579"}', value: 1}
+
   - name: sidecars that never responded are reported
     interval: 1m
     input_series:
