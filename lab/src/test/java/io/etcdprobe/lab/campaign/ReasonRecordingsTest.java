@@ -49,7 +49,7 @@ class ReasonRecordingsTest {
     }
   }
 
-  /** m2 was down, and m1's flushes took 1.5s for 66s. No write succeeded in that time. */
+  /** m2 was down, and m1's flushes took 1.5s for 66s. No write succeeded in that time. The row about m3 is wrong, because an earlier build wrote the recorded history. */
   @Test
   void describesAnOutageFromTwoFaults() throws IOException {
     Path overlaps = Path.of("overlaps");
@@ -61,6 +61,27 @@ class ReasonRecordingsTest {
     for (String name : List.of("during", "after")) {
       Generated.assertFile(overlaps.resolve(name + ".out"), replay(overlaps, name, "text"));
     }
+  }
+
+  /** The leader node3 lost 40% of its packets, so that the healthy node2 fell behind. */
+  @Test
+  void doesNotBlameAFollowerForTheLeadersLink() throws IOException {
+    JsonNode result = new ObjectMapper().readTree(replay(Path.of("links"), "loss-leader", "json"));
+
+    assertThat(result.at("/watch/findings").valueStream().map(ReasonRecordingsTest::claim))
+        .contains("node3 network-loss")
+        .noneMatch(claim -> claim.startsWith("node2"));
+  }
+
+  @Test
+  void neverBlamesTheLeaderIfOnlyOneFollowerIsCutOffFromIt() throws IOException {
+    String reports = replay("watch", Path.of("links"), "cut-one-way", "json");
+    List<JsonNode> all = new ObjectMapper().readerFor(JsonNode.class).<JsonNode>readValues(reports).readAll();
+
+    assertThat(all.stream().flatMap(report -> report.path("findings").valueStream()))
+        .filteredOn(finding -> !finding.path("severity").asText().equals("info"))
+        .map(ReasonRecordingsTest::claim)
+        .containsOnly("m1 network-partition");
   }
 
   /** See {@code links/README.md} for the truth. */
@@ -151,11 +172,13 @@ class ReasonRecordingsTest {
         .strip();
   }
 
-  private static String replay(Path directory, String name, String format) {
+  private static String replay(Path directory, String name, String format) { return replay("check", directory, name, format); }
+
+private static String replay(String command, Path directory, String name, String format) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     PrintStream out = new PrintStream(bytes, true, UTF_8);
     String[] words = {
-      "check", "--replay=" + directory.resolve(name + ".trace.xz"), "--format=" + format
+      command, "--replay=" + directory.resolve(name + ".trace.xz"), "--format=" + format
     };
     Main.run(words, out, new PrintStream(OutputStream.nullOutputStream(), true, UTF_8));
     return bytes.toString(UTF_8);

@@ -103,7 +103,7 @@ final class ImpactJudge {
     }
     // While the whole cluster stalls, requests wait even at healthy followers. So this wait does
     // not raise the severity of a follower's problem.
-    return clusterStalls() && !cluster.leads(member)
+    return clusterStalls() && !member.name().equals(cluster.leaderName())
         ? Severity.INFO
         : RequestWait.severity(waitNanos());
   }
@@ -201,7 +201,7 @@ final class ImpactJudge {
       return Effect.CLUSTER_DELAYS;
     }
     boolean all =
-        cluster.leads(member)
+        member.name().equals(cluster.leaderName())
             && cluster.voters() > 1
             && cause.affectsAllMembers()
             && cause != Cause.DEFRAGMENTATION;

@@ -118,7 +118,7 @@ final class StallReasons {
         .sorted(Ranked.by(Finding::severity).reversed().thenComparing(each -> ended(each, cluster)))
         .forEach(each ->
             merged.merge(Map.entry(each.member(), each.cause()), each, StallReasons::keepFailover));
-    String leader = cluster.leader().map(MemberWindow::name).orElse("");
+    String leader = cluster.leaderName();
     merged.values().stream()
         .filter(each -> leader.isEmpty() || each.member().equals(leader))
         .filter(each -> each.reason() != null && each.reason().kind() != WaitReason.DISK)

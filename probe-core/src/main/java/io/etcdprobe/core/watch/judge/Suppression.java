@@ -121,9 +121,7 @@ public record Suppression(
     return switch (scope) {
       case SAME_MEMBER -> cause.equals(effect);
       // The followers name a leader that is too slow to respond to us.
-      case LEADER ->
-          !cause.equals(effect)
-              && cause.equals(facts.window().displayName(facts.window().leaderId()));
+      case LEADER -> !cause.equals(effect) && cause.equals(facts.window().leaderName());
       case ANY_MEMBER -> !cause.equals(effect) && effect.equals(Finding.CLUSTER);
       case BEHIND_LINK -> behindLink(cause, problem, facts);
       case CLUSTER -> !cause.equals(effect) && cause.equals(Finding.CLUSTER);

@@ -210,6 +210,11 @@ public final class SuppressionTable {
           row(with(WAITING, DEFRAGMENTATION), Set.of(NETWORK_LOSS, OVERLOAD))
               .on(LEADER)
               .because("even one short stall of the leader delays some requests everywhere"),
+          row(Set.of(NETWORK_SLOW, NETWORK_LOSS), Set.of(FOLLOWER_LAGGING))
+              .on(LEADER)
+              .when(CAUSE_IS_WARNING)
+              .lingering()
+              .because("every follower gets its entries over the leader's link"),
           row(Set.of(NETWORK_MTU), Set.of(NETWORK_MTU))
               .on(LEADER)
               .lingering()

@@ -202,6 +202,12 @@ public record ClusterWindow(
         .orElse("");
   }
 
+  /** Returns the name that belongs to {@link #leaderId}, or an empty string if there is none. */
+  public String leaderName() {
+    String id = leaderId();
+    return id.isEmpty() ? "" : displayName(id);
+  }
+
   /** Converts a wall-clock time to monotonic nanoseconds. */
   public long nanosAt(Instant time) {
     return nowNanos - Duration.between(time, now).toNanos();

@@ -4,6 +4,7 @@ import io.etcdprobe.core.common.quorum.Majority;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.fact.PathState;
 import io.etcdprobe.core.watch.fact.PathTraffic;
@@ -144,6 +145,10 @@ record KernelLink(MemberWindow local, PathState state, Facts facts) implements L
                   .evidence(found.evidence()))
           .orElse(
               blame.same().size() == 1 ? found.evidence(Measure.ONE_LINK, 1, "etcd-probe") : found);
+    }
+    if (!own && is(PathState.Fault.CUT) && blame.member().equals(facts.window().leaderName())) {
+      // Soon, either it is replaced, or its other followers show that only this link is down.
+      return found.after(Thresholds.LASTING_NANOS);
     }
     if (!own) {
       boolean open =

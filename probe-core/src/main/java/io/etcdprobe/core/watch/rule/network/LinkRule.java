@@ -77,7 +77,7 @@ public final class LinkRule implements Rule {
     boolean local =
         bad instanceof KernelLink measured
             && (members.size() > 2 || measured.is(PathState.Fault.CUT));
-    String leader = cluster.displayName(cluster.leaderId());
+    String leader = cluster.leaderName();
     return all.stream()
         .filter(each -> bad.ends().contains(each.member()))
         .max(
