@@ -210,6 +210,7 @@ public record SidecarFindings(@Nullable WatchReport watch, String obstacle) {
     return ours.member().equals(theirs.member())
         && ours.severity().atLeast(theirs.severity())
         && (ours.cause() == theirs.cause()
+            || (ours.cause() == Cause.UNRESPONSIVE && theirs.cause() == Cause.NOT_SERVING)
             || (ours.cause().affectsAllMembers() && theirs.cause().affectsAllMembers()));
   }
 

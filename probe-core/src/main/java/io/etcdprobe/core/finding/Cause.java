@@ -136,7 +136,7 @@ public enum Cause implements Keyed {
    * receiving its data from another member.
    */
   NOT_SERVING(
-      "not serving yet",
+      "not serving clients",
       Step.of("Wait until % serves requests before you restart, drain or replace another member.")),
   /** The cluster has no leader. */
   NO_LEADER(
