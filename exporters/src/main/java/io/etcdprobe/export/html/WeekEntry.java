@@ -72,7 +72,9 @@ public record WeekEntry(String id, Incident incident, @Nullable Path trace, Inst
           main == null
               || main.cause().ofOutage()
               || (main.cause() == Cause.MEMBER_DOWN && harm.is(Harm.Kind.NO_QUORUM));
-      return harm.text() + (main == null || said ? "" : ". " + Headline.title(main));
+      return harm.text()
+          + IncidentSummary.whileOut(incident.alreadyOut())
+          + (main == null || said ? "" : ". " + Headline.title(main));
     }
     return main != null
         ? Headline.title(main)

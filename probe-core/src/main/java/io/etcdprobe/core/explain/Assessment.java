@@ -88,7 +88,7 @@ public record Assessment(
         seen.periods().stream().map(MemberPeriod::to).max(Instant::compareTo).orElse(Instant.MIN);
     Map<Boolean, List<Incident>> all =
         Stream.concat(grouping.troubles().stream(), restarts.stream())
-            .map(trouble -> trouble.incident(now, last))
+            .map(trouble -> trouble.incident(grouping.troubles(), now, last))
             .sorted(Comparator.comparingLong(each -> each.time().fromNanos()))
             .collect(Collectors.groupingBy(each -> each.status() == Status.OK));
     return new Assessment(

@@ -53,6 +53,8 @@ import org.jspecify.annotations.Nullable;
  * @param recorded what a sidecar measured; null if none saw the incident
  * @param harms the episodes in which clients lost something, oldest first. Only the 50 worst are
  *     listed
+ * @param alreadyOut the members that other incidents had taken out of service before its outage
+ *     began, sorted
  */
 @JsonPropertyOrder({"status", "harm", "culprit", "experience", "impact"})
 public record Incident(
@@ -67,7 +69,8 @@ public record Incident(
     @JsonProperty("omitted_events") int leftOut,
     List<ClientRequests> clients,
     @Nullable Measured recorded,
-    List<Harm> harms) {
+    List<Harm> harms,
+    List<String> alreadyOut) {
 
   /**
    * Orders incidents as every command shows them (decision 0080). Harm that goes on comes first,
@@ -183,6 +186,7 @@ public record Incident(
     course = List.copyOf(course);
     clients = List.copyOf(clients);
     harms = List.copyOf(harms);
+    alreadyOut = List.copyOf(alreadyOut);
   }
 
   /**
@@ -247,13 +251,26 @@ public record Incident(
   public @Nullable Harm harm() {
     // The latest of equal ones, such as elections.
     Harm worst = Harm.worst(harms.reversed().stream()).map(this::wholeOutage).orElse(null);
-    List<Harm> failed = harms.stream().filter(each -> each.is(Harm.Kind.FAILED_REQUESTS)).toList();
+    if (worst == null || worst.kind().outage()) {
+      return worst;
+    }
     // An election itself fails the requests of a few seconds.
-    return worst != null
-            && !worst.kind().outage()
-            && Harm.total(failed.stream()).compareTo(Timeline.GAP.multipliedBy(2)) >= 0
-        ? Harm.worst(failed.stream()).orElseThrow()
+    Duration lasting = Timeline.GAP.multipliedBy(2);
+    Duration failed = Harm.total(all(Harm.Kind.FAILED_REQUESTS));
+    Duration out = Harm.total(all(Harm.Kind.MEMBER_OUT));
+    // Every sidecar sees that a member is out, but only some see its election or its requests.
+    if (recorded != null
+        && out.compareTo(lasting) >= 0
+        && out.compareTo(failed.dividedBy(2)) >= 0) {
+      return Harm.worst(all(Harm.Kind.MEMBER_OUT)).orElseThrow();
+    }
+    return failed.compareTo(lasting) >= 0
+        ? Harm.worst(all(Harm.Kind.FAILED_REQUESTS)).orElseThrow()
         : worst;
+  }
+
+  private Stream<Harm> all(Harm.Kind kind) {
+    return harms.stream().filter(each -> each.is(kind));
   }
 
   /** A leader that is elected and commits nothing does not end an outage. */

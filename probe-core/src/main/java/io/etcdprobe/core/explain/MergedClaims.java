@@ -56,7 +56,11 @@ record MergedClaims(List<Claim> claims, List<Harm> harms, TimeRange extent, Inst
   /** People ask about an outage for this many times its length, in addition. */
   private static final int AFTERMATH = 10;
 
-  Incident incident(@Nullable Restart restart, @Nullable Outage doubt, @Nullable Instant now) {
+  Incident incident(
+      @Nullable Restart restart,
+      @Nullable Outage doubt,
+      List<String> alreadyOut,
+      @Nullable Instant now) {
     List<Event> course = course();
     List<Event> shown = claims.size() == 1 ? course : Events.mostRelevant(course);
     List<Harm> all = restart == null ? allHarms() : harms;
@@ -86,7 +90,8 @@ record MergedClaims(List<Claim> claims, List<Harm> harms, TimeRange extent, Inst
             .findFirst()
             .orElse(List.of()),
         recorded(absent, restart),
-        all);
+        all,
+        alreadyOut);
   }
 
   private static String blamed(Claim claim) {

@@ -11,6 +11,7 @@ import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.core.timeline.Outage;
 import io.etcdprobe.core.timeline.Restart;
+import io.etcdprobe.core.timeline.Timeline;
 import io.etcdprobe.core.watch.history.RecordedFinding;
 import java.time.Duration;
 import java.time.Instant;
@@ -352,8 +353,33 @@ final class Trouble {
             .anyMatch(each -> each.member().equals(found.finding().member()));
   }
 
-  /** Returns the incident, with the best-founded cause first. */
-  Incident incident(@Nullable Instant now, Instant last) {
+  /** Returns the members without which an outage began. A lost quorum lists them by itself. */
+  private List<String> alreadyOut(List<Trouble> all) {
+    return Harm.worst(harms.stream())
+        .filter(worst -> worst.is(Harm.Kind.WRITES_STALLED, Harm.Kind.NO_LEADER))
+        .stream()
+        .flatMap(outage -> all.stream().filter(other -> other.wasOutBefore(outage)))
+        .map(Trouble::member)
+        .filter(other -> !other.equals(member()))
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  private boolean wasOutBefore(Harm outage) {
+    return harms.stream()
+        .filter(each -> each.is(Harm.Kind.MEMBER_OUT) && each.members().contains(member()))
+        .anyMatch(out ->
+            out.from().plus(Timeline.GAP).isBefore(outage.from())
+                && out.to().isAfter(outage.from()));
+  }
+
+  /**
+   * Returns the incident, with the best-founded cause first.
+   *
+   * @param all every trouble of the assessment
+   */
+  Incident incident(List<Trouble> all, @Nullable Instant now, Instant last) {
     List<String> missing =
         harms.stream()
             .filter(each -> each.is(Harm.Kind.NO_QUORUM))
@@ -370,6 +396,7 @@ final class Trouble {
                     .thenComparing(BEST_FOUNDED)
                     .reversed())
             .toList();
-    return new MergedClaims(ranked, harms, time, last).incident(restart, doubt, now);
+    return new MergedClaims(ranked, harms, time, last)
+        .incident(restart, doubt, alreadyOut(all), now);
   }
 }

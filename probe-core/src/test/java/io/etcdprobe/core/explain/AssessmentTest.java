@@ -479,4 +479,39 @@ class AssessmentTest {
         .extracting(each -> each.time().from())
         .containsExactly(cut);
   }
+
+  @Test
+  void namesTheMemberThatWasAlreadyDownWhenAnotherStoppedTheWrites() {
+    polled("m2", DOWN, 100, 500);
+    found("m2", Cause.MEMBER_DOWN, 100, 505);
+    for (int from : List.of(200, 700)) {
+      found("m1", Cause.DISK_STALL, from, from + 60);
+      polled("m3", STALLED, from, from + 60);
+    }
+
+    assertThat(assess(900).incidents())
+        .extracting(Incident::alreadyOut)
+        .containsExactly(List.of(), List.of("m2"), List.of());
+  }
+
+  @Test
+  void givesTheSameHarmWhetherOrNotTheSidecarSawAHungMembersRequestsAndElection() {
+    found("m3", Cause.UNRESPONSIVE, 100, 160);
+    polled("m3", MemberPeriod.State.HUNG, 100, 160);
+    Harm.Kind fromAfar = only(300).harm().kind();
+
+    polled("m3", FAILING, 100, 160);
+    polled("m1", LEADERLESS, 101, 102);
+
+    assertThat(only(300).harm().kind()).isEqualTo(fromAfar).isEqualTo(Harm.Kind.MEMBER_OUT);
+  }
+
+  @Test
+  void givesAnElectionToTheTroubleOfTheLeaderThatLostIt() {
+    found("m1", Cause.DISK_SLOW, 100, 170);
+    found("m2", Cause.NETWORK_SLOW, 148, 170);
+    changes.add(new LeaderChange(at(150), "m1", "m3", false));
+
+    assertThat(assess(300).incidents()).extracting(Incident::elections).containsExactly(1, 0);
+  }
 }

@@ -65,12 +65,13 @@ record EpisodeText(Episode episode, Instant now) {
       return CounterText.of(episode.counted());
     }
     Harm harm = incident().harm();
-    if (harm == null || (harm.kind() == Harm.Kind.MEMBER_OUT && episode.cause() != null)) {
+    if (harm == null || impliedByCause(harm)) {
       return cause().orElseGet(this::evidence) + ", " + ago();
     }
     // An incident can go on long after its election.
     String ago = harm.kind() == Harm.Kind.LEADER_LOST ? ago(harm.to()) : ago();
     return lostContact(harm).orElseGet(harm::text)
+        + IncidentSummary.whileOut(incident().alreadyOut())
         + (harm.kind().outage() ? ", until " + HistoryText.time(harm.to(), now) : " " + ago)
         + cause().map(cause -> ". " + cause).orElse(", cause unknown");
   }
@@ -89,8 +90,14 @@ record EpisodeText(Episode episode, Instant now) {
     Duration length = Duration.between(from, episode.to());
     return HistoryText.time(from, now)
         + (length.toSeconds() == 0 ? "" : " for " + LatencyText.span(length))
-        + (harm == null ? ": " : ": " + harm(harm, length) + ". ")
+        + (harm == null || (!leads && impliedByCause(harm))
+            ? ": "
+            : ": " + harm(harm, length) + ". ")
         + cause().filter(_ -> !leads).orElseGet(this::evidence);
+  }
+
+  private boolean impliedByCause(Harm harm) {
+    return harm.is(Harm.Kind.MEMBER_OUT) && episode.cause() != null;
   }
 
   /** Without an election, only the member that logged it is known to have lost the leader. */

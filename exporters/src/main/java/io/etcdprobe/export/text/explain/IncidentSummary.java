@@ -254,4 +254,14 @@ public final class IncidentSummary {
         .sorted(Comparator.comparingLong(TimeText::shown))
         .toList();
   }
+
+  /** Returns a phrase such as {@code " while m2 was unavailable"}, or nothing for no members. */
+  public static String whileOut(List<String> members) {
+    return members.isEmpty()
+        ? ""
+        : " while "
+            + WordList.of(members)
+            + (members.size() == 1 ? " was" : " were")
+            + " unavailable";
+  }
 }

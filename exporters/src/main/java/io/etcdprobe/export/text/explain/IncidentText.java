@@ -65,6 +65,7 @@ record IncidentText(
     if (harm != null && harm.kind().outage()) {
       List<String> names = harm.members().stream().map(layout::name).toList();
       return new Harm(harm.kind(), names, harm.from(), harm.to()).text()
+          + IncidentSummary.whileOut(incident.alreadyOut().stream().map(layout::name).toList())
           + "; "
           + culprit.orElse("cause unknown");
     }
