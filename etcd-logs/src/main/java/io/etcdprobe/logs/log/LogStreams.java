@@ -335,7 +335,7 @@ final class LogStreams {
     if (!member.isEmpty()) {
       return member;
     }
-    String log = key.substring(0, key.indexOf(" section "));
+    String log = key.substring(0, key.lastIndexOf(" section "));
     List<String> members = streams.keySet().stream().filter(each -> isIn(log, each)).toList();
     return members.size() == 1 ? members.getFirst() : "";
   }

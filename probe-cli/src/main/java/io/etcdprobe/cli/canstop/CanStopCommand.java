@@ -96,7 +96,7 @@ import picocli.CommandLine.Spec;
 public final class CanStopCommand extends ProbeCommand {
 
   private static final Duration INTERVAL = Duration.ofSeconds(1);
-  private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(10);
+  private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(15);
 
   private static final Input<String> HOLDER = Input.of("holder", String.class);
 

@@ -146,6 +146,12 @@ public record Episode(
     };
   }
 
+  /** Returns whether any harm of this episode is at least as bad as that of another. */
+  boolean asHarmfulAs(Episode other) {
+    return other.atMost(harm)
+        || (incident != null && incident.harms().stream().map(Harm::kind).anyMatch(other::atMost));
+  }
+
   Episode with(Status other) {
     return new Episode(other, from, to, harm, member, cause, basis, incident, counted);
   }

@@ -191,7 +191,7 @@ public record Retrospect(
           : Optional.of(episode.with(mayBeCrash ? Status.UNKNOWN : Status.OK));
     }
     if (known.stream()
-        .filter(each -> each.warns() && episode.atMost(each.harm()))
+        .filter(each -> each.warns() && each.asHarmfulAs(episode))
         .anyMatch(each ->
             episode.cause() == null
                 || (each.member().equals(episode.member())

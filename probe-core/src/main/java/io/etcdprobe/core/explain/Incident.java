@@ -246,7 +246,7 @@ public record Incident(
         : MAY_BE_PLANNED.contains(culprit.cause());
   }
 
-  /** Returns the worst that clients lost according to any source; null if none shows a loss. */
+  /** Returns the main loss of the clients: an outage, else lasting harm, else the worst. It is null if no source shows a loss. */
   @JsonProperty(access = READ_ONLY)
   public @Nullable Harm harm() {
     // The latest of equal ones, such as elections.

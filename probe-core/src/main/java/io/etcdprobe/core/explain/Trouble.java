@@ -353,12 +353,14 @@ final class Trouble {
             .anyMatch(each -> each.member().equals(found.finding().member()));
   }
 
-  /** Returns the members without which an outage began. A lost quorum lists them by itself. */
+  /** Returns the members without which each outage began. A lost quorum lists them by itself. */
   private List<String> alreadyOut(List<Trouble> all) {
-    return Harm.worst(harms.stream())
-        .filter(worst -> worst.is(Harm.Kind.WRITES_STALLED, Harm.Kind.NO_LEADER))
-        .stream()
-        .flatMap(outage -> all.stream().filter(other -> other.wasOutBefore(outage)))
+    List<Harm> outages = harms.stream().filter(each -> each.kind().outage()).toList();
+    if (outages.isEmpty() || outages.stream().anyMatch(each -> each.is(Harm.Kind.NO_QUORUM, Harm.Kind.WRITES_REFUSED))) {
+      return List.of();
+    }
+    return all.stream()
+        .filter(other -> outages.stream().allMatch(other::wasOutBefore))
         .map(Trouble::member)
         .filter(other -> !other.equals(member()))
         .distinct()

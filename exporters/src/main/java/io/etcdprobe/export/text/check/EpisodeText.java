@@ -97,7 +97,9 @@ record EpisodeText(Episode episode, Instant now) {
   }
 
   private boolean impliedByCause(Harm harm) {
-    return harm.is(Harm.Kind.MEMBER_OUT) && episode.cause() != null;
+    Cause cause = episode.cause();
+    // A member with a slow disk, CPU or link usually still serves its clients.
+    return harm.is(Harm.Kind.MEMBER_OUT) && cause != null && !cause.affectsAllMembers();
   }
 
   /** Without an election, only the member that logged it is known to have lost the leader. */

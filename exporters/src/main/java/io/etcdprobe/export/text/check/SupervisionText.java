@@ -1,5 +1,6 @@
 package io.etcdprobe.export.text.check;
 
+import java.util.Map;
 import io.etcdprobe.core.availability.ClusterAvailability;
 import io.etcdprobe.core.availability.MemberAvailability;
 import io.etcdprobe.core.check.CheckReport;
@@ -357,7 +358,7 @@ public record SupervisionText(CheckReport present, Supervision node, Installatio
     return Optional.ofNullable(node.unit())
         .flatMap(Unit::account)
         .map(user ->
-            step.fill(user.text().matches("\\d+") ? "USER:" : "USER", user).fill("USER", user))
+            step.fill(user.text().matches("\\d+") ? Map.of("USER:", user, "USER", user) : Map.of("USER", user)))
         .orElse(step);
   }
 

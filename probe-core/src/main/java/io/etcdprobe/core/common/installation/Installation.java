@@ -1,5 +1,6 @@
 package io.etcdprobe.core.common.installation;
 
+import java.util.Map;
 import io.etcdprobe.core.common.text.Argument;
 import io.etcdprobe.core.common.text.Argument.Trusted;
 import io.etcdprobe.core.common.text.Argument.Untrusted;
@@ -355,12 +356,7 @@ public record Installation(
    */
   Step run(Step step, String template, String pod) {
     Step call =
-        Step.of(step.text())
-            .script(template)
-            .fill("NAMESPACE", service.with(namespace()))
-            .fill("SERVICE", service.with(statefulSet()))
-            .fill("MEMBER", service.with(pod));
-    return step.withText(call.text())
-        .withCommand(Stream.concat(step.command().stream(), call.command().stream()).toList());
+step.withCommand(List.of()).script(template).fill(Map.of("NAMESPACE", service.with(namespace()), "SERVICE", service.with(statefulSet()), "MEMBER", service.with(pod)));
+    return call        .withCommand(Stream.concat(step.command().stream(), call.command().stream()).toList());
   }
 }

@@ -1,5 +1,10 @@
 package io.etcdprobe.core.common.text;
 
+import java.util.stream.Collectors;
+import java.util.regex.MatchResult;
+import java.util.function.Function;
+import java.util.Comparator;
+import java.util.Map;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
@@ -305,15 +310,28 @@ public record Step(
    * Replaces a placeholder in the command if the value is trusted. Otherwise, says why it stays.
    */
   public Step fill(String placeholder, Argument value) {
-    if (command.stream().noneMatch(word -> word.contains(placeholder))) {
-      return this;
+    return fill(Map.of(placeholder, value));
+  }
+
+  /** Fills in several placeholders at once, so that no value is taken for a placeholder. */
+  public Step fill(Map<String, ? extends Argument> values) {
+    Pattern placeholders =
+        Pattern.compile(
+            values.keySet().stream()
+                .sorted(Comparator.comparingInt(String::length).reversed())
+                .map(Pattern::quote)
+                .collect(Collectors.joining("|")));
+    Function<MatchResult, String> filling =
+        found ->
+            Matcher.quoteReplacement(
+                values.get(found.group()) instanceof Trusted(String known) ? harmless(known) : found.group());
+    Step filled = withCommand(command.stream().map(word -> placeholders.matcher(word).replaceAll(filling)).toList());
+    for (MatchResult found : placeholders.matcher(String.join(" ", command)).results().toList()) {
+      if (values.get(found.group()) instanceof Untrusted untrusted) {
+        return filled.without(untrusted);
+      }
     }
-    return switch (value) {
-      case Trusted(String known) ->
-          withCommand(
-              command.stream().map(word -> word.replace(placeholder, harmless(known))).toList());
-      case Untrusted untrusted -> without(untrusted);
-    };
+    return filled;
   }
 
   private Step without(Untrusted value) {

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.common.text;
 
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
@@ -37,5 +38,13 @@ class StepTest {
         .containsExactly("member", "update", "?a --b", "--x=ID");
     assertThatIllegalStateException()
         .isThrownBy(() -> Step.run("End it", "kill ID").fillReported("ID", "1"));
+  }
+
+  @Test
+  void doesNotTakeAValueForAPlaceholder() {
+    Map<String, Argument> values = Map.of("USER", new Argument.Trusted("ETCDUSER_DIR"), "DIR", new Argument.Trusted("/USER"));
+
+    assertThat(Step.run("Fix", "chown USER: DIR").fill(values).command())
+        .containsExactly("chown", "ETCDUSER_DIR:", "/USER");
   }
 }
