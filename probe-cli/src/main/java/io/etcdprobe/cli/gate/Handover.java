@@ -8,7 +8,10 @@ import io.etcdprobe.core.canstop.StopJudge;
 import io.etcdprobe.core.canstop.StopReason;
 import io.etcdprobe.core.canstop.StopVerdict;
 import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.MemberReport;
+import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.watch.live.loop.MemberSource;
@@ -16,6 +19,7 @@ import io.etcdprobe.watch.live.loop.MemberSources;
 import io.etcdprobe.watch.trace.Input;
 import io.etcdprobe.watch.trace.Inputs;
 import java.net.URI;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -193,6 +197,41 @@ public final class Handover {
         : answer.with(
             new StopReason(
                 answer.verdict(), "the leadership was moved to " + movedTo + why, List.of()));
+  }
+
+  /**
+   * Adds the command for a move without proof, if the answer is no and only the leader is slow.
+   * Test requests can then time out through healthy members too, so that no proof ever comes.
+   */
+  static StopAnswer withDirectMove(StopAnswer answer, WatchReport report) {
+    MemberAvailability leader = leader(answer, report);
+    if (answer.verdict() != StopVerdict.NO || leader == null || !isOnlyProblem(leader, report)) {
+      return answer;
+    }
+    return Objects.requireNonNull(report.availability()).members().stream()
+        .filter(each -> !each.leader() && !each.learner() && each.id() != null)
+        .filter(each -> each.serves() || each.service().state() == ServingState.BEHIND)
+        .max(Comparator.comparing(MemberAvailability::serves))
+        .map(next ->
+            leader
+                .etcdctl(
+                    "Stop no member yet. To move only the leadership, to " + Step.name(next.name()),
+                    "move-leader")
+                .reported(Objects.requireNonNull(next.id())))
+        .map(step ->
+            answer.with(StopReason.no("it is a slow leader, which delays all members", step)))
+        .orElse(answer);
+  }
+
+  private static boolean isOnlyProblem(MemberAvailability leader, WatchReport report) {
+    List<Finding> problems =
+        report.findings().stream()
+            .filter(
+                each -> each.severity() != Severity.INFO && each.cause() != Cause.WRITES_STALLED)
+            .toList();
+    return !problems.isEmpty()
+        && problems.stream()
+            .allMatch(each -> each.member().equals(leader.name()) && each.cause().stalls());
   }
 
   /** Returns the name of the member that took over the leadership, or null if none did. */

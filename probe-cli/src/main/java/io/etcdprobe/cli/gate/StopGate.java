@@ -258,7 +258,9 @@ public final class StopGate {
       StopAnswer answer = poll(wait);
       answer = proceeds(answer) ? step.after(answer) : answer;
       if (last(answer, wait)) {
-        return handover == null ? answer : handover.reported(answer);
+        return handover == null
+            ? answer
+            : handover.reported(Handover.withDirectMove(answer, report));
       }
       progress.accept(answer);
     }
