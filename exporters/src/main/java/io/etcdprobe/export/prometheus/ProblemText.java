@@ -7,6 +7,7 @@ import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.Where;
 import io.etcdprobe.core.common.text.Where.Role;
 import io.etcdprobe.core.common.text.WordList;
+import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.timeline.Harm;
@@ -122,9 +123,16 @@ record ProblemText(Problem problem) {
     return lead().map(each -> each.cause().key()).orElse("alerts");
   }
 
+  /** A member that is cut off fails its requests, whatever else is wrong in the cluster. */
   private Optional<Finding> lead() {
-    return Headline.of(problem.report())
-        .finding()
+    Problem.Loss loss = problem.loss();
+    return problem.report().findings().stream()
+        .filter(each ->
+            each.cause() == Cause.NETWORK_PARTITION
+                && loss != null
+                && loss.members().contains(each.member()))
+        .findFirst()
+        .or(() -> Headline.of(problem.report()).finding())
         .or(() -> problem.report().findings().stream().findFirst());
   }
 }

@@ -87,4 +87,17 @@ class ProblemTextTest {
     assertThat(text.impact()).doesNotContain("\n", "`");
     assertThat(text.next(name)).doesNotContain("\nRun", "`true`");
   }
+
+  @Test
+  void advisesOnTheCutOfTheMemberWhoseRequestsFail() {
+    ProblemText text =
+        text(
+            Problem.Kind.REQUESTS_FAILING,
+            Finding.CLUSTER,
+            new Problem.Loss(List.of("m2"), LENGTH),
+            finding("m3", Cause.DISK_SLOW, Severity.CRITICAL),
+            finding("m2", Cause.NETWORK_PARTITION, Severity.CRITICAL));
+
+    assertThat(text.runbook()).isEqualTo(Cause.NETWORK_PARTITION.key());
+  }
 }
