@@ -146,10 +146,14 @@ public record Episode(
     };
   }
 
-  /** Returns whether any harm of this episode is at least as bad as that of another. */
+  /**
+   * Returns whether this is at least as bad as another. A member's absence includes its election.
+   */
   boolean asHarmfulAs(Episode other) {
     return other.atMost(harm)
-        || (incident != null && incident.harms().stream().map(Harm::kind).anyMatch(other::atMost));
+        || (harm == Harm.Kind.MEMBER_OUT
+            && incident != null
+            && incident.harms().stream().map(Harm::kind).anyMatch(other::atMost));
   }
 
   Episode with(Status other) {

@@ -514,4 +514,13 @@ class AssessmentTest {
 
     assertThat(assess(300).incidents()).extracting(Incident::elections).containsExactly(1, 0);
   }
+
+  @Test
+  void stillWarnsAfterABlockedClientPortHasReopened() {
+    found("m1", Cause.NOT_REACHABLE, 100, 170);
+    findings.replaceAll(each ->
+        new RecordedFinding(each.finding().withSeverity(Severity.WARNING), each.from(), each.to()));
+
+    assertThat(only(300).statusAfterward()).isEqualTo(Status.WARNING);
+  }
 }

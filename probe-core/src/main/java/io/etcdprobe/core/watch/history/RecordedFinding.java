@@ -40,11 +40,12 @@ public record RecordedFinding(Finding finding, Instant from, Instant to) {
           Cause.WRITES_STALLED,
           Cause.LEADER_FLAPPING,
           Cause.NETWORK_PARTITION,
+          Cause.NOT_REACHABLE,
           Cause.SHARED_STALL);
 
   /** The causes that only describe what was seen. */
   private static final Set<Cause> SYMPTOMS =
-      EnumSet.of(Cause.UNRESPONSIVE, Cause.SLOW_REQUESTS, Cause.RAFT_STUCK);
+      EnumSet.of(Cause.UNRESPONSIVE, Cause.SLOW_REQUESTS, Cause.RAFT_STUCK, Cause.NOT_REACHABLE);
 
   /** Orders findings so that the one that best explains an incident is the greatest. */
   public static final Comparator<RecordedFinding> BY_IMPORTANCE =
