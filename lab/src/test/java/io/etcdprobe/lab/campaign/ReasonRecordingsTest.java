@@ -6,12 +6,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.etcdprobe.cli.Main;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.testing.Generated;
+import io.etcdprobe.watch.trace.Replay;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -49,7 +54,10 @@ class ReasonRecordingsTest {
     }
   }
 
-  /** m2 was down, and m1's flushes took 1.5s for 66s. No write succeeded in that time. The row about m3 is wrong, because an earlier build wrote the recorded history. */
+  /**
+   * m2 was down, and m1's flushes took 1.5s for 66s. No write succeeded in that time. The row about
+   * m3 is wrong, because an earlier build wrote the recorded history.
+   */
   @Test
   void describesAnOutageFromTwoFaults() throws IOException {
     Path overlaps = Path.of("overlaps");
@@ -73,15 +81,33 @@ class ReasonRecordingsTest {
         .noneMatch(claim -> claim.startsWith("node2"));
   }
 
+  /** The flushes of the leader node3 took 220ms. The printed command ended the harm. */
   @Test
-  void neverBlamesTheLeaderIfOnlyOneFollowerIsCutOffFromIt() throws IOException {
-    String reports = replay("watch", Path.of("links"), "cut-one-way", "json");
-    List<JsonNode> all = new ObjectMapper().readerFor(JsonNode.class).<JsonNode>readValues(reports).readAll();
+  void givesADirectMoveIfTheLeaderIsTooSlowForAProof() throws IOException {
+    JsonNode answer =
+        new ObjectMapper().readTree(replay("can-stop", RECORDINGS, "slow-leader-move", "json"));
 
-    assertThat(all.stream().flatMap(report -> report.path("findings").valueStream()))
-        .filteredOn(finding -> !finding.path("severity").asText().equals("info"))
-        .map(ReasonRecordingsTest::claim)
-        .containsOnly("m1 network-partition");
+    assertThat(answer.path("verdict").asText()).isEqualTo("no");
+    assertThat(answer.findValues("command").stream().flatMap(JsonNode::valueStream))
+        .map(JsonNode::asText)
+        .containsSequence("move-leader", "25d6c83b370ba460");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"cut-one-way, m3, m1", "cut-slow-peer, m1, m2"})
+  void doesNotBlameTheLeaderWhenOnlyOneFollowerIsCutOffFromIt(
+      String name, String leader, String follower) throws IOException {
+    List<Finding> all = new ArrayList<>();
+    try (Replay replay = new Replay(Path.of("links", name + ".trace.xz"))) {
+      for (Replay.Step step = replay.next(); step != null; step = replay.next()) {
+        all.addAll(step.report().findings());
+      }
+    }
+
+    assertThat(all)
+        .filteredOn(each -> each.severity() != Severity.INFO)
+        .anyMatch(each -> each.member().equals(follower) && each.cause() == Cause.NETWORK_PARTITION)
+        .noneMatch(each -> each.member().equals(leader));
   }
 
   /** See {@code links/README.md} for the truth. */
@@ -172,9 +198,11 @@ class ReasonRecordingsTest {
         .strip();
   }
 
-  private static String replay(Path directory, String name, String format) { return replay("check", directory, name, format); }
+  private static String replay(Path directory, String name, String format) {
+    return replay("check", directory, name, format);
+  }
 
-private static String replay(String command, Path directory, String name, String format) {
+  private static String replay(String command, Path directory, String name, String format) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     PrintStream out = new PrintStream(bytes, true, UTF_8);
     String[] words = {

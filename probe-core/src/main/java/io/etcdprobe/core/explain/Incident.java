@@ -246,7 +246,10 @@ public record Incident(
         : MAY_BE_PLANNED.contains(culprit.cause());
   }
 
-  /** Returns the main loss of the clients: an outage, else lasting harm, else the worst. It is null if no source shows a loss. */
+  /**
+   * Returns the main loss of the clients: an outage, else lasting harm, else the worst. It is null
+   * if no source shows a loss.
+   */
   @JsonProperty(access = READ_ONLY)
   public @Nullable Harm harm() {
     // The latest of equal ones, such as elections.

@@ -356,7 +356,9 @@ final class Trouble {
   /** Returns the members without which each outage began. A lost quorum lists them by itself. */
   private List<String> alreadyOut(List<Trouble> all) {
     List<Harm> outages = harms.stream().filter(each -> each.kind().outage()).toList();
-    if (outages.isEmpty() || outages.stream().anyMatch(each -> each.is(Harm.Kind.NO_QUORUM, Harm.Kind.WRITES_REFUSED))) {
+    if (outages.isEmpty()
+        || outages.stream()
+            .anyMatch(each -> each.is(Harm.Kind.NO_QUORUM, Harm.Kind.WRITES_REFUSED))) {
       return List.of();
     }
     return all.stream()

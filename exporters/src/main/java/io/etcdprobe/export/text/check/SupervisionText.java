@@ -1,6 +1,5 @@
 package io.etcdprobe.export.text.check;
 
-import java.util.Map;
 import io.etcdprobe.core.availability.ClusterAvailability;
 import io.etcdprobe.core.availability.MemberAvailability;
 import io.etcdprobe.core.check.CheckReport;
@@ -40,6 +39,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -358,7 +358,10 @@ public record SupervisionText(CheckReport present, Supervision node, Installatio
     return Optional.ofNullable(node.unit())
         .flatMap(Unit::account)
         .map(user ->
-            step.fill(user.text().matches("\\d+") ? Map.of("USER:", user, "USER", user) : Map.of("USER", user)))
+            step.fill(
+                user.text().matches("\\d+")
+                    ? Map.of("USER:", user, "USER", user)
+                    : Map.of("USER", user)))
         .orElse(step);
   }
 

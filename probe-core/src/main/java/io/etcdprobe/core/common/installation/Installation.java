@@ -1,6 +1,5 @@
 package io.etcdprobe.core.common.installation;
 
-import java.util.Map;
 import io.etcdprobe.core.common.text.Argument;
 import io.etcdprobe.core.common.text.Argument.Trusted;
 import io.etcdprobe.core.common.text.Argument.Untrusted;
@@ -10,6 +9,7 @@ import io.etcdprobe.core.common.text.Where.Role;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -356,7 +356,17 @@ public record Installation(
    */
   Step run(Step step, String template, String pod) {
     Step call =
-step.withCommand(List.of()).script(template).fill(Map.of("NAMESPACE", service.with(namespace()), "SERVICE", service.with(statefulSet()), "MEMBER", service.with(pod)));
-    return call        .withCommand(Stream.concat(step.command().stream(), call.command().stream()).toList());
+        step.withCommand(List.of())
+            .script(template)
+            .fill(
+                Map.of(
+                    "NAMESPACE",
+                    service.with(namespace()),
+                    "SERVICE",
+                    service.with(statefulSet()),
+                    "MEMBER",
+                    service.with(pod)));
+    return call.withCommand(
+        Stream.concat(step.command().stream(), call.command().stream()).toList());
   }
 }

@@ -1,10 +1,5 @@
 package io.etcdprobe.core.common.text;
 
-import java.util.stream.Collectors;
-import java.util.regex.MatchResult;
-import java.util.function.Function;
-import java.util.Comparator;
-import java.util.Map;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
@@ -13,12 +8,17 @@ import io.etcdprobe.core.common.json.Advice;
 import io.etcdprobe.core.common.json.Keyed;
 import io.etcdprobe.core.common.text.Argument.Trusted;
 import io.etcdprobe.core.common.text.Argument.Untrusted;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -324,8 +324,12 @@ public record Step(
     Function<MatchResult, String> filling =
         found ->
             Matcher.quoteReplacement(
-                values.get(found.group()) instanceof Trusted(String known) ? harmless(known) : found.group());
-    Step filled = withCommand(command.stream().map(word -> placeholders.matcher(word).replaceAll(filling)).toList());
+                values.get(found.group()) instanceof Trusted(String known)
+                    ? harmless(known)
+                    : found.group());
+    Step filled =
+        withCommand(
+            command.stream().map(word -> placeholders.matcher(word).replaceAll(filling)).toList());
     for (MatchResult found : placeholders.matcher(String.join(" ", command)).results().toList()) {
       if (values.get(found.group()) instanceof Untrusted untrusted) {
         return filled.without(untrusted);

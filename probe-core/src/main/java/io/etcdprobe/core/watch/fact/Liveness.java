@@ -140,7 +140,8 @@ final class Liveness {
         led |= raft.leads();
       }
     }
-    return led && follow >= cluster.quorum();
+    return (led && follow >= cluster.quorum())
+        || cluster.hiddenLeaderCommitsSince(first.endNanos());
   }
 
   /**

@@ -261,7 +261,12 @@ final class Pauses {
     if (end == ResponseTimes.End.SILENT && !isLocal && !others.quick) {
       return false; // Without a fast response from another member, the probe's network may be down.
     }
-    if (sendsHeartbeats(pause)) {
+    boolean stillCommits =
+        end == ResponseTimes.End.SILENT
+            && !isLocal
+            && member.id().equals(cluster.leaderId())
+            && cluster.members().stream().anyMatch(other -> other.commitsSince(from));
+    if (stillCommits || sendsHeartbeats(pause)) {
       return false;
     }
     if (isLocal || several) {

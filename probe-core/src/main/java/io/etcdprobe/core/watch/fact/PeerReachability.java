@@ -113,7 +113,7 @@ public enum PeerReachability {
         return true;
       }
     }
-    return commits(cluster, since);
+    return commits(cluster, since) || cluster.hiddenLeaderCommitsSince(since);
   }
 
   private static boolean answeredSince(List<ReadResult<Long>> outcomes, long since, long now) {

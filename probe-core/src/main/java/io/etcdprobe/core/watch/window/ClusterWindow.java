@@ -8,6 +8,7 @@ import io.etcdprobe.core.member.Alarm;
 import io.etcdprobe.core.member.CertificateChain;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.member.RaftReading;
+import io.etcdprobe.core.watch.Thresholds;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -206,6 +207,15 @@ public record ClusterWindow(
   public String leaderName() {
     String id = leaderId();
     return id.isEmpty() ? "" : displayName(id);
+  }
+
+  /**
+   * Returns whether a leader that does not respond to us still commits, according to a follower's
+   * recent responses since a time on the monotonic clock.
+   */
+  public boolean hiddenLeaderCommitsSince(long sinceNanos) {
+    long from = nowNanos - Math.min(nowNanos - sinceNanos, Thresholds.FRESH_NANOS);
+    return leader().isEmpty() && members.stream().anyMatch(each -> each.commitsSince(from));
   }
 
   /** Converts a wall-clock time to monotonic nanoseconds. */

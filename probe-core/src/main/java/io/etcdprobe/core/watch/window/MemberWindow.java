@@ -188,4 +188,20 @@ public record MemberWindow(
                 && result.answer() != null
                 && result.answer().leads());
   }
+
+  /**
+   * Returns whether the member's commit index has grown under its present leader, in responses to
+   * requests since a time on the monotonic clock. That proves a quorum and a link to that leader,
+   * even if the member is too slow for a test request.
+   */
+  public boolean commitsSince(long sinceNanos) {
+    RaftReading last = raft.isEmpty() ? null : raft.getLast().answer();
+    return last != null
+        && last.hasLeader()
+        && raft.reversed().stream()
+            .takeWhile(each -> each.startNanos() - sinceNanos > 0)
+            .map(ReadResult::answer)
+            .anyMatch(then ->
+                then != null && then.term() == last.term() && then.commit() < last.commit());
+  }
 }

@@ -1,6 +1,5 @@
 package io.etcdprobe.core.common.text;
 
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
@@ -8,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.etcdprobe.core.common.json.Json;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class StepTest {
@@ -42,7 +42,8 @@ class StepTest {
 
   @Test
   void doesNotTakeAValueForAPlaceholder() {
-    Map<String, Argument> values = Map.of("USER", new Argument.Trusted("ETCDUSER_DIR"), "DIR", new Argument.Trusted("/USER"));
+    Map<String, Argument> values =
+        Map.of("USER", new Argument.Trusted("ETCDUSER_DIR"), "DIR", new Argument.Trusted("/USER"));
 
     assertThat(Step.run("Fix", "chown USER: DIR").fill(values).command())
         .containsExactly("chown", "ETCDUSER_DIR:", "/USER");

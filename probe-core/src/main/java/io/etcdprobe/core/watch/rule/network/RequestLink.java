@@ -128,7 +128,7 @@ record RequestLink(
         : Math.min(path.silentNanos(), Thresholds.WINDOW_NANOS) - PathState.SILENT_NANOS;
   }
 
-  /** Returns whether the follower served a read, or wrote an entry that was new in that time. */
+  /** Returns whether the follower served a read, or got an entry that was new in that time. */
   private boolean workedWithin(long nanos) {
     ClusterWindow cluster = facts.window();
     List<RaftReading> led =
@@ -139,7 +139,8 @@ record RequestLink(
     return (!led.isEmpty()
             && led.getLast().match().getOrDefault(follower.id(), 0L) > led.getFirst().commit())
         || (!cluster.leaderChangedWithin(Thresholds.SETTLING_NANOS)
-            && recentReads(nanos).stream().anyMatch(Lookback::reachedQuorum));
+            && (recentReads(nanos).stream().anyMatch(Lookback::reachedQuorum)
+                || follower.commitsSince(cluster.nowNanos() - nanos)));
   }
 
   /**
