@@ -66,6 +66,11 @@ final class LeaderLog {
     moves.see(metrics);
   }
 
+  /** Records a delay of a member or its disk. Call this before passing on the same response. */
+  synchronized void heldUp(String member, long nanos) {
+    moves.heldUp(member, nanos);
+  }
+
   private boolean changed(RaftReading raft, long nanos) {
     if (raft.term() == term) {
       termAt = nanos;

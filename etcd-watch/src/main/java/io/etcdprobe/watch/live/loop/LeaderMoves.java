@@ -26,6 +26,11 @@ import java.util.Map;
  * is already the leader. It also succeeds if its target wins an ordinary election while the
  * leader's disk hangs (server.go, MoveLeader).
  *
+ * <p>The new leader can also win with the other votes, and its first entry can overtake its vote
+ * request. The previous leader then follows without voting (findings/move-without-vote.sh). So does
+ * a leader that was replaced while it hung. A missing vote is therefore accepted only if that
+ * member was not held up, and no longer led when its request was counted.
+ *
  * <p>A leader that shuts down also transfers its leadership, but neither condition can be observed
  * then.
  */
@@ -40,8 +45,11 @@ final class LeaderMoves {
    */
   private record Counter(double processStart, double requests, long nanos) {}
 
+  /** A change that the previous leader has accepted, with its vote or without any. */
+  private record Accepted(Change change, boolean voted) {}
+
   /** A MoveLeader request that was completed between two monotonic times. */
-  private record Request(String member, long fromNanos, long toNanos) {
+  private record Request(String member, long fromNanos, long toNanos, boolean followsAfter) {
 
     /**
      * Returns whether this request could have caused the change. Allows some tolerance, because
@@ -58,7 +66,8 @@ final class LeaderMoves {
   private final Map<String, Counter> counters = new HashMap<>();
 
   private final List<Change> awaitingVote = new ArrayList<>();
-  private final List<Change> awaitingRequest = new ArrayList<>();
+  private final Map<String, Long> heldUpAt = new HashMap<>();
+  private final List<Accepted> awaitingRequest = new ArrayList<>();
   private final List<Request> requests = new ArrayList<>();
   private final List<Long> times = new ArrayList<>();
   private long count;
@@ -89,8 +98,9 @@ final class LeaderMoves {
     for (Change change : List.copyOf(awaitingVote)) {
       if (change.from.equals(raft.memberId()) && raft.term() >= change.term) {
         awaitingVote.remove(change);
-        if (raft.term() == change.term && raft.vote().equals(change.to)) {
-          add(awaitingRequest, change);
+        boolean voted = raft.vote().equals(change.to);
+        if (raft.term() == change.term && (voted || raft.vote().equals("0"))) {
+          add(awaitingRequest, new Accepted(change, voted));
           match();
         }
       }
@@ -110,23 +120,39 @@ final class LeaderMoves {
             result.startNanos());
     Counter before = counters.put(page.memberId(), now);
     if (before != null && Double.compare(before.processStart, now.processStart) == 0) {
+      boolean follows = page.value(EtcdMetric.IS_LEADER) == 0;
       for (int i = 0; i < Math.min(kept, now.requests - before.requests); i++) {
-        add(requests, new Request(page.memberId(), before.nanos, result.endNanos()));
+        add(requests, new Request(page.memberId(), before.nanos, result.endNanos(), follows));
       }
       match();
     }
+  }
+
+  /** Records that a member or its disk was held up until a monotonic time. */
+  void heldUp(String member, long nanos) {
+    heldUpAt.put(member, nanos);
+  }
+
+  private boolean wasHeldUp(Change change) {
+    Long nanos = heldUpAt.get(change.from);
+    return nanos != null && change.nanos - nanos <= Lookback.POLL_NANOS;
   }
 
   /**
    * Pairs leader changes with MoveLeader requests. Each request is paired with at most one change.
    */
   private void match() {
-    for (Change change : List.copyOf(awaitingRequest)) {
+    for (Accepted accepted : List.copyOf(awaitingRequest)) {
+      Change change = accepted.change;
       Request request =
-          requests.stream().filter(each -> each.matches(change)).findFirst().orElse(null);
+          requests.stream()
+              .filter(each -> each.matches(change))
+              .filter(each -> accepted.voted || (each.followsAfter && !wasHeldUp(change)))
+              .findFirst()
+              .orElse(null);
       if (request != null) {
         requests.remove(request);
-        awaitingRequest.remove(change);
+        awaitingRequest.remove(accepted);
         add(times, change.nanos);
         count++;
       }

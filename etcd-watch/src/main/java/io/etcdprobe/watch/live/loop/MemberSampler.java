@@ -223,6 +223,7 @@ final class MemberSampler implements AutoCloseable {
         rareRaft.due(member.servesRaft())
             ? poll(member.raft, source::raft)
             : poll(member.status, source::status).map(RaftReading::of);
+    noteDelay(result, result.nanos());
     RaftReading response = result.answer();
     if (response == null || member.foreign()) {
       return response;
@@ -381,11 +382,21 @@ final class MemberSampler implements AutoCloseable {
   private void pollMetrics() throws InterruptedException {
     ReadResult<MetricsReading> outcome = poll(member.metrics, metricsRequest::send);
     member.sizes.see(outcome);
+    long stall = member.stalls.see(outcome);
+    noteDelay(outcome, stall);
     if (!member.foreign()) {
       leaders.see(outcome);
     }
-    if (member.stalls.see(outcome) >= member.heartbeatNanos() / 2) {
+    if (stall >= member.heartbeatNanos() / 2) {
       quiet.disturb();
+    }
+  }
+
+  /** Notes a delay that could explain an election. A poll may see only a part of it. */
+  private void noteDelay(ReadResult<?> result, long nanos) {
+    RaftReading known = member.raft.last();
+    if (known != null && (!result.ok() || nanos >= member.electionNanos() / 4)) {
+      leaders.heldUp(known.memberId(), result.endNanos());
     }
   }
 

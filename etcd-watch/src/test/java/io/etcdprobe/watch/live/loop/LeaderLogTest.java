@@ -156,6 +156,19 @@ class LeaderLogTest {
     assertThat(log.moves()).containsExactly(log.changes().getFirst());
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void acceptsAMissingVoteUnlessThePreviousLeaderWasHeldUp(boolean heldUp) {
+    leadsWithoutRequests();
+    state("a", 5, "b", "0");
+    if (heldUp) {
+      log.heldUp("a", now);
+    }
+    requests("a", 1, 1);
+
+    assertThat(log.moveCount()).isEqualTo(heldUp ? 0 : 1);
+  }
+
   private void leadsWithoutRequests() {
     state("a", 4, "0", "a");
     state("a", 4, "a", "a");
@@ -179,7 +192,13 @@ class LeaderLogTest {
     now += SECOND;
     MetricsReading page =
         new MetricsReading(
-            Map.of(EtcdMetric.PROCESS_START, processStart, EtcdMetric.LEADER_MOVES, succeeded),
+            Map.of(
+                EtcdMetric.PROCESS_START,
+                processStart,
+                EtcdMetric.LEADER_MOVES,
+                succeeded,
+                EtcdMetric.IS_LEADER,
+                log.leader().equals(member) ? 1.0 : 0.0),
             Map.of(EtcdMetric.SERVER_ID, Map.of(member, 1.0)),
             Map.of(),
             Map.of(),
