@@ -197,7 +197,7 @@ public record ClusterWindow(
   public String leaderId() {
     return members.stream()
         .map(member -> Lookback.fresh(member.raft(), nowNanos))
-        .filter(raft -> raft != null && raft.hasLeader())
+        .filter(raft -> raft != null && raft.hasLeader() && !raft.leaderId().isEmpty())
         .max(Comparator.comparingLong(RaftReading::term))
         .map(RaftReading::leaderId)
         .orElse("");

@@ -759,6 +759,14 @@ class ClusterJudgeTest {
   }
 
   @Test
+  void namesTheLeaderIfMetricsGiveItsFollowerNoLeaderId() {
+    Samples follower = follower("m2").healthy(2).withoutLeaderId();
+
+    assertThat(cluster(follower, leader().healthy(2)).leaderName()).isEqualTo("m1");
+    assertThat(cluster(follower).leaderName()).isEmpty();
+  }
+
+  @Test
   void doesNotPromiseASpareMemberWhileTheFindingOfOneThatIsBackLingers() {
     ClusterJudge judge = new ClusterJudge(() -> {});
     Samples m1 = leader().healthy(10);

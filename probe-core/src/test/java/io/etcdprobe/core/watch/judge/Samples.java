@@ -308,6 +308,13 @@ public final class Samples {
     return this;
   }
 
+  /** Removes the leader's ID from the Raft states, as if they came from a follower's metrics. */
+  public Samples withoutLeaderId() {
+    raft.replaceAll(
+        each -> each.map(state -> RecordBuilder.from(state).with("leaderId", "").build()));
+    return this;
+  }
+
   private RaftReading raft() {
     return new RaftReading(
         leader ? "leader" : name,
