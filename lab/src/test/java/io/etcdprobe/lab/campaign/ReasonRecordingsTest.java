@@ -94,9 +94,9 @@ class ReasonRecordingsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"cut-one-way, m3, m1", "cut-slow-peer, m1, m2"})
+  @CsvSource({"cut-one-way, m3, m1, false", "cut-slow-peer, m1, m2, true"})
   void doesNotBlameTheLeaderWhenOnlyOneFollowerIsCutOffFromIt(
-      String name, String leader, String follower) throws IOException {
+      String name, String leader, String follower, boolean noRoute) throws IOException {
     List<Finding> all = new ArrayList<>();
     try (Replay replay = new Replay(Path.of("links", name + ".trace.xz"))) {
       for (Replay.Step step = replay.next(); step != null; step = replay.next()) {
@@ -107,7 +107,9 @@ class ReasonRecordingsTest {
     assertThat(all)
         .filteredOn(each -> each.severity() != Severity.INFO)
         .anyMatch(each -> each.member().equals(follower) && each.cause() == Cause.NETWORK_PARTITION)
-        .noneMatch(each -> each.member().equals(leader));
+        .filteredOn(each -> each.member().equals(leader))
+        // Without a route, the leader really cannot be reached from this node.
+        .allMatch(each -> noRoute && each.cause() == Cause.NOT_REACHABLE);
   }
 
   /** See {@code links/README.md} for the truth. */

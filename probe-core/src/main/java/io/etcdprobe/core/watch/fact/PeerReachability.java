@@ -4,6 +4,7 @@ import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.member.RaftReading;
+import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.window.ClusterWindow;
@@ -94,12 +95,18 @@ public enum PeerReachability {
    * members.
    */
   public static boolean outOfReach(MemberWindow member, ClusterWindow cluster) {
-    return quorumWorksWithout(member, cluster)
-        && switch (of(member, cluster)) {
-          case REACHED -> true;
-          case UNREACHED -> false;
-          case UNKNOWN -> !member.everAnswered();
-        };
+    return switch (of(member, cluster)) {
+      // Our own missing route says nothing about the member, even during an election.
+      case REACHED -> noRoute(member) || quorumWorksWithout(member, cluster);
+      case UNREACHED -> false;
+      case UNKNOWN -> !member.everAnswered() && quorumWorksWithout(member, cluster);
+    };
+  }
+
+  /** Returns whether the last request failed because this machine has no route to the member. */
+  public static boolean noRoute(MemberWindow member) {
+    ReadError error = member.raft().isEmpty() ? null : member.raft().getLast().error();
+    return error != null && error.kind() == ReadError.Kind.NO_ROUTE;
   }
 
   private static long since(MemberWindow member, ClusterWindow cluster) {

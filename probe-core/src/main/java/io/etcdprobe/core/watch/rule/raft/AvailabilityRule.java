@@ -172,22 +172,26 @@ public final class AvailabilityRule implements Rule {
         reached && member.everAnswered() && error.kind() == ReadError.Kind.REFUSED;
     // A port that we never reached may be closed on purpose, but one that worked had clients.
     boolean lost = member.everAnswered() && since >= CLOSED_NANOS;
-    return Suspicion.of(
-            member, Cause.NOT_REACHABLE, reached && !lost ? Severity.INFO : Severity.WARNING)
-        .text(
-            "no response for "
-                + silence(since)
-                + " ("
-                + reason(member, error)
-                + "), "
-                + (reached
-                    ? "but the other members reach it"
-                        + (error.kind() == ReadError.Kind.REFUSED
-                            ? ". A firewall rule may reject its client port"
-                            : "")
-                    : "so it may be down, although the cluster works"))
-        .evidence(Measure.UNREACHED_SECONDS, since / 1e9, "/debug/vars")
-        .after(mayBeStopping ? Thresholds.SUSTAINED_NANOS : Thresholds.LASTING_NANOS);
+    Suspicion found =
+        Suspicion.of(
+                member, Cause.NOT_REACHABLE, reached && !lost ? Severity.INFO : Severity.WARNING)
+            .text(
+                "no response for "
+                    + silence(since)
+                    + " ("
+                    + reason(member, error)
+                    + "), "
+                    + (reached
+                        ? "but the other members reach it"
+                            + (error.kind() == ReadError.Kind.REFUSED
+                                ? ". A firewall rule may reject its client port"
+                                : "")
+                        : "so it may be down, although the cluster works"))
+            .evidence(Measure.UNREACHED_SECONDS, since / 1e9, "/debug/vars")
+            .after(mayBeStopping ? Thresholds.SUSTAINED_NANOS : Thresholds.LASTING_NANOS);
+    return error.kind() == ReadError.Kind.NO_ROUTE
+        ? found.advice(Step.of("Check this machine's route to " + Step.name(member.name()) + "."))
+        : found;
   }
 
   private static Suspicion unreachedByAll(MemberInfo member, Quorum quorum, String left) {
@@ -243,16 +247,11 @@ public final class AvailabilityRule implements Rule {
     return members.stream()
             .filter(each ->
                 each.raft().isEmpty()
-                    || noRoute(each)
+                    || PeerReachability.noRoute(each)
                     || facts.linkInDoubt(each.name())
                     || facts.behindBadLink(each, Long.MAX_VALUE))
             .count()
         >= facts.window().quorum();
-  }
-
-  private static boolean noRoute(MemberWindow member) {
-    ReadError error = member.raft().getLast().error();
-    return error != null && error.kind() == ReadError.Kind.NO_ROUTE;
   }
 
   /** A read proves a leader even if the member's larger Raft state does not get through to us. */
