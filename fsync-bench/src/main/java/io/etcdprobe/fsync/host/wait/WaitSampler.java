@@ -124,11 +124,7 @@ public final class WaitSampler implements AutoCloseable {
       totals.merge(reason, wait.toNanos() - wait.fromNanos(), Long::sum);
     }
     Wait before = open;
-    boolean continues =
-        before != null
-            && before.toNanos() == wait.fromNanos()
-            && before.reason() == reason
-            && Objects.equals(before.detail(), wait.detail());
+    boolean continues = before != null && continues(before, wait);
     if (before != null && !continues) {
       waits.add(before);
     }
@@ -143,13 +139,23 @@ public final class WaitSampler implements AutoCloseable {
     }
   }
 
-  private synchronized void forgetBefore(long nanos) {
+  private static boolean continues(Wait before, Wait wait) {
+    return before.toNanos() == wait.fromNanos()
+        && before.reason() == wait.reason()
+        && Objects.equals(before.detail(), wait.detail());
+  }
+
+  synchronized void forgetBefore(long nanos) {
     while (!waits.isEmpty() && waits.getFirst().toNanos() - nanos < 0) {
-      waits.removeFirst();
+      Wait old = waits.removeFirst();
+      if (old.reason() != null && !waits.isEmpty() && continues(old, waits.getFirst())) {
+        Wait next = waits.removeFirst();
+        waits.addFirst(new Wait(old.fromNanos(), next.toNanos(), old.reason(), old.detail()));
+      }
     }
   }
 
-  /** Returns the last 30s of samples, oldest first. */
+  /** Returns the last 30s of samples, oldest first. A wait that began earlier keeps its start. */
   public synchronized List<Wait> recent() {
     return List.copyOf(waits);
   }
