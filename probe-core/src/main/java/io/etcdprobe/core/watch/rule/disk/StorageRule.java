@@ -46,11 +46,12 @@ public final class StorageRule implements Rule {
         .ifPresent(fault ->
             found.add(
                 switch (fault.kind()) {
+                  case POOL_FULL, METADATA_FULL, POOL_FAILED ->
+                      of(member, Cause.POOL_FULL, Severity.CRITICAL, fault);
                   // LVM suspends a volume for a moment whenever it changes it.
-                  case SUSPENDED, NO_PATH ->
+                  default ->
                       of(member, Cause.DISK_STALL, Severity.WARNING, fault)
                           .after(Thresholds.LASTING_NANOS);
-                  default -> of(member, Cause.POOL_FULL, Severity.CRITICAL, fault);
                 }));
     faults
         .degraded()
