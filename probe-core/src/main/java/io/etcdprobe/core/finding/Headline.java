@@ -136,13 +136,6 @@ public record Headline(String title, Optional<Finding> finding) {
     if (reason != null && reason.kind() != WaitReason.DISK) {
       return finding.member() + ": " + why(finding.cause(), reason);
     }
-    if (Measure.SWAPPED_BYTES.isIn(finding.evidence())) {
-      return finding.member() + ": etcd is in swap";
-    }
-    if (finding.cause() == Cause.CPU_STARVED
-        && Measure.MEMORY_PRESSURE_RATIO.isIn(finding.evidence())) {
-      return finding.member() + ": short of memory";
-    }
     if (finding.cause() == Cause.UNRESPONSIVE) {
       boolean silent =
           Measure.SILENT_SECONDS.isIn(finding.evidence())
@@ -156,6 +149,12 @@ public record Headline(String title, Optional<Finding> finding) {
   public static String detailed(Finding finding) {
     Cause cause = finding.cause();
     List<Evidence> evidence = finding.evidence();
+    if (Measure.SWAPPED_BYTES.isIn(evidence)) {
+      return "etcd is in swap";
+    }
+    if (cause == Cause.CPU_STARVED && Measure.MEMORY_PRESSURE_RATIO.isIn(evidence)) {
+      return "short of memory";
+    }
     if (cause == Cause.DISK_FULL) {
       return noRoom(finding);
     }
