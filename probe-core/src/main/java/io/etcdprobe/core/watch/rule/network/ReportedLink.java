@@ -77,6 +77,12 @@ record ReportedLink(MemberWindow from, MemberWindow to, double seconds, ClusterW
    */
   private static final long FALLEN_NANOS = 60 * Lookback.SECOND;
 
+  /**
+   * The last value can be 30s old, and left from a fault that has just ended. So a link is reported
+   * only after etcd has recorded another value, and we have read it.
+   */
+  private static final long CONFIRMED_NANOS = 30 * Lookback.SECOND + Lookback.POLL_NANOS;
+
   /** Returns the slow links, the slowest first. A low average may be old, so it proves nothing. */
   static List<ReportedLink> all(Facts facts) {
     ClusterWindow cluster = facts.window();
@@ -150,7 +156,7 @@ record ReportedLink(MemberWindow from, MemberWindow to, double seconds, ClusterW
             Step.of(
                 "If the link cannot be faster, raise --heartbeat-interval and --election-timeout on"
                     + " all members."))
-        .after(Thresholds.LASTING_NANOS);
+        .after(CONFIRMED_NANOS);
   }
 
   /** Returns whether both members are running and the first has a connection to the second. */
