@@ -120,6 +120,7 @@ class ReasonRecordingsTest {
     "loss-own, node3 network-loss",
     "loss-peer, node3 network-loss",
     "loss-heavy, node3 network-loss",
+    "loss-heavy-own, node3 network-partition",
     "loss-mild, ''",
     "one-link, node1 network-slow",
     "spikes, node1 network-slow",

@@ -107,7 +107,12 @@ record KernelLink(MemberWindow local, PathState state, Facts facts) implements L
   }
 
   private Match compareOutage() {
-    if (state.cutPending() || is(PathState.Fault.INTERRUPTED)) {
+    // Heavy loss can silence one link before another has carried enough packets to prove it.
+    boolean lossPending =
+        !faulty()
+            && state.loss().lost() >= Thresholds.MANY_EVENTS
+            && state.loss().share() >= PathState.HEAVY_LOSS;
+    if (state.cutPending() || lossPending || is(PathState.Fault.INTERRUPTED)) {
       return Match.SAME;
     }
     return state.path().roundTripNanos() > 0 && state.path().stuck(1).isEmpty()
