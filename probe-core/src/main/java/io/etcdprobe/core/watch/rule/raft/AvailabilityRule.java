@@ -189,8 +189,15 @@ public final class AvailabilityRule implements Rule {
                         : "so it may be down, although the cluster works"))
             .evidence(Measure.UNREACHED_SECONDS, since / 1e9, "/debug/vars")
             .after(mayBeStopping ? Thresholds.SUSTAINED_NANOS : Thresholds.LASTING_NANOS);
+    String here =
+        cluster.members().stream()
+            .filter(each -> !each.local().connections().isEmpty())
+            .map(each -> Step.name(each.name()))
+            .findFirst()
+            .orElse("the machine that runs etcd-probe");
     return error.kind() == ReadError.Kind.NO_ROUTE
-        ? found.advice(Step.of("Check this machine's route to " + Step.name(member.name()) + "."))
+        ? found.advice(
+            Step.of("Check the route to " + Step.name(member.name()) + " from " + here + "."))
         : found;
   }
 
