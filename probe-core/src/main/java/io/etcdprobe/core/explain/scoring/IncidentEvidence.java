@@ -18,6 +18,9 @@ final class IncidentEvidence extends ProcessEvidence {
   /** This many late heartbeats count as evidence, even if each was only slightly late. */
   static final int MANY_HEARTBEATS = 10;
 
+  /** A member that wakes up from a pause campaigns less often than this. */
+  static final int REPEATED_CAMPAIGNS = 3;
+
   private static final long UNAWARE_NANOS = 1_000_000_000L;
 
   /** A pause is at least this long when a peer notices it: 5s, minus one keepalive interval. */
@@ -255,7 +258,8 @@ final class IncidentEvidence extends ProcessEvidence {
     // With heavy packet loss, only one side may lose a connection, but the member keeps logging.
     boolean ran =
         logged(of(member, EventType.SLOW_READ_INDEX, EventType.SLOW_REQUEST)).stream()
-            .anyMatch(own -> own.within(first - SILENT_NANOS, first - UNAWARE_NANOS));
+                .anyMatch(own -> own.within(first - SILENT_NANOS, first - UNAWARE_NANOS))
+            || count(of(member, EventType.CAMPAIGN)) >= REPEATED_CAMPAIGNS;
     return lost && logs(member) && !ended(member) && !noticed && !ran ? lostBy : List.of();
   }
 
@@ -310,6 +314,7 @@ final class IncidentEvidence extends ProcessEvidence {
     List<Event> late = about(sender, EventType.LATE_MESSAGE);
     List<Event> refused = late.isEmpty() ? List.of() : about(sender, EventType.VOTE_IGNORED);
     return several(late)
+        || late.stream().anyMatch(this::readByNewLeader)
         || Stream.concat(late.stream(), refused.stream())
             .map(Event::member)
             .anyMatch(reader ->
@@ -320,6 +325,17 @@ final class IncidentEvidence extends ProcessEvidence {
                             EventType.LEADER_LOST,
                             EventType.LEADER_FOUND)
                         .isEmpty());
+  }
+
+  /**
+   * Returns whether the reader was elected before a request was sent, and led without a pause
+   * since.
+   */
+  private boolean readByNewLeader(Event request) {
+    long elected = firstEnd(of(request.member(), EventType.BECAME_LEADER));
+    return elected < request.begunNanos()
+        && of(request.member(), EventType.LATE_HEARTBEAT, EventType.LEADER_LOST).stream()
+            .allMatch(each -> each.toNanos() <= elected);
   }
 
   /** Returns whether every lost connection involves this member. */

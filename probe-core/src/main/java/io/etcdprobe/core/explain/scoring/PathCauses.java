@@ -28,7 +28,13 @@ record PathCauses(IncidentEvidence incident, EvidenceSink taker) {
   /** Adds the network evidence of an incident for every member. */
   static void weigh(IncidentEvidence incident, EvidenceSink taker) {
     PathCauses causes = new PathCauses(incident, taker);
-    incident.members().forEach(causes::path);
+    // Followers of a leader with a bad network campaign and lose connections through no fault of
+    // theirs.
+    if (new WaitCauses(incident, taker).leaderHadBadLinks()) {
+      causes.path(incident.leader());
+    } else {
+      incident.members().forEach(causes::path);
+    }
   }
 
   private void path(String member) {
@@ -179,9 +185,14 @@ record PathCauses(IncidentEvidence incident, EvidenceSink taker) {
     List<Event> campaigns = incident.of(member, EventType.CAMPAIGN);
     boolean won = !incident.of(member, EventType.BECAME_LEADER).isEmpty();
     boolean alsoOthers =
-        incident.course(EventType.CAMPAIGN).stream()
-            .anyMatch(event -> !event.member().equals(member) && event.count() > 1);
-    boolean unheard = IncidentEvidence.count(campaigns) >= 3 && !won && !alsoOthers;
+        incident.members().stream()
+            .filter(other -> !other.equals(member))
+            .mapToLong(other -> IncidentEvidence.count(incident.of(other, EventType.CAMPAIGN)))
+            .anyMatch(theirs -> 2 * theirs > IncidentEvidence.count(campaigns));
+    boolean unheard =
+        IncidentEvidence.count(campaigns) >= IncidentEvidence.REPEATED_CAMPAIGNS
+            && !won
+            && !alsoOthers;
     taker.add(member, Cause.NETWORK_PARTITION, unheard ? STRONG : 0, campaigns);
     List<Event> inactive =
         incident.led(member) ? incident.of(member, EventType.QUORUM_INACTIVE) : List.of();

@@ -69,10 +69,13 @@ class ProcessEvidence extends IncidentEvents {
 
   /**
    * Returns whether this member was the last one running at the given time. This is the case if all
-   * its peers were reported as lost, and the peers' logs had ended by then.
+   * its peers were reported as lost, and the peers' logs had ended by then. A peer that lost this
+   * member too, or refused its campaign, was running and only had nothing more to log.
    */
   private boolean onlySurvivor(String member, long at) {
     return coverage().size() > 2
+        && lostBy(member).isEmpty()
+        && about(member, EventType.VOTE_IGNORED).isEmpty()
         && coverage().stream()
             .filter(peer -> !peer.member().equals(member))
             .allMatch(

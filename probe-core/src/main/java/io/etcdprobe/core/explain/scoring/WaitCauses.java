@@ -58,7 +58,13 @@ record WaitCauses(IncidentEvidence incident, EvidenceSink taker) {
     boolean shared =
         waiting.contains(incident.leader())
             || (waiting.size() > 1 && waiting.size() >= running.size() - 1);
-    if (shared) {
+    if (causes.leaderHadBadLinks()) {
+      taker.add(
+          incident.leader(),
+          Cause.NETWORK_LOSS,
+          LIKELY + WEAK,
+          waiting.stream().flatMap(each -> causes.waits(each).stream()).toList());
+    } else if (shared) {
       causes.common(running, waiting);
     } else if (incident.leaderKnown() ? running.contains(incident.leader()) : running.size() > 2) {
       waiting.forEach(causes::alone);
@@ -106,6 +112,26 @@ record WaitCauses(IncidentEvidence incident, EvidenceSink taker) {
         .toList();
   }
 
+  /**
+   * Returns whether the leader kept waiting for Raft before anyone campaigned, although no member's
+   * own work was slow. It needs only the fastest majority, so one follower's network cannot cause
+   * that.
+   */
+  boolean leaderHadBadLinks() {
+    List<Event> earlier =
+        IncidentEvents.where(
+            incident.of(incident.leader(), EventType.RAFT_WAIT),
+            each -> each.toNanos() < incident.began());
+    return incident.kind() == Kind.LEADERSHIP
+        && earlier.size() > 1
+        && incident.voters() > 2
+        && incident.members().size() == incident.voters()
+        && moving(incident.leader())
+        && incident.members().stream()
+            .allMatch(each ->
+                incident.logs(each) && !incident.ended(each) && waited(each) && !heldUp(each));
+  }
+
   /** Scores waits that the leader shares, or that all followers have. */
   private void common(List<String> running, List<String> waiting) {
     String leader = incident.leaderKnown() ? incident.leader() : Finding.CLUSTER;
@@ -123,7 +149,12 @@ record WaitCauses(IncidentEvidence incident, EvidenceSink taker) {
               || IncidentEvents.firstEnd(incident.of(leader, EventType.RAFT_WAIT))
                   < incident.began();
       if (all && whileItLed) {
-        link(leader, waits);
+        link(leader, lossOrDelay(), waits);
+      } else if (running.size() == incident.voters()
+          && waiting.equals(List.of(leader))
+          && incident.leaderReplaced()) {
+        // The election freed the others, and the old leader is now a follower that waits alone.
+        link(leader, Cause.NETWORK_SLOW, waits);
       } else if (incident.kind() == Kind.SLOW) {
         taker.add(Finding.CLUSTER, Cause.NETWORK_SLOW, WEAK, waits);
       }
@@ -141,7 +172,7 @@ record WaitCauses(IncidentEvidence incident, EvidenceSink taker) {
     // The election timer stands still while a member waits for its disk.
     boolean campaigned = !incident.of(member, EventType.CAMPAIGN).isEmpty();
     if (!heldUp(member) && (moving(member) || campaigned)) {
-      link(member, waits);
+      link(member, lossOrDelay(), waits);
     } else if (incident.kind() == Kind.SLOW) {
       double own = heldUp(member) ? WEAK : 0;
       taker.add(member, Cause.DISK_STALL, MEDIUM + own, waits);
@@ -151,17 +182,17 @@ record WaitCauses(IncidentEvidence incident, EvidenceSink taker) {
   }
 
   /** Blames a member's link, unless lost connections or unanswered campaigns say more about it. */
-  private void link(String member, List<Event> waits) {
+  private void link(String member, Cause cause, List<Event> waits) {
     if (incident.lostBy(member).stream()
             .noneMatch(each -> each.is(EventType.STREAM_LOST, EventType.PEER_INACTIVE))
         && IncidentEvents.count(incident.of(member, EventType.CAMPAIGN)) < SEVERAL) {
-      // A steady delay causes no election, because the heartbeats keep their spacing.
-      taker.add(
-          member,
-          incident.kind() == Kind.SLOW ? Cause.NETWORK_SLOW : Cause.NETWORK_LOSS,
-          LIKELY,
-          waits);
+      taker.add(member, cause, LIKELY, waits);
     }
+  }
+
+  /** A steady delay causes no election, because the heartbeats keep their spacing. */
+  private Cause lossOrDelay() {
+    return incident.kind() == Kind.SLOW ? Cause.NETWORK_SLOW : Cause.NETWORK_LOSS;
   }
 
   /**
@@ -270,7 +301,12 @@ record WaitCauses(IncidentEvidence incident, EvidenceSink taker) {
   /** Returns whether a member's requests kept completing, although slowly. */
   private boolean moving(String member) {
     List<Event> all = incident.of(member, EventType.RAFT_WAIT);
-    double background = IncidentEvents.worst(all) / 8;
+    // Short waits are noise only if the others have them too. Loss causes waits of every length.
+    double background =
+        incident.members().stream()
+            .filter(each -> incident.logs(each) && !incident.ended(each))
+            .mapToDouble(each -> IncidentEvents.worst(incident.of(each, EventType.RAFT_WAIT)))
+            .reduce(IncidentEvents.worst(all) / 8, Math::min);
     List<Event> done = IncidentEvents.where(all, each -> each.atLeastSeconds() >= background);
     long close =
         IntStream.range(1, done.size())
