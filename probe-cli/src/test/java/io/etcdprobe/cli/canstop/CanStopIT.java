@@ -664,4 +664,18 @@ class CanStopIT {
     all.addAll(List.of(words));
     return ProbeProcess.inside(all.toArray(String[]::new));
   }
+
+  @Nightly
+  @Test
+  void findsThePeersOfALocalMemberThatHangs() throws Exception {
+    try (EtcdCluster cluster = new EtcdCluster(data, 3)) {
+      cluster.member(0).halt();
+
+      Result result =
+          ProbeProcess.inside(
+              "can-stop", "m1", "--endpoints", cluster.member(0).endpoint().toString());
+
+      assertThat(result.status()).as("%s", result).isZero();
+    }
+  }
 }

@@ -187,7 +187,8 @@ final class ClusterMembers {
     ReadResult<List<MemberInfo>> led = latestList(true);
     ReadResult<List<MemberInfo>> latest = led == null ? latestList(false) : led;
     list = latest == null ? list : latest;
-    Optional.ofNullable(local.waiting()).ifPresent(waiting -> learn(waiting, now));
+    Optional.ofNullable(local.waiting()).ifPresent(own -> learn(own.self(), own.members(), now));
+    Optional.ofNullable(local.hung()).ifPresent(own -> learn(own.self(), own.members(), now));
     watched().forEach(this::identify);
     watched().forEach(this::detectRemovedMember);
     if (list != null) {
@@ -197,13 +198,11 @@ final class ClusterMembers {
   }
 
   /** Takes the names and the member list from a peer port, until the client API provides them. */
-  private void learn(NodeReading.Waiting waiting, long now) {
-    list = list == null ? ReadResult.answered(now, now, waiting.members()) : list;
+  private void learn(MemberInfo self, List<MemberInfo> members, long now) {
+    list = list == null ? ReadResult.answered(now, now, members) : list;
     for (WatchedMember member : watched()) {
       MemberInfo info =
-          member == first()
-              ? waiting.self()
-              : Discovery.onHost(waiting.members(), member.endpoint).orElse(null);
+          member == first() ? self : Discovery.onHost(members, member.endpoint).orElse(null);
       if (info != null && member.id.isEmpty() && member.unwatched == null) {
         member.id = info.id();
         member.name = info.name();

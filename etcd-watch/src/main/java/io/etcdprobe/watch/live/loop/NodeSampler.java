@@ -7,6 +7,7 @@ import io.etcdprobe.core.member.StatusReading;
 import io.etcdprobe.core.watch.sidecar.TcpConnection;
 import io.etcdprobe.core.watch.window.NodeReading;
 import io.etcdprobe.core.watch.window.NodeReading.Alone;
+import io.etcdprobe.core.watch.window.NodeReading.Hung;
 import io.etcdprobe.core.watch.window.NodeReading.Peer;
 import io.etcdprobe.core.watch.window.NodeReading.Stopped;
 import io.etcdprobe.core.watch.window.NodeReading.Waiting;
@@ -148,14 +149,31 @@ final class NodeSampler implements AutoCloseable {
     long start = clock.nanoTime();
     StartSettings flags =
         wanted == State.DOWN ? null : sources.startSettings(first.member.endpoint);
+    Waiting waiting =
+        wanted != State.SILENT
+            ? null
+            : flags == null ? waiting(first.member.endpoint) : waiting(flags);
     NodeReading reading =
         new NodeReading(
             wanted == State.ALONE && flags != null ? alone(flags, first) : null,
-            wanted != State.SILENT
-                ? null
-                : flags == null ? waiting(first.member.endpoint) : waiting(flags),
-            wanted == State.DOWN ? files.get() : null);
+            waiting,
+            wanted == State.DOWN ? files.get() : null,
+            wanted == State.SILENT && waiting == null && flags != null ? hung(flags) : null);
     return ReadResult.answered(start, clock.nanoTime(), reading);
+  }
+
+  /** Asks the peers for the member list, because the disk with the local copy may hang too. */
+  private @Nullable Hung hung(StartSettings flags) throws InterruptedException, ExecutionException {
+    Map<String, String> peers = new LinkedHashMap<>(flags.initialPeers());
+    callers(flags).forEach(peers::putIfAbsent);
+    return request(peers).stream()
+        .map(Peer::members)
+        .flatMap(list ->
+            list.stream()
+                .filter(each -> each.hasPeerUrl(flags.peerUrls()))
+                .map(self -> new Hung(self, list)))
+        .findFirst()
+        .orElse(null);
   }
 
   private @Nullable Alone alone(StartSettings flags, MemberSampler first)

@@ -12,12 +12,16 @@ import org.jspecify.annotations.Nullable;
  * @param alone the member is a cluster of one
  * @param waiting the member responds at its peer port, but not at its client port
  * @param stopped the member is not running
+ * @param hung the member responds at neither port, but a peer knows it
  */
 public record NodeReading(
-    @Nullable Alone alone, @Nullable Waiting waiting, @Nullable Stopped stopped) {
+    @Nullable Alone alone,
+    @Nullable Waiting waiting,
+    @Nullable Stopped stopped,
+    @Nullable Hung hung) {
 
   /** A reading with nothing to compare. */
-  public static final NodeReading NONE = new NodeReading(null, null, null);
+  public static final NodeReading NONE = new NodeReading(null, null, null, null);
 
   /**
    * The result of requesting {@code /members} at a peer URL from this node.
@@ -99,6 +103,18 @@ public record NodeReading(
 
     public Stopped {
       peerUrls = List.copyOf(peerUrls);
+    }
+  }
+
+  /**
+   * A member whose process exists but does not respond.
+   *
+   * @param self its entry in {@code members}
+   * @param members the member list of one of its peers
+   */
+  public record Hung(MemberInfo self, List<MemberInfo> members) {
+    public Hung {
+      members = List.copyOf(members);
     }
   }
 }

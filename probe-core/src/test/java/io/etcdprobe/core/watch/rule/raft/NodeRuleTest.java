@@ -176,7 +176,7 @@ class NodeRuleTest {
   }
 
   private static NodeReading stopped(String cluster, String peerUrl) {
-    return new NodeReading(null, null, new Stopped("m3", "m3", cluster, List.of(peerUrl)));
+    return new NodeReading(null, null, new Stopped("m3", "m3", cluster, List.of(peerUrl)), null);
   }
 
   private static Samples down(String name) {
@@ -197,7 +197,7 @@ class NodeRuleTest {
     return judge(
         new Membership(3, 0, true, List.of(M2, M3), List.of()),
         all,
-        new NodeReading(null, new Waiting(M1, all, List.of(peers), 0), null),
+        new NodeReading(null, new Waiting(M1, all, List.of(peers), 0), null, null),
         member);
   }
 
@@ -228,7 +228,7 @@ class NodeRuleTest {
     return judge(
         Membership.of(1),
         List.of(M1),
-        new NodeReading(alone, null, null),
+        new NodeReading(alone, null, null, null),
         Samples.leader().healthy(10));
   }
 
