@@ -12,6 +12,7 @@ import io.etcdprobe.core.member.ApiServer;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.fact.MemberFacts;
 import io.etcdprobe.core.watch.fact.RequestWait;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.ClusterWindow;
@@ -259,7 +260,12 @@ final class ImpactJudge {
     if (cause == Cause.MEMBER_DOWN && margin == 0 && clusterStalls()) {
       return Effect.NO_COMMITS;
     }
-    return margin < 0
+    // Members that respond are no quorum if they cannot elect a leader.
+    boolean leaderless =
+        cluster.leader().isEmpty()
+            && facts.members().stream().filter(MemberFacts::leaderless).count()
+                >= facts.quorum().serving();
+    return margin < 0 || leaderless
         ? Effect.QUORUM_LOST
         : margin == 0 ? Effect.NO_SPARE_MEMBER : Effect.SPARE_MEMBER;
   }

@@ -1074,4 +1074,24 @@ class ClusterJudgeTest {
   private static List<Suspicion> judge(Samples... members) {
     return Samples.judge(cluster(members));
   }
+
+  @Test
+  void doesNotSayThatWritesWorkWhileTheRemainingMembersHaveNoLeader() {
+    ClusterJudge judge = new ClusterJudge(() -> {});
+    Samples m1 = leader().healthy(10);
+    Samples m2 = follower("m2").healthy(10).state("StateCandidate", "0");
+    Samples m3 = follower("m3").healthy(10).state("StateCandidate", "0");
+    List<Finding> found = List.of();
+    for (int second = 0; second < 12; second++) {
+      found =
+          judge
+              .evaluate(cluster(m1.silent(ReadError.Kind.REFUSED, 1), m2.healthy(1), m3.healthy(1)))
+              .findings();
+    }
+
+    assertThat(found)
+        .filteredOn(each -> each.cause() == Cause.MEMBER_DOWN)
+        .extracting(each -> each.impact().effect())
+        .containsExactly(Impact.Effect.QUORUM_LOST);
+  }
 }
