@@ -8,14 +8,18 @@ import io.etcdprobe.core.common.stall.WaitDetail;
 import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
+import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.Remedies;
+import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.sidecar.HostReading;
 import io.etcdprobe.testing.Steps;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -178,5 +182,16 @@ class StallReasonsTest {
           .flatMap(Step::command)
           .noneMatch(word -> word.contains("sent"));
     }
+  }
+
+  @Test
+  void memoryPressureIsNotCalledCpuStarvation() {
+    List<Evidence> pressure =
+        List.of(new Evidence(Measure.MEMORY_PRESSURE_RATIO, 0.9, "memory.pressure"));
+    Finding finding =
+        new Finding(
+            "m2", Cause.CPU_STARVED, Severity.WARNING, Instant.EPOCH, "", pressure, List.of());
+
+    assertThat(Headline.detailed(finding)).contains("memory");
   }
 }
