@@ -1,8 +1,10 @@
 package io.etcdprobe.logs.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.etcdprobe.core.explain.Explanation;
+import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.Suspect;
 import io.etcdprobe.core.finding.Cause;
 import java.io.IOException;
@@ -58,5 +60,18 @@ class RecordedFaultsTest {
     Explanation said = Answer.explained(List.of(LOGS.resolve("leader-paused.tar.gz")));
 
     assertThat(said.incidents().getFirst().suspects()).map(Suspect::member).containsOnly("m3");
+  }
+
+  @Test
+  void namesBothCausesWhenOneMemberIsCutOffAndAnotherStops() throws IOException {
+    Incident outage =
+        Answer.explained(List.of(LOGS.resolve("cut-then-stop.tar.gz"))).incidents().getLast();
+
+    assertThat(outage.noQuorum().orElseThrow().members()).containsExactly("m1", "m3");
+    assertThat(outage.suspects())
+        .filteredOn(each -> each.confidence() != null)
+        .extracting(Suspect::member, Suspect::cause)
+        .containsExactlyInAnyOrder(
+            tuple("m1", Cause.STOPPED), tuple("m3", Cause.NETWORK_PARTITION));
   }
 }

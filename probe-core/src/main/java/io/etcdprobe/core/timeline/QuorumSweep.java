@@ -3,6 +3,7 @@ package io.etcdprobe.core.timeline;
 import io.etcdprobe.core.common.quorum.Majority;
 import io.etcdprobe.core.common.quorum.QuorumState;
 import io.etcdprobe.core.timeline.MemberPeriod.State;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -43,6 +44,11 @@ final class QuorumSweep {
           State.UNREACHABLE,
           State.HUNG,
           State.DOWN);
+
+  /**
+   * Without a leader for this long, a member is not just in an election or late to notice an exit.
+   */
+  private static final Duration CUT_OFF = Duration.ofSeconds(10);
 
   /** A member's states. Each set has one bit per slot. */
   private static final class Member {
@@ -234,7 +240,7 @@ final class QuorumSweep {
     if (members.values().stream().anyMatch(each -> each.led.get(slot) && !each.down.get(slot))) {
       return QuorumState.KEPT;
     }
-    if (noLeaderWithout(member -> member.down.get(slot), slot)) {
+    if (noLeaderWithout(member -> member.down.get(slot), slot) || noLeaderAfterCut(slot)) {
       return disputed(slot) ? QuorumState.UNKNOWN : QuorumState.LOST;
     }
     return noLeaderWithout(member -> member.suspect.get(slot), slot)
@@ -250,6 +256,42 @@ final class QuorumSweep {
     List<Member> led = members.values().stream().filter(each -> each.led.get(slot)).toList();
     return Majority.reached(led.size(), size(slot))
         || led.stream().anyMatch(each -> !each.hung.get(slot));
+  }
+
+  /** Returns whether all lost their leader after an exit, because others had dropped out before. */
+  private boolean noLeaderAfterCut(int slot) {
+    return voters(slot).stream().allMatch(each -> each.down.get(slot) || each.leaderless.get(slot))
+        && voters(slot).size() == size(slot)
+        && !downOrCutOff(slot).isEmpty();
+  }
+
+  /**
+   * Returns the voters that are down, and those that had no leader well before the last of them
+   * went down. The list is empty unless they break the quorum and another voter is left.
+   */
+  private List<Member> downOrCutOff(int slot) {
+    List<Member> voters = voters(slot);
+    Instant lastExit =
+        voters.stream()
+            .filter(each -> each.down.get(slot))
+            .map(each -> since(each.down, slot))
+            .max(Instant::compareTo)
+            .orElse(Instant.MIN);
+    List<Member> cutOff =
+        voters.stream()
+            .filter(each -> !each.down.get(slot) && each.leaderless.get(slot))
+            .filter(each -> since(each.leaderless, slot).plus(CUT_OFF).isBefore(lastExit))
+            .toList();
+    List<Member> out =
+        voters.stream().filter(each -> each.down.get(slot) || cutOff.contains(each)).toList();
+    return !cutOff.isEmpty() && out.size() < voters.size() && Majority.lost(out.size(), size(slot))
+        ? out
+        : List.of();
+  }
+
+  /** Returns when the state that a member has in a slot began. */
+  private Instant since(BitSet state, int slot) {
+    return starts.get(state.previousClearBit(slot) + 1);
   }
 
   /** Returns whether none of the remaining voters reaches a majority. */
@@ -290,10 +332,14 @@ final class QuorumSweep {
     List<Integer> first =
         slots.stream().filter(slot -> !proven || !starts.get(slot).isAfter(early)).toList();
     List<Member> voters = voters(slots.getFirst());
+    // Both ends of a cut link miss each other, but only one of them had lost its leader.
+    List<Member> known = proven ? downOrCutOff(first.getLast()) : List.of();
     List<String> missing =
         voters.stream()
-            .filter(
-                member -> first.stream().anyMatch((proven ? member.missing : member.suspect)::get))
+            .filter(member ->
+                known.isEmpty()
+                    ? first.stream().anyMatch((proven ? member.missing : member.suspect)::get)
+                    : known.contains(member))
             .map(member -> member.name)
             .toList();
     return new Outage(

@@ -1,6 +1,7 @@
 package io.etcdprobe.core.timeline;
 
 import static io.etcdprobe.core.timeline.MemberPeriod.State.DOWN;
+import static io.etcdprobe.core.timeline.MemberPeriod.State.LEADERLESS;
 import static io.etcdprobe.core.timeline.MemberPeriod.State.LED;
 import static io.etcdprobe.core.timeline.MemberPeriod.State.RUNNING;
 import static io.etcdprobe.core.timeline.MemberPeriod.State.UNREACHABLE;
@@ -122,5 +123,28 @@ class TimelineTest {
         .singleElement()
         .returns(true, Outage::proven)
         .returns(at(20), Outage::from);
+  }
+
+  @Test
+  void missesTheMemberThatWasCutOffFirstAndNotTheSurvivor() {
+    saw("m3", "m3", LEADERLESS, 0, 100);
+    saw("m3", "m2", UNREACHABLE, 0, 100);
+    saw("m3", "m1", DOWN, 50, 100);
+
+    assertThat(outages(periods, 3))
+        .containsExactly(new Outage(at(50), at(100), true, List.of("m1", "m3"), List.of("m2")));
+  }
+
+  @Test
+  void provesAnOutageAfterACutWithoutSeeingTheLink() {
+    saw("", "m3", LEADERLESS, 0, 100);
+    saw("", "m2", RUNNING, 0, 100);
+    saw("", "m1", DOWN, 50, 100);
+    assertThat(outages(periods, 3)).isEmpty();
+
+    saw("", "m2", LEADERLESS, 52, 100);
+
+    assertThat(outages(periods, 3))
+        .containsExactly(new Outage(at(52), at(100), true, List.of("m1", "m3"), List.of("m2")));
   }
 }

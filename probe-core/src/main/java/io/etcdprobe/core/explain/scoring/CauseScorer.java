@@ -483,11 +483,15 @@ final class CauseScorer {
   }
 
   /**
-   * Returns whether two explanations describe a dead follower and a different, slow member. Both
-   * can be true at once.
+   * Returns whether two explanations describe a dead member and a different one that was slow or
+   * cut off. Both can be true at once.
    */
   private boolean deadAndSlow(Explanation dead, Explanation slow) {
-    return deadFollower(dead) && STALLS.contains(slow.cause) && !dead.member.equals(slow.member);
+    boolean both =
+        slow.cause == Cause.NETWORK_PARTITION
+            ? dead.cause.endsProcess() && incident.cutOffInOutage(slow.member)
+            : deadFollower(dead) && STALLS.contains(slow.cause);
+    return both && !dead.member.equals(slow.member);
   }
 
   /** Returns the suspects, most likely first. */

@@ -54,7 +54,7 @@ class IncidentEvents {
    * @param history events from before and after the incident
    * @param leader the leader before the incident; empty if unknown
    * @param time the time range of the incident. Later events cannot be its cause
-   * @param quorumLost whether too few members were left to elect a leader
+   * @param missing the members without which there was no quorum; empty if it was kept
    */
   record Surroundings(
       List<MemberCoverage> members,
@@ -64,7 +64,7 @@ class IncidentEvents {
       EventHistory history,
       String leader,
       TimeRange time,
-      boolean quorumLost,
+      List<String> missing,
       Kind kind,
       ElectionTiming timing) {}
 
@@ -295,7 +295,12 @@ class IncidentEvents {
 
   /** Returns whether too few members were left to elect a leader. */
   boolean quorumLost() {
-    return surroundings.quorumLost;
+    return !surroundings.missing.isEmpty();
+  }
+
+  /** Returns the members without which there was no quorum. */
+  List<String> missing() {
+    return surroundings.missing;
   }
 
   /** Returns the start of the incident, in nanoseconds since the epoch. */

@@ -338,6 +338,17 @@ final class IncidentEvidence extends ProcessEvidence {
             .allMatch(each -> each.toNanos() <= elected);
   }
 
+  /**
+   * Returns whether a member kept campaigning, but was one of those that the rest missed for a
+   * quorum.
+   */
+  boolean cutOffInOutage(String member) {
+    return missing().contains(member)
+        && missing().size() < voters()
+        && !ended(member)
+        && count(of(member, EventType.CAMPAIGN)) >= REPEATED_CAMPAIGNS;
+  }
+
   /** Returns whether every lost connection involves this member. */
   boolean othersAreTogether(String member) {
     return course(EventType.STREAM_LOST, EventType.PEER_INACTIVE).stream()

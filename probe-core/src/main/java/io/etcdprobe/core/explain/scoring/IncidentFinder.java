@@ -560,7 +560,7 @@ public final class IncidentFinder {
                 cluster.history,
                 leader,
                 span,
-                !out.isEmpty(),
+                out,
                 kind,
                 timing));
     int elections = Math.max(elections(course, false), elections(course, true));

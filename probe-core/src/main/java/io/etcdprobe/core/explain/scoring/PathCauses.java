@@ -108,6 +108,9 @@ record PathCauses(IncidentEvidence incident, EvidenceSink taker) {
     taker.add(member, Cause.NETWORK_PARTITION, MEDIUM, incident.readLate(member));
     List<Event> held = incident.about(member, EventType.LATE_MESSAGE);
     taker.add(member, Cause.NETWORK_PARTITION, incident.held(member) ? STRONG : 0, held);
+    if (incident.cutOffInOutage(member)) {
+      taker.add(member, Cause.NETWORK_PARTITION, STRONG, incident.of(member, EventType.CAMPAIGN));
+    }
     // Skip this evidence if the quorum needs every remaining member. In that case, one slow peer is
     // enough to leave this member without a leader, which looks like a network fault.
     if (incident.quorumRan()
