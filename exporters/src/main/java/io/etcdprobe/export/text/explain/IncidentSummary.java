@@ -211,8 +211,14 @@ public final class IncidentSummary {
                 .filter(each -> each.confidence() != null && missing.contains(each.member()))
                 .allMatch(
                     each -> each.cause() == Cause.MEMBER_DOWN || each.cause() == Cause.STOPPED)
-        ? missing
+        ? missing.stream().filter(member -> mayHaveExited(incident, member)).toList()
         : List.of(culprit.member());
+  }
+
+  /** A member that was only unreachable may have been cut off. */
+  private static boolean mayHaveExited(Incident incident, String member) {
+    return incident.suspects().stream()
+        .anyMatch(each -> each.member().equals(member) && each.cause().endsProcess());
   }
 
   /** Returns the finding with the longest stall of the member that is blamed, if it had one. */
