@@ -125,6 +125,11 @@ class ExplainTextTest {
   }
 
   @Test
+  void doesNotCallAMissingMemberDownWithoutEvidence() {
+    assertThat(text(Explanations.withoutQuorum("m2"), PLAIN)).contains("; m2: member down");
+  }
+
+  @Test
   void printsASingleTimestampWhenAnIncidentStartsAndEndsAtTheSameTime() {
     assertThat(text(Explanations.open(), PLAIN)).contains("2026-12-01 03:17:00 UTC\n");
   }
