@@ -171,9 +171,19 @@ public final class CountedPeriods {
         again.add(period.from());
       }
     }
-    return before.isEmpty() || again.isEmpty()
-        ? Optional.empty()
-        : Optional.of(Duration.between(before.last(), again.first()));
+    if (before.isEmpty() || again.isEmpty()) {
+      return Optional.empty();
+    }
+    Instant back = again.first();
+    return Optional.of(
+        restartsWentOn(back) ? Duration.ZERO : Duration.between(before.last(), back));
+  }
+
+  /** Returns whether another restart followed so soon that a start time may belong to either. */
+  private boolean restartsWentOn(Instant back) {
+    return logged.stream()
+        .filter(each -> each.is(State.STOPPED) && each.from().isAfter(back))
+        .anyMatch(each -> each.from().isBefore(back.plus(PRECISION.multipliedBy(2))));
   }
 
   /** Returns a start by the member's own clock, and by that of a log's writer if it was scraped. */

@@ -108,4 +108,20 @@ class CountedPeriodsTest {
     assertThat(CountedPeriods.refutes(List.of(totals("m2", start, 0, Map.of())), refused))
         .isEqualTo(refuted);
   }
+
+  @Test
+  void acceptsAQuickRollingRestartRightAfterTheLocalMemberWasAway() {
+    List<MemberPeriod> logged =
+        List.of(
+            ran("m2", 0, 896),
+            ran("m3", 0, 896),
+            ran("m2", 899, 1000),
+            ran("m3", 899, 1000),
+            new MemberPeriod(
+                "m1", State.STOPPED, Instant.ofEpochSecond(901), Instant.ofEpochSecond(902), "m1"));
+
+    assertThat(
+            outages(logged, totals("m2", 900, 0, Map.of("m3", 1L)), totals("m3", 900, 0, Map.of())))
+        .isEmpty();
+  }
 }
