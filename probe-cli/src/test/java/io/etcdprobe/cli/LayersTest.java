@@ -730,13 +730,7 @@ class LayersTest {
             "RootSettings"); // root's files
     assertThat(callers(Step.class, "<init>", "script", "withCommand"))
         .containsExactlyInAnyOrder(
-            "Step",
-            "StepText",
-            "CommandText",
-            "CatalogTable",
-            "Installations",
-            "KubernetesOptions",
-            "Target");
+            "Step", "StepText", "CommandText", "CatalogTable", "Installations", "Target");
   }
 
   private static Stream<String> callers(Class<?> type, String... methods) {

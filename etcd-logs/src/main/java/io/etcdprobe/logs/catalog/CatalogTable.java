@@ -20,7 +20,9 @@ record CatalogTable(List<LogMessage> messages, List<ErrorEntry> errors) {
   private static final int SHORTEST_BEGINNING = 5;
   private static final int LONGEST_BEGINNING = 16;
   private static final Set<String> KEYS =
-      Set.of("cause", "writer", "read", "fix", "run", "source", "example");
+      Set.of(
+          "cause", "writer", "read", "fix", "run", "etcdctl", "kubectl", "action", "source",
+          "example");
 
   /**
    * Parses a table.
@@ -57,11 +59,11 @@ record CatalogTable(List<LogMessage> messages, List<ErrorEntry> errors) {
       switch (key) {
         case "example" -> examples.add(value);
         case "fix" -> fix.add(Step.of(value));
-        case "run" -> {
+        case "run", "etcdctl", "kubectl", "action" -> {
           if (fix.isEmpty() || !fix.getLast().command().isEmpty()) {
-            throw new IllegalArgumentException("run must follow a fix");
+            throw new IllegalArgumentException(key + " must follow a fix");
           }
-          fix.add(withCommand(fix.removeLast().text(), value.replace("\\|", "|")));
+          fix.add(withCommand(fix.removeLast().text(), key, value.replace("\\|", "|")));
         }
         default -> values.put(key, value);
       }
@@ -123,14 +125,13 @@ record CatalogTable(List<LogMessage> messages, List<ErrorEntry> errors) {
     return parts;
   }
 
-  private static Step withCommand(String text, String command) {
-    if (command.startsWith("etcdctl ")) {
-      return Step.etcdctl(text, command.substring("etcdctl ".length()));
-    }
-    if (command.equals(Step.Action.RENEW_CERTIFICATES.key())) {
-      return Step.renewCertificates(text + ".", "%");
-    }
-    return Step.of(text).script(command).on(command.startsWith("kubectl ") ? null : "%");
+  private static Step withCommand(String text, String key, String value) {
+    return switch (key) {
+      case "etcdctl" -> Step.etcdctl(text, value);
+      case "kubectl" -> Step.of(text).script(key).script(value);
+      case "action" -> Step.of(text + ".").as(constant(Step.Action.class, value)).on("%");
+      default -> Step.of(text).script(value).on("%");
+    };
   }
 
   private static String beginning(String example) {

@@ -195,20 +195,14 @@ public final class PodCluster implements AutoCloseable {
   /**
    * Returns the installation that steps are fitted to.
    *
-   * @param options the plugin's options that the next command needs too
+   * @param shell the plugin's shell, with the user's own credentials as its options
    */
-  public Installation installation(Shell shell, List<String> options) {
+  public Installation installation(Shell shell) {
     PodCredentials known = credentials;
     return Installation.throughKubectl(
             set.name().isEmpty() ? "" : set.namespace() + "/" + set.name(),
             example().phase().runs() ? example().name() : "",
-            new Shell(
-                Shell.User.KUBECTL,
-                shell.has(),
-                shell.program(),
-                shell.runbook(),
-                options,
-                known == null ? Map.of() : known.etcdctl()))
+            shell.connected(shell.options(), known == null ? Map.of() : known.etcdctl()))
         .with(Installation.Trait.NO_CREDENTIALS, !lacking().isEmpty())
         .with(Installation.Trait.HAS_ARGUMENTS, example().hasArguments())
         .with(Installation.Trait.AUTO_COMPACTS, example().flags().autoCompacts());

@@ -76,9 +76,9 @@ public final class Pods {
   }
 
   /** See {@link PodCluster#installation}. */
-  public Installation installation(Shell shell, List<String> options) {
+  public Installation installation(Shell shell) {
     return inputs
-        .read(INSTALLATION, () -> workload().installation(shell, options))
+        .read(INSTALLATION, () -> workload().installation(shell))
         .withPrograms(shell.has());
   }
 

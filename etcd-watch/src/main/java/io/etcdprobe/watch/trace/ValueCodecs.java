@@ -29,6 +29,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -114,7 +115,8 @@ final class ValueCodecs {
           whole,
           null);
     } else if (type == Where.class) {
-      return new Converted<>(Where.class, Where::text, Where::restore, new Text(), null);
+      return new Converted<>(
+          Where.class, ValueCodecs::stored, ValueCodecs::where, new Text(), null);
     } else if (type == ReadError.class) {
       return new Converted<>(
           ReadError.class,
@@ -208,7 +210,8 @@ final class ValueCodecs {
       String runbook,
       List<String> options,
       Map<String, String> etcdctl,
-      List<String> enter) {
+      List<String> enter,
+      Shell.@Nullable Plugin plugin) {
 
     static StoredShell of(Shell shell) {
       return new StoredShell(
@@ -217,11 +220,20 @@ final class ValueCodecs {
           shell.runbook(),
           shell.options(),
           shell.etcdctl(),
-          shell.enter());
+          shell.enter(),
+          shell.plugin());
     }
 
     Shell restore() {
-      return new Shell(user, Shell.UNKNOWN.has(), program, runbook, options, etcdctl, enter);
+      return new Shell(
+          user,
+          Shell.UNKNOWN.has(),
+          program,
+          runbook,
+          options,
+          etcdctl,
+          enter,
+          Objects.requireNonNullElse(plugin, Shell.Plugin.NONE));
     }
   }
 
@@ -235,6 +247,20 @@ final class ValueCodecs {
   private static Argument argument(String stored) {
     String[] parts = stored.split("\0", 2);
     return parts.length == 1 ? new Trusted(stored) : new Untrusted(parts[0], parts[1]);
+  }
+
+  /** Returns a node's name, or a NUL and the constant of its role. */
+  private static String stored(Where where) {
+    return switch (where) {
+      case Where.Named(String name) -> name;
+      case Where.Role role -> "\0" + role.name();
+    };
+  }
+
+  private static Where where(String stored) {
+    return stored.startsWith("\0")
+        ? Where.Role.valueOf(stored.substring(1))
+        : new Where.Named(stored);
   }
 
   /** Returns the sample counts, keyed by latency in nanoseconds. */

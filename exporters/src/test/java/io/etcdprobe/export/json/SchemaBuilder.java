@@ -89,9 +89,6 @@ final class SchemaBuilder {
           .getTypeFactory()
           .constructMapType(Map.class, String.class, Evidence.Value.class);
     }
-    if (type.hasRawClass(Where.class)) {
-      return Json.mapper().constructType(String.class);
-    }
     AnnotatedMember value = describe(type).findJsonValueAccessor();
     return value != null && value.getRawType().isRecord() && !type.hasRawClass(RunTimeline.class)
         ? value.getType()
@@ -170,7 +167,22 @@ final class SchemaBuilder {
       return shared(type.getRawClass(), nullable, () -> object(properties(type)));
     }
     Map<String, Object> schema;
-    if (type.isEnumType()) {
+    if (type.hasRawClass(Where.class)) {
+      List<String> roles = Stream.of(Where.Role.values()).map(Where.Role::key).toList();
+      schema =
+          object(
+              members(
+                  "role",
+                  members(
+                      "description",
+                      "the nodes, if their names are unknown or do not matter",
+                      "type",
+                      "string",
+                      "enum",
+                      roles)));
+      schema.put("type", List.of("string", "object", "null"));
+      return schema;
+    } else if (type.isEnumType()) {
       schema = constants(type.getRawClass());
     } else if (type.isCollectionLikeType()) {
       schema = members("type", "array", "items", schema(type.getContentType(), false, meaning));

@@ -35,7 +35,8 @@ final class UserShell {
         home == null ? Shell.RUNBOOK : runbook(home),
         List.of(),
         Map.of(),
-        enter(variables));
+        enter(variables),
+        Shell.Plugin.NONE);
   }
 
   /** Finds the runbook of an archive or a package. */

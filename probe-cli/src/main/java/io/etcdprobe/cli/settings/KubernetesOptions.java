@@ -3,6 +3,7 @@ package io.etcdprobe.cli.settings;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.common.UsesEnvironment;
 import io.etcdprobe.core.common.installation.Installation;
+import io.etcdprobe.core.common.installation.Shell;
 import io.etcdprobe.core.common.text.Argument.Trusted;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.explain.MemberLog;
@@ -22,7 +23,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -102,23 +102,25 @@ public final class KubernetesOptions extends UsesEnvironment implements AutoClos
   public Installation installation(List<String> credentials) {
     Pods selected = Objects.requireNonNull(pods);
     PodReadings found = selected.readings();
-    Step options = Step.of("");
-    for (String word : cluster()) {
-      options =
-          word.matches("--(kubeconfig|context)")
-              ? options.script(word)
-              : options.value(new Trusted(word));
+    Step cluster = Step.of("");
+    if (kubeconfig != null) {
+      cluster = cluster.words("--kubeconfig").value(new Trusted(kubeconfig));
     }
-    if (!found.statefulSet().isEmpty()) {
-      options =
-          options
-              .words("-n")
-              .value(new Trusted(found.namespace()))
-              .value(new Trusted("sts/" + found.statefulSet()));
+    if (context != null) {
+      cluster = cluster.words("--context").value(new Trusted(context));
     }
+    Step workload =
+        found.statefulSet().isEmpty()
+            ? Step.of("")
+            : Step.of("")
+                .words("-n")
+                .value(new Trusted(found.namespace()))
+                .value(new Trusted("sts/" + found.statefulSet()));
     return selected.installation(
-        environment().shell(),
-        Stream.concat(options.command().stream(), credentials.stream()).toList());
+        environment()
+            .shell()
+            .connected(credentials, Map.of())
+            .throughKubectl(new Shell.Plugin(cluster.command(), workload.command())));
   }
 
   /** Throws if the tunnels have broken, which then explains why a command failed. */

@@ -1,51 +1,46 @@
 package io.etcdprobe.core.common.installation;
 
+import io.etcdprobe.core.common.installation.Call.Subcommand;
 import io.etcdprobe.core.common.text.Argument.Trusted;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.Where;
 import io.etcdprobe.core.common.text.Where.Role;
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Turns steps into commands for someone who has only kubectl. The shell's options are those of the
- * plugin: kubectl's own, then the namespace and the target, then the credentials.
- */
+/** Turns steps into commands for someone who has only kubectl. */
 record KubectlCall(Installation here) {
 
   private static final String KUBECTL = "kubectl";
-  private static final Set<String> CLUSTER_OPTIONS = Set.of("--context", "--kubeconfig");
 
   /** Returns the step as it runs there. Returns empty if nothing useful is left of it. */
   Optional<Step> fit(Step given) {
     Step step = here.shell().fillRunbook(given);
-    List<String> words = step.command().stream().dropWhile("sudo"::equals).toList();
-    if (words.isEmpty()) {
+    List<Call> calls = Call.parse(step.command());
+    if (calls.isEmpty()) {
       return Optional.of(step)
           .filter(_ ->
               here.kind() != InstallationKind.POD || step.action() != Step.Action.RERUN_ON_NODE);
     }
-    if (words.getFirst().equals(KUBECTL)) {
-      return Optional.of(step.withCommand(inCluster(words)).here());
+    Call first = calls.getFirst();
+    if (first.program().equals(KUBECTL)) {
+      return Optional.of(everyCall(step, this::inCluster).here());
     }
-    boolean ours =
-        words.size() > 1
-            && words.getFirst().equals(Shell.PROGRAM)
-            && (Shell.CONNECTING.contains(words.get(1)) || words.get(1).equals("explain"));
     boolean denied =
-        here.traits().contains(Installation.Trait.NO_CREDENTIALS)
-            && words.stream().anyMatch(Set.of("top", "defrag", "--move-leader")::contains);
+        here.traits().contains(Installation.Trait.NO_CREDENTIALS) && needsCredentials(first);
     boolean needsNode =
         step.action() == Step.Action.CHECK
             || step.action() == Step.Action.FAIL_OVER
             || (denied && here.kind() == InstallationKind.KUBEADM);
-    if (ours && !needsNode) {
-      return Optional.of(
-          plugin(denied ? step.withText(step.text() + " (add your credentials)") : step, words));
+    if (first.subcommand().isPresent() && !needsNode) {
+      String text = step.text() + (denied ? " (add your credentials)" : "");
+      Step bare = new Step(text, step.command()).as(step.action());
+      return Optional.of(everyCall(bare, call -> inPlugin(call, step.node())));
     }
     // The control plane's nodes can be logged in to, but those of an application often cannot.
     if (here.kind() == InstallationKind.KUBEADM) {
@@ -54,37 +49,49 @@ record KubectlCall(Installation here) {
     return step.withoutCommand();
   }
 
-  private Step plugin(Step step, List<String> words) {
-    List<String> command = new ArrayList<>(words);
-    // explain reads logs, and has no credentials.
-    here.shell().options().stream()
-        .takeWhile(
-            word -> !words.contains("explain") || !word.matches("--(cacert|cert|server-name|user)"))
-        .forEach(command::add);
-    Step call = new Step(step.text(), command).as(step.action());
-    boolean lacksMember =
-        words.get(1).equals("can-stop")
-            && words.stream().skip(2).allMatch(word -> word.startsWith("-"));
-    if (lacksMember) {
-      call =
-          call.reported(
-              step.node() instanceof Where.Named(String name) && !name.contains(" ")
-                  ? name
-                  : "MEMBER");
-    }
-    return call.withCommand(Stream.concat(Stream.of(KUBECTL), call.command().stream()).toList());
+  private static Step everyCall(Step step, UnaryOperator<Call> change) {
+    return step.withCommand(Call.join(Call.parse(step.command()).stream().map(change).toList()));
   }
 
-  /** Adds the user's --context and --kubeconfig, so that the command reaches the same cluster. */
-  private List<String> inCluster(List<String> words) {
-    List<String> options = here.shell().options();
-    List<String> command = new ArrayList<>(words);
-    for (int i = 0; i + 1 < options.size(); i++) {
-      if (CLUSTER_OPTIONS.contains(options.get(i)) && !command.contains(options.get(i))) {
-        command.addAll(1, options.subList(i, i + 2));
-      }
+  private static boolean needsCredentials(Call call) {
+    return call.subcommand()
+        .filter(each ->
+            each == Subcommand.TOP || each == Subcommand.DEFRAG || call.has("--move-leader"))
+        .isPresent();
+  }
+
+  /** Returns a call of etcd-probe as a call of the plugin, which has no local member. */
+  private Call inPlugin(Call call, @Nullable Where node) {
+    Subcommand subcommand = call.subcommand().orElse(null);
+    if (subcommand == null) {
+      return call;
     }
-    return command;
+    Shell shell = here.shell();
+    boolean lacksMember =
+        subcommand == Subcommand.CAN_STOP
+            && call.arguments().stream().skip(1).allMatch(word -> word.startsWith("-"));
+    return call.append(shell.plugin().context())
+        .append(shell.plugin().workload())
+        .append(subcommand.connects() ? shell.options() : List.of())
+        .append(lacksMember ? List.of(member(node)) : List.of())
+        .through(List.of(KUBECTL))
+        .withSudo(false);
+  }
+
+  private static String member(@Nullable Where node) {
+    return node instanceof Where.Named(String name) && !name.contains(" ")
+        ? Step.run("", "etcd-probe").reported(name).command().getLast()
+        : "MEMBER";
+  }
+
+  /** Adds the user's --context and --kubeconfig, so that kubectl reaches the same cluster. */
+  private Call inCluster(Call call) {
+    List<String> context = here.shell().plugin().context();
+    if (!call.program().equals(KUBECTL)) {
+      return call;
+    }
+    boolean fitted = Collections.indexOfSubList(call.arguments(), context) >= 0;
+    return (fitted ? call : call.prepend(context)).withSudo(false);
   }
 
   /**

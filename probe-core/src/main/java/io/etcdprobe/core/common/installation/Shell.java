@@ -1,11 +1,9 @@
 package io.etcdprobe.core.common.installation;
 
 import io.etcdprobe.core.common.text.Step;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -19,6 +17,7 @@ import java.util.function.Predicate;
  * @param etcdctl the variables with which etcdctl connects as etcd-probe did, such as {@code
  *     ETCDCTL_CACERT}
  * @param enter the words with which the user reaches the container that etcd-probe runs in, if any
+ * @param plugin how the user of the kubectl plugin selected the cluster
  */
 public record Shell(
     User user,
@@ -27,7 +26,24 @@ public record Shell(
     String runbook,
     List<String> options,
     Map<String, String> etcdctl,
-    List<String> enter) {
+    List<String> enter,
+    Plugin plugin) {
+
+  /**
+   * The arguments that select a cluster in pods.
+   *
+   * @param context kubectl's own options, {@code --context} and {@code --kubeconfig}
+   * @param workload the namespace and the StatefulSet; empty for the control plane's etcd
+   */
+  public record Plugin(List<String> context, List<String> workload) {
+    /** No arguments. */
+    public static final Plugin NONE = new Plugin(List.of(), List.of());
+
+    public Plugin {
+      context = List.copyOf(context);
+      workload = List.copyOf(workload);
+    }
+  }
 
   /** Who ran etcd-probe. */
   public enum User {
@@ -53,10 +69,6 @@ public record Shell(
   public static final Shell UNKNOWN =
       new Shell(User.SERVICE, _ -> true, PROGRAM, RUNBOOK, List.of(), Map.of());
 
-  private static final String SUDO = "sudo";
-  private static final Set<String> SEPARATORS = Set.of("|", "&&", ";");
-  static final Set<String> CONNECTING = Set.of("check", "watch", "top", "can-stop", "defrag");
-
   public Shell {
     options = List.copyOf(options);
     etcdctl = Map.copyOf(etcdctl);
@@ -71,17 +83,22 @@ public record Shell(
       String runbook,
       List<String> options,
       Map<String, String> etcdctl) {
-    this(user, has, program, runbook, options, etcdctl, List.of());
+    this(user, has, program, runbook, options, etcdctl, List.of(), Plugin.NONE);
   }
 
   /** Returns a copy that knows how etcd-probe connected. */
   public Shell connected(List<String> given, Map<String, String> variables) {
-    return new Shell(user, has, program, runbook, given, variables, enter);
+    return new Shell(user, has, program, runbook, given, variables, enter, plugin);
   }
 
   /** Returns a copy with another test for installed programs. */
   public Shell withPrograms(Predicate<String> installed) {
-    return new Shell(user, installed, program, runbook, options, etcdctl, enter);
+    return new Shell(user, installed, program, runbook, options, etcdctl, enter, plugin);
+  }
+
+  /** Returns the shell of a user of the kubectl plugin. */
+  public Shell throughKubectl(Plugin selected) {
+    return new Shell(User.KUBECTL, has, program, runbook, options, etcdctl, List.of(), selected);
   }
 
   /** Returns whether the user reads the steps on the machine where etcd-probe ran. */
@@ -98,31 +115,38 @@ public record Shell(
   Optional<Step> fit(Step step) {
     Step linked = fillRunbook(step);
     boolean here = step.node() == null;
-    List<String> words = new ArrayList<>();
-    for (List<String> command : commands(step.command())) {
-      boolean sudo = command.size() > 1 && command.getFirst().equals(SUDO);
-      List<String> rest = new ArrayList<>(command.subList(sudo ? 1 : 0, command.size()));
-      String name = rest.getFirst();
-      if (here && name.equals(PROGRAM)) {
-        rest.set(0, program);
-        // Only discovery needs root, and the options replace it.
-        if (addOptions(rest) && user == User.ORDINARY) {
-          sudo = false;
-        }
-        rest.addAll(0, enter);
-      } else if (here
-          && !name.equals(program)
-          && !enter.contains(name)
-          && !name.startsWith("-")
-          && !has.test(name)) {
-        return linked.withoutCommand();
-      }
-      if (sudo && user != User.ROOT && (!here || has.test(SUDO))) {
-        words.add(SUDO);
-      }
-      words.addAll(rest);
+    List<Call> calls = Call.parse(step.command());
+    if (here && !calls.stream().allMatch(this::canRun)) {
+      return linked.withoutCommand();
     }
-    return Optional.of(linked.withCommand(words));
+    boolean sudo = user != User.ROOT && (!here || has.test(Call.SUDO));
+    return Optional.of(
+        linked.withCommand(
+            Call.join(
+                calls.stream()
+                    .map(call -> here && call.isProbe() ? asUserRanIt(call) : call)
+                    .map(call -> call.withSudo(call.sudo() && sudo))
+                    .toList())));
+  }
+
+  private boolean canRun(Call call) {
+    return call.isProbe()
+        || call.program().equals(program)
+        || enter.contains(call.program())
+        || has.test(call.program());
+  }
+
+  /** Returns a call of etcd-probe with the user's path and connection options. */
+  private Call asUserRanIt(Call call) {
+    boolean lacksOptions =
+        !options.isEmpty()
+            && call.subcommand().filter(Call.Subcommand::connects).isPresent()
+            && !call.has("--replay")
+            && !call.has(options.getFirst());
+    // Only discovery needs root, and the options replace it.
+    Call connected =
+        lacksOptions ? call.append(options).withSudo(call.sudo() && user != User.ORDINARY) : call;
+    return connected.withProgram(program).through(enter);
   }
 
   /**
@@ -130,29 +154,5 @@ public record Shell(
    */
   Step fillRunbook(Step step) {
     return step.fillText(" " + RUNBOOK, " " + runbook);
-  }
-
-  /** Adds the connection options to a command that connects, and returns whether there are any. */
-  private boolean addOptions(List<String> command) {
-    if (options.isEmpty()
-        || command.stream().limit(2).noneMatch(CONNECTING::contains)
-        || command.contains("--replay")
-        || command.contains(options.getFirst())) {
-      return false;
-    }
-    command.addAll(command.size() - (SEPARATORS.contains(command.getLast()) ? 1 : 0), options);
-    return true;
-  }
-
-  /** Splits a line into its commands. Each but the last ends with its separator. */
-  private static List<List<String>> commands(List<String> line) {
-    List<List<String>> commands = new ArrayList<>();
-    for (int from = 0, i = 0; i < line.size(); i++) {
-      if (SEPARATORS.contains(line.get(i)) || i == line.size() - 1) {
-        commands.add(line.subList(from, i + 1));
-        from = i + 1;
-      }
-    }
-    return commands;
   }
 }

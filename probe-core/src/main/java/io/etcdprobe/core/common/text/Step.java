@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  * @param command the words of the command, without shell quotes; empty if there is none. A word
  *     that is a shell operator, such as a pipe, joins two commands
  * @param action what the step does; null if that does not affect how it is selected or adapted
- * @param node the member on whose node the command must run, or a phrase such as "each member";
- *     null if it runs where etcd-probe ran
+ * @param node the member on whose node the command must run, or a role such as each member; null if
+ *     it runs where etcd-probe ran
  * @param fallback the step to show if the command cannot run. Its text is empty to leave the step
  *     out. It is null if the text makes sense alone
  * @param unfilled whether the text asks the user to fill in placeholders of the command

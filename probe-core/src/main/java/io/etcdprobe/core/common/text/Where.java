@@ -2,13 +2,24 @@ package io.etcdprobe.core.common.text;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
 
-/** The node on which a step must run. A name is untrusted, and a role is our own text. */
+/**
+ * The node on which a step must run. A name is untrusted, and a role is our own text. In JSON, a
+ * name is a string, and a role is an object such as {@code {"role": "each-member"}}.
+ */
 public sealed interface Where {
 
   /** Returns the words that follow "on". They are safe to print. */
-  @JsonValue
   String text();
+
+  /** Returns the JSON form. */
+  @JsonValue
+  default Object stored() {
+    return this instanceof Role role ? Map.of("role", role.key()) : text();
+  }
 
   /**
    * Returns the node of a member, or those of a list of members. A label that does not look like a
@@ -18,15 +29,19 @@ public sealed interface Where {
     return Step.name(label).equals(label) ? new Named(label) : Role.THAT_MEMBER;
   }
 
-  /** Reads a stored {@link #text}. Use {@link #of} for a name, so that it cannot pose as a role. */
-  @JsonCreator
-  static Where restore(String text) {
-    for (Role role : Role.values()) {
-      if (role.text().equals(text)) {
-        return role;
-      }
-    }
-    return new Named(text);
+  /**
+   * Reads the JSON form. Use {@link #of} for a name from elsewhere.
+   *
+   * @throws IllegalArgumentException if it is neither a name nor a role
+   */
+  @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+  static Where restore(Object stored) {
+    return stored instanceof String name
+        ? new Named(name)
+        : Stream.of(Role.values())
+            .filter(role -> role.stored().equals(stored))
+            .findFirst()
+            .orElseThrow(() -> new IllegalArgumentException("expected a name or a role"));
   }
 
   /** The node of a member, or those of a list of members. */
@@ -71,6 +86,11 @@ public sealed interface Where {
     @Override
     public String text() {
       return text;
+    }
+
+    /** Returns the name in JSON. */
+    public String key() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
   }
 }

@@ -86,7 +86,8 @@ class InstallationTest {
             "",
             List.of(),
             Map.of(),
-            List.of("kubectl", "exec", "p", "--"));
+            List.of("kubectl", "exec", "p", "--"),
+            Shell.Plugin.NONE);
     Installation here = Installation.without(pod);
 
     assertThat(Steps.flat(here.fit(here.fit(List.of(Step.run("Look", "sudo etcd-probe top"))))))

@@ -12,13 +12,9 @@ class KubectlCallTest {
 
   private static List<String> commands(String statefulSet, Step... steps) {
     Shell shell =
-        new Shell(
-            Shell.User.KUBECTL,
-            _ -> true,
-            Shell.PROGRAM,
-            Shell.RUNBOOK,
-            List.of("--context", "prod", "-n", "shop", "--cacert", "ca.crt"),
-            Map.of("ETCDCTL_USER", "root"));
+        Shell.UNKNOWN
+            .connected(List.of("--cacert", "ca.crt"), Map.of("ETCDCTL_USER", "root"))
+            .throughKubectl(new Shell.Plugin(List.of("--context", "prod"), List.of("-n", "shop")));
     Installation pods = Installation.throughKubectl(statefulSet, "etcd-2", shell);
     List<Step> fitted = pods.fit(List.of(steps));
     assertThat(pods.fit(fitted)).as("fitted again").isEqualTo(fitted);
@@ -41,6 +37,21 @@ class KubectlCallTest {
             "kubectl etcd-probe defrag --compact --context prod -n shop --cacert ca.crt",
             "kubectl etcd-probe can-stop --context prod -n shop --cacert ca.crt etcd-1",
             "kubectl etcd-probe explain -v --context prod -n shop");
+  }
+
+  @Test
+  void givesTheOptionsToOurCommandAndNotToTheOneAfterIt() {
+    assertThat(commands("shop/etcd", Step.run("Ask", "sudo etcd-probe check | tail -n 1")))
+        .containsExactly(
+            "kubectl etcd-probe check --context prod -n shop --cacert ca.crt | tail -n 1");
+  }
+
+  @Test
+  void takesNoMemberNameForASubcommand() {
+    assertThat(
+            commands("shop/etcd", Step.run("Ask", "sudo etcd-probe can-stop").reported("explain")))
+        .containsExactly(
+            "kubectl etcd-probe can-stop explain --context prod -n shop --cacert ca.crt");
   }
 
   @Test

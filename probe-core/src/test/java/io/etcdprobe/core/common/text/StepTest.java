@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.etcdprobe.core.common.json.Json;
 import java.io.IOException;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -18,13 +17,19 @@ class StepTest {
   }
 
   @Test
-  void storesItsNodeAsAString() throws IOException {
+  void storesANameAsAStringAndARoleByItsKey() throws IOException {
     ObjectMapper mapper = Json.withSteps();
-    for (Where node : List.of(Where.Role.EACH_MEMBER, new Where.Named("m1"))) {
-      Step step = Step.check("Look", node);
+    for (Map.Entry<Where, String> node :
+        Map.<Where, String>of(
+                Where.Role.EACH_MEMBER,
+                "{\"role\":\"each-member\"}",
+                new Where.Named("each-member"),
+                "\"each-member\"")
+            .entrySet()) {
+      Step step = Step.check("Look", node.getKey());
       String json = mapper.writeValueAsString(step);
 
-      assertThat(mapper.readTree(json).path("node").textValue()).isEqualTo(node.text());
+      assertThat(mapper.readTree(json).path("node")).hasToString(node.getValue());
       assertThat(mapper.readValue(json, Step.class)).isEqualTo(step);
     }
   }
