@@ -4,8 +4,8 @@ import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.TimeRange;
+import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.Severity;
-import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.timeline.Availability;
 import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.core.timeline.MemberPeriod;
@@ -127,9 +127,7 @@ public record Assessment(
     }
     Instant soon = found.from().plusSeconds(2);
     Instant earlier = found.from().minus(Timeline.GAP);
-    boolean averaged =
-        found.finding().evidence().stream()
-            .anyMatch(each -> each.source().equals(EtcdMetric.PEER_RTT));
+    boolean averaged = Measure.PEER_ROUND_TRIP_SECONDS.isIn(found.finding().evidence());
     Instant since = averaged ? found.from().minus(AVERAGED) : earlier;
     List<Harm> near =
         timeline.harms().stream().filter(each -> each.overlaps(since, found.to())).toList();

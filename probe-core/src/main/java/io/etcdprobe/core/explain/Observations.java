@@ -279,7 +279,9 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
   }
 
   private static Event.Origin origin(String record) {
-    return Event.Origin.line(record.isEmpty() ? "history" : "incident-" + record + ".json", 1);
+    return record.isEmpty()
+        ? Event.Origin.HISTORY
+        : Event.Origin.line("incident-" + record + ".json", 1);
   }
 
   private static Event event(

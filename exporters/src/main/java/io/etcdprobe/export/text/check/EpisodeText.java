@@ -163,9 +163,7 @@ record EpisodeText(Episode episode, Instant now) {
     if (event.is(EventType.STARTED)) {
       return "restarted "
           + CounterText.times(event.count())
-          + (event.origin().source().equals("history")
-              ? ""
-              : " without logging a stop or an error");
+          + (event.origin().line() == null ? "" : " without logging a stop or an error");
     }
     if (event.is(EventType.SLOW_FDATASYNC)) {
       return event.text() + ", including any wait for a CPU";

@@ -3,8 +3,8 @@ package io.etcdprobe.fsync.host.usage;
 import io.etcdprobe.core.attribution.host.LoadCulprits;
 import io.etcdprobe.core.attribution.host.Resource;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.watch.sidecar.HostReading;
 import io.etcdprobe.core.watch.sidecar.HostReading.Device;
 import io.etcdprobe.core.watch.sidecar.MemberVolumes;
@@ -26,8 +26,6 @@ public final class MemberUsers {
    * The value of {@code Evidence.source()} for latencies that etcd-probe measured with its own
    * writes.
    */
-  private static final String PROBE = "etcd-probe";
-
   private final Supplier<UsageReader> readers;
 
   /** Tracks who uses the WAL's device, the CPUs and the memory. */
@@ -100,9 +98,9 @@ public final class MemberUsers {
 
   private static boolean isAboutDatabase(Finding finding, boolean probed) {
     return Resource.of(finding) == Resource.DISK
-        && finding.evidence().stream()
-            .anyMatch(evidence ->
-                evidence.source().equals(EtcdMetric.BACKEND_COMMIT)
-                    || (probed && evidence.source().equals(PROBE)));
+        && (Measure.MEAN_COMMIT_SECONDS.isIn(finding.evidence())
+            || (probed
+                && (Measure.PROBE_FSYNC_P99_SECONDS.isIn(finding.evidence())
+                    || Measure.PROBE_LONGEST_FSYNC_SECONDS.isIn(finding.evidence()))));
   }
 }

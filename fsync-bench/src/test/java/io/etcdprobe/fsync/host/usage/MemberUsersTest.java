@@ -6,10 +6,10 @@ import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Contributor;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.StallPeriod;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.watch.sidecar.HostReading;
 import io.etcdprobe.core.watch.sidecar.MemberVolumes;
 import io.etcdprobe.core.watch.sidecar.MemberVolumes.Storage;
@@ -30,14 +30,14 @@ class MemberUsersTest {
   @TempDir(factory = MemoryDirectory.class)
   Path root;
 
-  private static Finding slow(Cause cause, String source) {
+  private static Finding slow(Cause cause, Measure measure) {
     return new Finding(
             "m1",
             cause,
             Severity.WARNING,
             Instant.EPOCH.plusSeconds(64),
             "slow",
-            List.of(new Evidence("seconds", 0.3, source)),
+            List.of(new Evidence(measure, 0.3, "")),
             List.of())
         .withLatestStall(
             new StallPeriod(Instant.EPOCH.plusSeconds(64), Instant.EPOCH.plusSeconds(70)));
@@ -68,8 +68,8 @@ class MemberUsersTest {
         WatchReport.unknown(Instant.EPOCH.plusSeconds(70))
             .withFindings(
                 List.of(
-                    slow(Cause.DISK_SLOW, EtcdMetric.BACKEND_COMMIT),
-                    slow(Cause.DISK_STALL, EtcdMetric.WAL_FSYNC)));
+                    slow(Cause.DISK_SLOW, Measure.MEAN_COMMIT_SECONDS),
+                    slow(Cause.DISK_STALL, Measure.LONGEST_FSYNC_SECONDS)));
 
     assertThat(users.search(report, "m1", 70 * SECOND).addTo(report).findings())
         .extracting(finding -> finding.contributors().stream().map(Contributor::process).toList())

@@ -74,6 +74,9 @@ public record Event(
       @Nullable String quote,
       @JsonIgnore @Nullable KnownError error) {
 
+    /** The origin of what a sidecar's history shows outside of an incident's file. */
+    public static final Origin HISTORY = new Origin("history", null, null, null);
+
     /** Creates an origin without checking whether the quoted error text is a {@link KnownError}. */
     public Origin(
         String source, @Nullable Long line, @Nullable String series, @Nullable String quote) {
@@ -102,7 +105,7 @@ public record Event(
 
     /** Formats the origin as FILE:LINE or as the name of the metric. */
     public String text() {
-      return series == null ? source + ":" + line : series;
+      return series != null ? series : line == null ? source : source + ":" + line;
     }
   }
 

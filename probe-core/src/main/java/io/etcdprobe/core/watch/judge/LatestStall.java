@@ -122,9 +122,7 @@ final class LatestStall {
 
   private static void addSlowSyncs(
       Finding finding, MemberWindow member, ClusterWindow cluster, List<Period> periods) {
-    boolean commits =
-        finding.evidence().stream()
-            .anyMatch(each -> each.source().equals(EtcdMetric.BACKEND_COMMIT));
+    boolean commits = Measure.MEAN_COMMIT_SECONDS.isIn(finding.evidence());
     String family = commits ? EtcdMetric.BACKEND_COMMIT : EtcdMetric.WAL_FSYNC;
     double slow = commits ? WalSyncs.SLOW_COMMIT_SECONDS : WalSyncs.SLOW_SECONDS;
     double stall = StallSeverity.of(member, cluster).counts();

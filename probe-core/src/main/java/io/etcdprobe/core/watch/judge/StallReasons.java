@@ -7,6 +7,7 @@ import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.Remedies;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.StallPeriod;
@@ -18,6 +19,7 @@ import io.etcdprobe.core.watch.window.MemberWindow;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -25,6 +27,15 @@ import java.util.function.Predicate;
  * decide whether there is a problem and how severe it is. The reason decides its cause and advice.
  */
 final class StallReasons {
+
+  /** What the probe measures on the machine, whatever etcd does. */
+  private static final Set<Measure> OWN_MEASURES =
+      Set.of(
+          Measure.PROBE_LONGEST_FSYNC_SECONDS,
+          Measure.CPU_STEAL_RATIO,
+          Measure.MEMORY_PRESSURE_RATIO,
+          Measure.SWAPPED_BYTES);
+
   private StallReasons() {}
 
   /** Returns the finding with its measured reason, or unchanged if the reason does not fit it. */
@@ -100,9 +111,7 @@ final class StallReasons {
   private static boolean mayReplace(Finding finding, WaitReason reason) {
     return reason != WaitReason.DISK
         && finding.severity() != Severity.INFO
-        && finding.evidence().stream()
-            .noneMatch(
-                each -> each.source().equals("etcd-probe") || each.source().startsWith("/proc/"));
+        && OWN_MEASURES.stream().noneMatch(each -> each.isIn(finding.evidence()));
   }
 
   /**

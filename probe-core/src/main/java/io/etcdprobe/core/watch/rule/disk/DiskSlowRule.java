@@ -361,7 +361,7 @@ public final class DiskSlowRule implements MemberRule {
             "fsync p99 of etcd-probe's test writes is "
                 + ValueText.nanos(syncs.quantileNanos(0.99))
                 + " over the last 5m (limit 10ms)")
-        .evidence("probe_fsync_p99_seconds", syncs.quantileNanos(0.99) / 1e9, "etcd-probe")
+        .evidence(Measure.PROBE_FSYNC_P99_SECONDS, syncs.quantileNanos(0.99) / 1e9, "etcd-probe")
         .evidence("probe_samples", syncs.count(), "etcd-probe")
         .advice(Step.of("No action is needed yet. Watch whether it gets worse."))
         .after(Thresholds.SUSTAINED_NANOS);
@@ -373,7 +373,7 @@ public final class DiskSlowRule implements MemberRule {
             "database commits take "
                 + ValueText.seconds(commits.mean())
                 + " on average (limit 25ms), which delays reads and writes")
-        .evidence("mean_commit_seconds", commits.mean(), EtcdMetric.BACKEND_COMMIT)
+        .evidence(Measure.MEAN_COMMIT_SECONDS, commits.mean(), EtcdMetric.BACKEND_COMMIT)
         .evidence("commits", commits.count(), EtcdMetric.BACKEND_COMMIT)
         .advice(ClusterSteps.disk(member, facts, false))
         .after(Thresholds.CONFIRM_NANOS);

@@ -8,6 +8,7 @@ import io.etcdprobe.core.common.stall.WalStall;
 import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.member.EtcdMetric;
@@ -174,6 +175,11 @@ public final class DiskStallRule implements MemberRule {
                 Measure.LONGEST_FSYNC_SECONDS,
                 longest,
                 byProbe ? "etcd-probe" : EtcdMetric.WAL_FSYNC)
+            .evidence(
+                byProbe
+                    ? List.of(
+                        new Evidence(Measure.PROBE_LONGEST_FSYNC_SECONDS, longest, "etcd-probe"))
+                    : List.of())
             .evidence("stalls", lateStalls, EtcdMetric.WAL_FSYNC)
             .evidence(
                 "leadership_at_risk_seconds",

@@ -146,7 +146,7 @@ record ReportedLink(MemberWindow from, MemberWindow to, double seconds, ClusterW
                     from.name(),
                     to.name(),
                     TimingText.assumed(from, cluster)))
-        .evidence("peer_round_trip_seconds", seconds, EtcdMetric.PEER_RTT)
+        .evidence(Measure.PEER_ROUND_TRIP_SECONDS, seconds, EtcdMetric.PEER_RTT)
         .evidence(
             blame.same().size() == 1
                 ? List.of(new Evidence(Measure.ONE_LINK, 1, EtcdMetric.PEER_RTT))
