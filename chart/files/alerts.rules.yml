@@ -19,13 +19,19 @@ groups:
           )
 
       # One series for each problem. The member's own sidecar is enough, and knows most. Otherwise half of all must agree
-      # on what a bad link of their own can look like.
+      # on what a bad link of their own can look like. An outage is described by a sidecar that saw its last commit,
+      # because one that was cut off before it knows neither its start nor its cause.
       - record: member:etcd_probe_problem:seconds
         expr: |-
           topk by (job, namespace, cluster, cluster_id, kind, member, cause) (1,
             (
               last_over_time(instance:etcd_probe_problem:seconds[1s])
               and on (job, namespace, cluster, instance, member) etcd_probe_local_member_info
+            ) or on (job, namespace, cluster, cluster_id, kind, member) (
+              last_over_time(instance:etcd_probe_problem:seconds{kind="unavailable"}[1s])
+              < on (job, namespace, cluster, cluster_id) group_left () 5 + min by (job, namespace, cluster, cluster_id) (
+                etcd_probe_cluster_last_commit_age_seconds + time() - timestamp(etcd_probe_cluster_last_commit_age_seconds)
+              )
             ) or on (job, namespace, cluster, cluster_id, kind, member) (
               last_over_time(instance:etcd_probe_problem:seconds[1s])
               unless on (job, namespace, cluster, cluster_id, kind, member)

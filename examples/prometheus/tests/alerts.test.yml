@@ -69,6 +69,25 @@ tests:
               status_url: http://n1/
               runbook_url: http://n1/runbook#entry
 
+  - name: an outage is not described by a sidecar that was cut off before it
+    interval: 15s
+    input_series:
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n1", cluster_id="a"}', values: '1 1 1 15+15x5'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n3", cluster_id="a"}', values: '1 16+15x7'}
+      - {series: 'etcd_probe_problem_duration_seconds{instance="n1", cluster_id="a", kind="unavailable", member="cluster", headline="m2 and m3 are missing", impact="Impact.", next="Step.", runbook="entry"}', values: '_x3 15+15x5'}
+      - {series: 'etcd_probe_problem_duration_seconds{instance="n3", cluster_id="a", kind="unavailable", member="cluster", headline="m3 is cut off"}', values: '_ 15+15x7'}
+    alert_rule_test:
+      - {alertname: EtcdUnavailable, eval_time: 30s, exp_alerts: []}
+      - alertname: EtcdUnavailable
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {cluster_id: a, member: cluster, severity: critical}
+            exp_annotations:
+              summary: "etcd: m2 and m3 are missing (for 30s)"
+              description: "Impact.\nStep."
+              status_url: http://n1/
+              runbook_url: http://n1/runbook#entry
+
   - name: a healthy cluster with the same member names hides no outage, with or without a cluster label
     interval: 15s
     input_series:

@@ -58,6 +58,9 @@ final class LostWrites {
   /** When each member last had a finding that delays. Some rules stop once requests time out. */
   private final Map<String, Instant> slowAt = new HashMap<>();
 
+  /** Since when each member has had a critical fault that no other member can have caused. */
+  private final Map<String, Instant> faultSince = new HashMap<>();
+
   /** The latest problem of each culprit, while its page is held open. */
   private final Map<String, Page> pages = new TreeMap<>();
 
@@ -188,6 +191,7 @@ final class LostWrites {
     delays(moment).forEach(each -> slowAt.put(each.member(), moment.now()));
     slowAt.values().removeIf(time -> moment.passed(FAILING.multipliedBy(2), time));
     culprits.keySet().removeIf(member -> !failedFor(AFFECTED, member));
+    separateOwnFaults(moment);
     Map<String, List<String>> byCulprit = new TreeMap<>();
     for (String member : failures.keySet()) {
       if (failedFor(FAILING, member)
@@ -209,6 +213,25 @@ final class LostWrites {
       }
     });
     return problems;
+  }
+
+  /**
+   * Gives a member its own page once it has a lasting fault of its own, because a fix of the member
+   * that was blamed first no longer ends its failures. The cluster's page names all faults anyway.
+   */
+  private void separateOwnFaults(Moment moment) {
+    List<String> faulty =
+        delays(moment)
+            .filter(each -> each.severity() == Severity.CRITICAL && !Moment.mayBeEffect(each))
+            .map(Finding::member)
+            .toList();
+    faultSince.keySet().retainAll(faulty);
+    faulty.forEach(member -> faultSince.putIfAbsent(member, moment.now()));
+    culprits.replaceAll((member, culprit) ->
+        !culprit.equals(Finding.CLUSTER)
+                && moment.passed(FAILING, faultSince.getOrDefault(member, moment.now()))
+            ? member
+            : culprit);
   }
 
   /** Requests that take about as long as their timeout fail on and off, which is one page. */

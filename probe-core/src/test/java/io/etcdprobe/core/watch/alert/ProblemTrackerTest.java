@@ -388,6 +388,27 @@ class ProblemTrackerTest {
   }
 
   @Test
+  void pagesAgainForAMemberThatGetsItsOwnFaultBehindASlowLeader() {
+    found("m1", Cause.DISK_SLOW, CRITICAL, 100, 400);
+    MEMBERS.forEach(member -> polled(member, State.FAILING, 100, 400));
+    found("m2", Cause.DISK_STALL, CRITICAL, 200, 400);
+
+    assertThat(problems(Problem.Kind.REQUESTS_FAILING))
+        .containsExactly("requests-failing m1 115-404", "requests-failing m2 215-404");
+  }
+
+  @Test
+  void doesNotPageAgainForAShortStallOrAnEffectBehindASlowLeader() {
+    found("m1", Cause.DISK_SLOW, CRITICAL, 100, 400);
+    MEMBERS.forEach(member -> polled(member, State.FAILING, 100, 400));
+    found("m2", Cause.DISK_STALL, CRITICAL, 200, 210);
+    found("m3", Cause.FOLLOWER_LAGGING, CRITICAL, 200, 400);
+
+    assertThat(problems(Problem.Kind.REQUESTS_FAILING))
+        .containsExactly("requests-failing m1 115-404");
+  }
+
+  @Test
   void makesOneProblemOfAFaultAndItsEffects() {
     found("m2", Cause.DISK_SLOW, WARNING, 100, 400);
     found("m2", Cause.DISK_STALL, CRITICAL, 300, 400);
