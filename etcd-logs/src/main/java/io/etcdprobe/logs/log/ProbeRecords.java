@@ -53,9 +53,6 @@ final class ProbeRecords {
   /** A leader change was a planned transfer only if a report confirms that within this time. */
   private static final Duration PROOF = Duration.ofSeconds(30);
 
-  /** The longest time from the start of a problem to its first line. */
-  private static final Duration LATE = Duration.ofSeconds(30);
-
   private record Key(String member, Cause cause) {}
 
   /** One finding in all files. It can fall to a note and become a warning again. */
@@ -311,11 +308,9 @@ final class ProbeRecords {
     }
   }
 
-  private void add(RecordedFinding whole, Origin origin) {
-    Finding found = whole.finding();
+  private void add(RecordedFinding latest, Origin origin) {
+    Finding found = latest.finding();
     seen(found.member());
-    // A warning about delays keeps the start of the note that it grew from, which can be hours old.
-    RecordedFinding latest = found.harm().isPresent() ? whole : whole.notBefore(now.minus(LATE));
     open.merge(
         new Key(found.member(), found.cause()),
         new SavedReports.Entry(latest, origin, false, true),

@@ -7,7 +7,6 @@ import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.timeline.MemberPeriod;
 import io.etcdprobe.core.timeline.MemberPeriod.State;
 import io.etcdprobe.core.timeline.Timeline;
-import io.etcdprobe.core.watch.Thresholds;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -91,12 +90,7 @@ final class RecordBuffer {
         .forEach(each -> names.put(each.id(), each.name()));
     for (Finding finding : present) {
       grown = findings.containsKey(new Key(finding)) ? grown : now;
-      // A warning keeps the start of the note that it grew from, which can be hours old.
-      Instant earliest = now.minusNanos(Thresholds.WINDOW_NANOS);
-      findings.merge(
-          new Key(finding),
-          RecordedFinding.of(finding, now).notBefore(earliest),
-          RecordedFinding::and);
+      findings.merge(new Key(finding), RecordedFinding.of(finding, now), RecordedFinding::and);
     }
     open = present.stream().map(Key::new).collect(Collectors.toSet());
     periods =

@@ -79,13 +79,6 @@ public record RecordedFinding(Finding finding, Instant from, Instant to) {
     return new RecordedFinding(found.withAdvice(List.of()), from, to.isBefore(from) ? from : to);
   }
 
-  /** Returns a copy that begins no earlier than a time, unless its length was measured. */
-  public RecordedFinding notBefore(Instant first) {
-    return lengthNanos() > 0 || !from.isBefore(first)
-        ? this
-        : new RecordedFinding(finding, Collections.min(List.of(first, to)), to);
-  }
-
   private long lengthNanos() {
     return finding.stallNanos() > 0 ? finding.stallNanos() : finding.longestNanos(SILENCE);
   }
@@ -98,7 +91,8 @@ public record RecordedFinding(Finding finding, Instant from, Instant to) {
     boolean longer = later.lengthNanos() > lengthNanos();
     // Without a measured length, the first description is the best, because later ones fade.
     boolean worse = longer || later.finding.severity().above(finding.severity());
-    worse |= later.withoutQuorum();
+    // A lost quorum is the worst moment, even if the member stays down for longer.
+    worse = later.withoutQuorum() || (worse && !withoutQuorum());
     Finding kept = worse ? later.finding : finding;
     Finding other = worse ? finding : later.finding;
     if (worse && better) {

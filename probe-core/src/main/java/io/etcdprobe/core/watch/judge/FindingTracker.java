@@ -21,8 +21,8 @@ import java.util.stream.Collectors;
  *
  * <p>A suspected problem becomes a finding once it has lasted as long as its rule requires. The
  * finding ends when its problem has not been seen for {@code lingerNanos}, so shorter gaps do not
- * end it. It keeps its start time while it is open, and keeps its highest severity for {@code
- * lingerNanos}. An ended finding is remembered for a while.
+ * end it. It keeps its highest severity for {@code lingerNanos}. Its start time changes only when a
+ * note becomes a warning. An ended finding is remembered for a while.
  *
  * <p>The caller passes in the current time. This class is not thread-safe.
  */
@@ -32,7 +32,7 @@ public final class FindingTracker {
 
   private static final class State {
     final long firstNanos;
-    final Instant since;
+    Instant since;
     long seenNanos;
     boolean reported;
     Suspicion suspicion;
@@ -179,6 +179,10 @@ public final class FindingTracker {
     // Keep the highest severity that any rule has recently reported for this problem. A severity
     // expires after lingerNanos.
     if (suspicion.severity().atLeast(state.severity) || now - state.severeNanos > lingerNanos) {
+      // A note can be hours old, and says nothing about when the stall or the failure began.
+      if (state.severity == Severity.INFO && suspicion.severity() != Severity.INFO) {
+        state.since = wall;
+      }
       state.severity = suspicion.severity();
       state.severeNanos = now;
       state.suspicion = suspicion;

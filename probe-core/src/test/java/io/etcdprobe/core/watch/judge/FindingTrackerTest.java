@@ -35,6 +35,18 @@ class FindingTrackerTest {
   }
 
   @Test
+  void doesNotDateAWarningFromTheNoteBeforeIt() {
+    for (int second = 0; second < 60; second++) {
+      at(second, slow(Severity.INFO, 0));
+    }
+    at(60, slow(Severity.WARNING, 0));
+
+    assertThat(at(61, slow(Severity.CRITICAL, 0)))
+        .extracting(Finding::since)
+        .containsExactly(Instant.ofEpochSecond(1060));
+  }
+
+  @Test
   void keepsFindingOpenWhenItsProblemIsSeenOnlyIntermittently() {
     at(0, slow(Severity.WARNING, 0));
     for (int second = 1; second < 30; second++) {
