@@ -19,9 +19,9 @@ import io.etcdprobe.watch.live.loop.MemberSources;
 import io.etcdprobe.watch.trace.Input;
 import io.etcdprobe.watch.trace.Inputs;
 import java.net.URI;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -208,10 +208,15 @@ public final class Handover {
     if (answer.verdict() != StopVerdict.NO || leader == null || !isOnlyProblem(leader, report)) {
       return answer;
     }
-    return Objects.requireNonNull(report.availability()).members().stream()
-        .filter(each -> !each.leader() && !each.learner() && each.id() != null)
-        .filter(each -> each.serves() || each.service().state() == ServingState.BEHIND)
-        .max(Comparator.comparing(MemberAvailability::serves))
+    List<MemberAvailability> voters = Objects.requireNonNull(report.availability()).voters();
+    List<MemberAvailability> followers =
+        voters.stream().filter(each -> !each.leader() && each.id() != null).toList();
+    return Stream.<Predicate<MemberAvailability>>of(
+            MemberAvailability::serves, MemberAvailability::lags)
+        .map(able -> followers.stream().filter(able).toList())
+        .filter(able -> !able.isEmpty())
+        .findFirst()
+        .map(able -> report.ranking().best(able, MemberAvailability::name).getFirst())
         .map(next ->
             leader
                 .etcdctl(

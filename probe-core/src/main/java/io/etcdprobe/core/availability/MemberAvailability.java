@@ -129,6 +129,11 @@ public record MemberAvailability(
     return service.state() == ServingState.SERVING;
   }
 
+  /** Returns whether the member runs and has a leader, but is late. */
+  public boolean lags() {
+    return service.state() == ServingState.BEHIND || service.state() == ServingState.SLOW;
+  }
+
   /** Returns a step that runs etcdctl against this member. */
   public Step etcdctl(String text, String arguments) {
     return urls.isEmpty()

@@ -11,6 +11,8 @@ public enum ServingState implements Keyed {
   SERVING(""),
   /** The member lacks entries that were committed seconds ago. */
   BEHIND("is behind or stuck"),
+  /** The member applies new entries, but too slowly to respond to a read in time. */
+  SLOW("applies writes but times out"),
   /** The member is receiving the whole database from another member. */
   RECEIVING_SNAPSHOT("is receiving a snapshot"),
   /** The member is rewriting its database and applies no entries until it finishes. */

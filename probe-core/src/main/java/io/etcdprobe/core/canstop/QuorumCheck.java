@@ -194,10 +194,16 @@ final class QuorumCheck {
         candidates.equals(voters)
             ? (serving == 1 ? "is available" : "are available")
             : "would remain";
+    // A count would say that there is no quorum, although one commits what these members apply.
+    boolean slow =
+        candidates.equals(voters)
+            && voters.stream().anyMatch(voter -> voter.service().state() == ServingState.SLOW);
     String text =
-        prefix
-            + count(serving, candidates, verb, Majority.of(size))
-            + (why.isEmpty() ? "" : ", because " + why);
+        slow
+            ? prefix + why
+            : prefix
+                + count(serving, candidates, verb, Majority.of(size))
+                + (why.isEmpty() ? "" : ", because " + why);
     return List.of(state == QuorumState.UNKNOWN ? StopReason.unknown(text) : StopReason.no(text));
   }
 

@@ -9,6 +9,7 @@ import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.fact.Defragmentation;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.fact.LaggingMembers;
+import io.etcdprobe.core.watch.fact.RequestWait;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
@@ -97,7 +98,9 @@ final class ServingCheck {
       return byLeader(info.id(), keepsUp, cluster, error.text());
     }
     if (raft != null) {
-      return not(ServingState.BEHIND);
+      boolean applies =
+          RequestWait.waited(read) && sinceWrite(member, cluster.nowNanos()) <= WRITTEN_NANOS;
+      return not(applies ? ServingState.SLOW : ServingState.BEHIND);
     }
     // The member may be healthy and unreachable only from the probe.
     if (member.everAnswered() ? LaggingMembers.writes(member, cluster) : keepsUp != null) {
