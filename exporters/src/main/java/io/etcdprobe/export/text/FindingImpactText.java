@@ -40,7 +40,7 @@ public final class FindingImpactText {
     String delay = ValueText.nanos(impact.delayNanos());
     return switch (impact.effect()) {
       case IMPLIED -> implied();
-      case NO_COMMITS -> "No write has committed for %s. %s".formatted(delay, deadline());
+      case NO_COMMITS -> "No write has committed for at least %s. %s".formatted(delay, deadline());
       case REQUESTS_WAIT ->
           (impact.delayNanos() > impact.requestTimeoutNanos()
                   ? "Requests through %s have been waiting or failing for %s. %s"

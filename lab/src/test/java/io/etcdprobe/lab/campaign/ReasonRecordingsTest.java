@@ -71,6 +71,38 @@ class ReasonRecordingsTest {
     }
   }
 
+  /** See {@code overlaps/README.md} for the truth. */
+  @ParameterizedTest
+  @CsvSource({
+    "slow-and-paused-after, node2 node3",
+    "slow-and-paused, node2 node3",
+    "cut-and-stopped-after, node3",
+    "slow-and-mute-after, node1 node3"
+  })
+  void blamesNoHealthyMemberForOverlappingFaults(String name, String members) throws IOException {
+    Path overlaps = Path.of("overlaps");
+    JsonNode result = new ObjectMapper().readTree(replay(overlaps, name, "json"));
+
+    Generated.assertFile(overlaps.resolve(name + ".out"), replay(overlaps, name, "text"));
+    assertThat(result.at("/earlier/episodes").valueStream())
+        .filteredOn(
+            each -> each.path("status").asText().equals("warning") && each.hasNonNull("cause"))
+        .extracting(each -> each.path("member").asText())
+        .containsOnly(members.split(" "));
+    assertThat(result.at("/earlier/risks")).isEmpty();
+  }
+
+  @Test
+  void countsNoVotersThatOnlyTimeOutAsMissing() throws IOException {
+    Path overlaps = Path.of("overlaps");
+    String name = "slow-and-paused-can-stop";
+    JsonNode answer = new ObjectMapper().readTree(replay("can-stop", overlaps, name, "json"));
+
+    Generated.assertFile(
+        overlaps.resolve(name + ".out"), replay("can-stop", overlaps, name, "text"));
+    assertThat(answer.path("verdict").asText()).isEqualTo("no");
+  }
+
   /** The leader node3 lost 40% of its packets, so that the healthy node2 fell behind. */
   @Test
   void doesNotBlameAFollowerForTheLeadersLink() throws IOException {

@@ -93,7 +93,7 @@ public record Episode(
     Optional<Culprit> sure =
         incident
             .culprit()
-            .filter(each -> incident.recorded() != null || !ambiguous(each, incident));
+            .filter(each -> incident.main().isPresent() || !ambiguous(each, incident));
     Optional<Culprit> culprit =
         sure.or(() -> incident.culprit().filter(each -> flapped.contains(each.member())));
     Harm harm = incident.harm();
@@ -158,6 +158,12 @@ public record Episode(
 
   Episode with(Status other) {
     return new Episode(other, from, to, harm, member, cause, basis, incident, counted);
+  }
+
+  /** Returns whether the check itself has found this trouble too. */
+  public boolean goesOn() {
+    Incident.Measured recorded = incident == null ? null : incident.recorded();
+    return recorded != null && recorded.present();
   }
 
   /** Returns whether this says no more than the findings of the present. */

@@ -224,15 +224,22 @@ public record Retrospect(
             });
   }
 
-  /** Returns whether a risk is more than a stall that already is a warning. */
+  /**
+   * Returns whether a risk is more than a stall that already is a warning, or that was only the
+   * start of another node's cut.
+   */
   private boolean isNew(Risk risk, List<Episode> dated) {
     Risk.NearMiss near = risk.nearMiss();
     return near == null
         || (present.stream()
                 .noneMatch(now -> now.member().equals(risk.member()) && now.cause().stalls())
             && dated.stream()
-                .filter(each -> each.warns() && each.member().equals(risk.member()))
+                .filter(each ->
+                    each.member().equals(risk.member())
+                        ? each.warns()
+                        : each.cause() == Cause.NETWORK_PARTITION)
                 .flatMap(each -> Objects.requireNonNull(each.incident()).findings().stream())
+                .filter(each -> each.finding().member().equals(risk.member()))
                 .noneMatch(each -> each.finding().stallNanos() >= near.stall().nanos()));
   }
 

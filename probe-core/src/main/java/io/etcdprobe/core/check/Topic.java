@@ -21,6 +21,7 @@ public enum Topic implements Keyed {
   LIMITS("Limits"),
   PODS("Pods"),
   ACCESS("Access"),
+  ONGOING("Ongoing"),
   EARLIER("Earlier"),
   RISK("Risk"),
   HISTORY("History"),

@@ -12,6 +12,7 @@ import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.common.timing.ClientDeadlines;
 import io.etcdprobe.core.explain.event.ErrorSign;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
@@ -91,8 +92,7 @@ public record Incident(
                       : each.phase))
           .thenComparing(Incident::critical)
           .thenComparing(Incident::dataLost)
-          .thenComparing(
-              each -> each.has(Harm.Kind.NO_QUORUM, Harm.Kind.WRITES_REFUSED, Harm.Kind.NO_LEADER))
+          .thenComparing(Incident::hadOutage)
           .thenComparing(Incident::failing)
           .thenComparing(each -> each.recorded != null && each.has(Harm.Kind.SLOW_REQUESTS))
           .thenComparing(Ranked.by(Incident::kind))
@@ -291,6 +291,13 @@ public record Incident(
 
   private boolean has(Harm.Kind... kinds) {
     return harms.stream().anyMatch(each -> each.is(kinds));
+  }
+
+  /** A stall of all writes counts from the length at which controllers lose their leases. */
+  private boolean hadOutage() {
+    return has(Harm.Kind.NO_QUORUM, Harm.Kind.WRITES_REFUSED, Harm.Kind.NO_LEADER)
+        || all(Harm.Kind.WRITES_STALLED)
+            .anyMatch(each -> each.length().toNanos() >= ClientDeadlines.LEASE_NANOS);
   }
 
   /** Returns the time in which writes failed through all members or through some. */

@@ -7,6 +7,7 @@ import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.explain.evidence.MemberDirectory;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.core.timeline.Outage;
@@ -180,6 +181,11 @@ final class Trouble {
     return claims.stream().anyMatch(each -> each.polled() != null);
   }
 
+  /** Returns whether a sidecar found the cause. It may also have seen only the effects. */
+  private boolean causePolled() {
+    return best != null && best.polled() != null;
+  }
+
   /** Returns whether this has an election in which the member of other trouble lost the lead. */
   boolean deposed(Trouble other) {
     return claims.stream()
@@ -258,12 +264,24 @@ final class Trouble {
       case STATE -> !other.polled() && other.support() == Support.GUESS;
       // To its peers, a member that stalls looks cut off or down.
       case DELAY, EXIT ->
-          other.polled()
-              ? sameMember && other.support() == Support.SYMPTOM
+          other.causePolled()
+              ? (sameMember || hidesPeersDuring(other)) && other.support() == Support.SYMPTOM
               : other.support() != Support.STATED_EXIT
                   && (sameMember || other.support() == Support.GUESS || support() != Support.LOG)
                   && (sameMember || !other.stated());
     };
+  }
+
+  /**
+   * Returns whether the sidecar's own node was cut off during other trouble. A cut takes some
+   * seconds to recognize, and the members take up to a minute to reconnect after it.
+   */
+  private boolean hidesPeersDuring(Trouble other) {
+    return other.time.fromNanos() >= time.fromNanos() - Grouping.NEAR_NANOS
+        && other.time.toNanos() <= time.toNanos() + RECURS_NANOS
+        && claims.stream()
+            .flatMap(each -> Stream.ofNullable(each.finding()))
+            .anyMatch(each -> Measure.QUORUM_UNSEEN.isIn(each.finding().evidence()));
   }
 
   private boolean stated() {

@@ -23,6 +23,7 @@ import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.timeline.Harm;
@@ -56,9 +57,10 @@ class AssessmentTest {
     periods.add(new MemberPeriod(member, state, at(from), at(to), MemberPeriod.POLLED));
   }
 
-  private void found(String member, Cause cause, int from, int to) {
+  private void found(String member, Cause cause, int from, int to, Evidence... evidence) {
     Finding finding =
-        new Finding(member, cause, Severity.CRITICAL, at(from), "it is bad", List.of(), List.of());
+        new Finding(
+            member, cause, Severity.CRITICAL, at(from), "it is bad", List.of(evidence), List.of());
     findings.add(new RecordedFinding(finding, at(from), at(to)));
   }
 
@@ -492,6 +494,51 @@ class AssessmentTest {
     assertThat(assess(900).incidents())
         .extracting(Incident::alreadyOut)
         .containsExactly(List.of(), List.of("m2"), List.of());
+  }
+
+  @Test
+  void namesTheMemberThatWasRebootingWhenAnotherStoppedTheWrites() {
+    periods.add(new MemberPeriod("m2", STOPPED, at(100), at(300), "m2"));
+    polled("m2", DOWN, 100, 300);
+    found("m2", Cause.MEMBER_DOWN, 100, 305);
+    found("m1", Cause.DISK_STALL, 200, 260);
+    polled("m3", STALLED, 200, 260);
+
+    assertThat(assess(900).incidents())
+        .filteredOn(each -> each.status() == Status.CRITICAL)
+        .extracting(Incident::alreadyOut)
+        .contains(List.of("m2"));
+  }
+
+  @Test
+  void blamesNoPeerThatSeemedToHangWhenThisNodeWasCutOff() {
+    found("m2", Cause.UNRESPONSIVE, 98, 102);
+    polled("m2", MemberPeriod.State.HUNG, 98, 180);
+    found("m1", Cause.NETWORK_PARTITION, 102, 180, new Evidence(Measure.QUORUM_UNSEEN, 1, ""));
+
+    assertThat(only(400).suspects()).extracting(Suspect::member).containsExactly("m1");
+  }
+
+  @Test
+  void keepsThePeersThatFailedLongBeforeOrAfterThisNodeWasCutOff() {
+    found("m2", Cause.UNRESPONSIVE, 40, 180);
+    found("m1", Cause.NETWORK_PARTITION, 102, 180, new Evidence(Measure.QUORUM_UNSEEN, 1, ""));
+    found("m3", Cause.UNRESPONSIVE, 150, 300);
+
+    assertThat(assess(400).incidents())
+        .extracting(each -> each.culprit().orElseThrow().member())
+        .containsExactly("m2", "m1", "m3");
+  }
+
+  @Test
+  void leadsWithALongStallOfAllWritesAndNotWithLongerFailuresThroughOneMember() {
+    found("m2", Cause.DISK_STALL, 100, 170);
+    polled("m2", FAILING, 100, 170);
+    found("m1", Cause.UNRESPONSIVE, 135, 170);
+    polled("m3", STALLED, 135, 170);
+
+    assertThat(Collections.min(assess(200).incidents(), Incident.WORST_FIRST).harm().kind())
+        .isEqualTo(Harm.Kind.WRITES_STALLED);
   }
 
   @Test

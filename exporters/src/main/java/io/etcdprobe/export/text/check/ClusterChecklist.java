@@ -285,7 +285,18 @@ public record ClusterChecklist(WatchReport watch) {
       case DATABASE -> database();
       case CERTIFICATES -> certificates();
       case SETTINGS -> settings();
-      case MEMORY, FILESYSTEM, CLOCK, SERVICE, LIMITS, PODS, ACCESS, EARLIER, RISK, HISTORY, LOG ->
+      case MEMORY,
+          FILESYSTEM,
+          CLOCK,
+          SERVICE,
+          LIMITS,
+          PODS,
+          ACCESS,
+          ONGOING,
+          EARLIER,
+          RISK,
+          HISTORY,
+          LOG ->
           throw new IllegalArgumentException(topic + " is not measured by a watch");
     };
   }

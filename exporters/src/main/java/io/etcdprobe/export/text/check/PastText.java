@@ -149,7 +149,8 @@ public record PastText(CheckReport present) {
         past.episodes().stream().filter(each -> each.status() == past.status()).toList();
     List<Item> rows = new ArrayList<>();
     for (Episode each : all.subList(0, Math.min(all.size(), MAX_LISTED))) {
-      rows.add(new Item(Topic.EARLIER, each.status(), text(each).row(leads && rows.isEmpty())));
+      Topic topic = each.goesOn() ? Topic.ONGOING : Topic.EARLIER;
+      rows.add(new Item(topic, each.status(), text(each).row(leads && rows.isEmpty())));
     }
     if (all.size() > MAX_LISTED) {
       rows.add(

@@ -71,7 +71,7 @@ class ImpactTest {
   @Test
   void saysForHowLongNoWriteHasBeenCommitted() {
     assertThat(impactOfStall(allHang(4)))
-        .isEqualTo("No write has committed for 4s. A write fails if it waits for 7s.");
+        .isEqualTo("No write has committed for at least 4s. A write fails if it waits for 7s.");
   }
 
   @Test
