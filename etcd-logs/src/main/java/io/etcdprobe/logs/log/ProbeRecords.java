@@ -55,7 +55,7 @@ final class ProbeRecords {
 
   private record Key(String member, Cause cause) {}
 
-  /** One finding in all files. It can fall to a note and become a warning again. */
+  /** One finding in all files. */
   private record Life(Key key, Instant since) {
     static Life of(Finding finding) {
       return new Life(new Key(finding.member(), finding.cause()), finding.since());

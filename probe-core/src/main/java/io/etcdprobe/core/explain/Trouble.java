@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -273,15 +274,35 @@ final class Trouble {
   }
 
   /**
-   * Returns whether the sidecar's own node was cut off during other trouble. A cut takes some
-   * seconds to recognize, and the members take up to a minute to reconnect after it.
+   * Returns whether other trouble was seen only by a sidecar whose own node was cut off. A cut
+   * takes some seconds to recognize, and the members take up to a minute to reconnect after it.
    */
   private boolean hidesPeersDuring(Trouble other) {
-    return other.time.fromNanos() >= time.fromNanos() - Grouping.NEAR_NANOS
-        && other.time.toNanos() <= time.toNanos() + RECURS_NANOS
-        && claims.stream()
-            .flatMap(each -> Stream.ofNullable(each.finding()))
-            .anyMatch(each -> Measure.QUORUM_UNSEEN.isIn(each.finding().evidence()));
+    List<Claim> inside = found(each -> Measure.QUORUM_UNSEEN.isIn(each.finding().evidence()));
+    TimeRange cut = inside.stream().map(Claim::time).reduce(TimeRange::and).orElse(null);
+    if (cut == null
+        || other.time.fromNanos() < time.fromNanos() - Grouping.NEAR_NANOS
+        || other.time.toNanos() > time.toNanos() + RECURS_NANOS) {
+      return false;
+    }
+    Instant recovery = cut.to().minusNanos(Grouping.NEAR_NANOS);
+    List<Claim> witnesses = other.found(each -> each.from().isBefore(recovery));
+    return witnesses.isEmpty()
+        ? other.family() == Family.DELAY
+        : records(inside).containsAll(records(witnesses));
+  }
+
+  private List<Claim> found(Predicate<RecordedFinding> selected) {
+    return claims.stream()
+        .filter(each -> Stream.ofNullable(each.finding()).anyMatch(selected))
+        .toList();
+  }
+
+  private static List<String> records(List<Claim> claims) {
+    return claims.stream()
+        .flatMap(each -> Stream.ofNullable(each.polled()))
+        .map(Claim.Polled::record)
+        .toList();
   }
 
   private boolean stated() {

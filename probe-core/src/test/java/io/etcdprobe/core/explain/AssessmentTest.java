@@ -531,6 +531,29 @@ class AssessmentTest {
   }
 
   @Test
+  void keepsAPeerThatAnotherSidecarSawHangWhileThisNodeWasCutOff() {
+    found("m2", Cause.UNRESPONSIVE, 120, 150);
+    HistoryRecord other =
+        new HistoryRecord(
+            "20261201T000200Z",
+            "",
+            at(400),
+            false,
+            Map.of(),
+            List.of(),
+            List.copyOf(findings),
+            List.of());
+    findings.clear();
+    found("m1", Cause.NETWORK_PARTITION, 102, 180, new Evidence(Measure.QUORUM_UNSEEN, 1, ""));
+    History both =
+        new History(at(400), List.of(), List.of(history(400).records().getFirst(), other));
+
+    assertThat(Assessment.of(both).incidents())
+        .extracting(each -> each.culprit().orElseThrow().member())
+        .containsExactly("m1", "m2");
+  }
+
+  @Test
   void leadsWithALongStallOfAllWritesAndNotWithLongerFailuresThroughOneMember() {
     found("m2", Cause.DISK_STALL, 100, 170);
     polled("m2", FAILING, 100, 170);

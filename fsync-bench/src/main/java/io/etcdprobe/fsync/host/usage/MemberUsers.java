@@ -22,10 +22,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MemberUsers {
 
-  /**
-   * The value of {@code Evidence.source()} for latencies that etcd-probe measured with its own
-   * writes.
-   */
   private final Supplier<UsageReader> readers;
 
   /** Tracks who uses the WAL's device, the CPUs and the memory. */

@@ -61,7 +61,7 @@ public record Event(
    * The log line or metric that an event comes from.
    *
    * @param source the file or metrics source, as the user specified it
-   * @param line the line number in the file, 1 or more; null for a metric
+   * @param line the line number in the file, 1 or more; null for a metric or the history
    * @param series the name of the metric; null for a log line
    * @param quote the error text from the line; null if the event type already describes the event
    *     well enough

@@ -91,8 +91,7 @@ public record RecordedFinding(Finding finding, Instant from, Instant to) {
     boolean longer = later.lengthNanos() > lengthNanos();
     // Without a measured length, the first description is the best, because later ones fade.
     boolean worse = longer || later.finding.severity().above(finding.severity());
-    // A lost quorum is the worst moment, even if the member stays down for longer.
-    worse = later.withoutQuorum() || (worse && !withoutQuorum());
+    worse |= later.withoutQuorum();
     Finding kept = worse ? later.finding : finding;
     Finding other = worse ? finding : later.finding;
     if (worse && better) {

@@ -74,9 +74,15 @@ public final class FindingTracker {
    * @param wall the current wall-clock time
    */
   public List<Finding> update(List<Suspicion> suspicions, long now, Instant wall) {
+    List<State> notes =
+        states.values().stream().filter(state -> state.severity == Severity.INFO).toList();
     for (Suspicion suspicion : suspicions) {
       see(suspicion, now, wall);
     }
+    // A note can be hours old, and says nothing about when the stall or the failure began.
+    notes.stream()
+        .filter(state -> state.severity != Severity.INFO)
+        .forEach(state -> state.since = wall);
     for (Iterator<Map.Entry<Key, State>> each = states.entrySet().iterator(); each.hasNext(); ) {
       Map.Entry<Key, State> entry = each.next();
       if (now - entry.getValue().seenNanos > lingerNanos) {
@@ -179,10 +185,6 @@ public final class FindingTracker {
     // Keep the highest severity that any rule has recently reported for this problem. A severity
     // expires after lingerNanos.
     if (suspicion.severity().atLeast(state.severity) || now - state.severeNanos > lingerNanos) {
-      // A note can be hours old, and says nothing about when the stall or the failure began.
-      if (state.severity == Severity.INFO && suspicion.severity() != Severity.INFO) {
-        state.since = wall;
-      }
       state.severity = suspicion.severity();
       state.severeNanos = now;
       state.suspicion = suspicion;

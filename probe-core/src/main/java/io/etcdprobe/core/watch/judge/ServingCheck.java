@@ -98,8 +98,9 @@ final class ServingCheck {
       return byLeader(info.id(), keepsUp, cluster, error.text());
     }
     if (raft != null) {
+      long now = cluster.nowNanos();
       boolean applies =
-          RequestWait.waited(read) && sinceWrite(member, cluster.nowNanos()) <= WRITTEN_NANOS;
+          RequestWait.waited(read) && sinceWrite(member, now) <= now - read.startNanos();
       return not(applies ? ServingState.SLOW : ServingState.BEHIND);
     }
     // The member may be healthy and unreachable only from the probe.
