@@ -74,6 +74,11 @@ record Call(boolean sudo, String program, List<String> arguments, @Nullable Stri
     return program.equals(Shell.PROGRAM);
   }
 
+  /** Returns whether it has no program, and only shows flags that the user should set. */
+  boolean isFlags() {
+    return program.startsWith("-");
+  }
+
   /** Returns the subcommand, if this runs etcd-probe on a cluster. */
   Optional<Subcommand> subcommand() {
     return Stream.of(Subcommand.values())

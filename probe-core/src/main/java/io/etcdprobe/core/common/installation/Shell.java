@@ -131,6 +131,7 @@ public record Shell(
 
   private boolean canRun(Call call) {
     return call.isProbe()
+        || call.isFlags()
         || call.program().equals(program)
         || enter.contains(call.program())
         || has.test(call.program());

@@ -77,6 +77,14 @@ class InstallationTest {
   }
 
   @Test
+  void keepsFlagsThatAreShownInPlaceOfACommand() {
+    Step flags = Step.of("Set these").script("--heartbeat-interval=450 --election-timeout=4500");
+
+    assertThat(fit(shell(User.ROOT).withPrograms(_ -> false), flags))
+        .isEqualTo("Set these: `--heartbeat-interval=450 --election-timeout=4500`");
+  }
+
+  @Test
   void entersTheSidecarsPodOnce() {
     Shell pod =
         new Shell(
