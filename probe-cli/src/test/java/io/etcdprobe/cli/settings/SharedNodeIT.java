@@ -115,6 +115,7 @@ class SharedNodeIT {
                 id=$(etcdctl endpoint status | cut -d, -f2)
                 stop 1
                 await etcdctl --endpoints 127.0.0.2:2379 member remove $id
+                await says 'no longer lists its ID'
                 mv /var/lib/etcd/member aside; own
                 await says 'a cluster of its own'
                 await grep 'Stop etcd on m1' sidecar.log

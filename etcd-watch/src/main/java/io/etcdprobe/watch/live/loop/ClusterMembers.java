@@ -182,7 +182,7 @@ final class ClusterMembers {
    * @param local the latest reading of this node's flags, files and peer ports
    */
   void update(long now, NodeReading local) {
-    node = local;
+    node = named(local);
     detectProxies();
     ReadResult<List<MemberInfo>> led = latestList(true);
     ReadResult<List<MemberInfo>> latest = led == null ? latestList(false) : led;
@@ -195,6 +195,17 @@ final class ClusterMembers {
       follow(now);
       tracker.see(listed(), list.endNanos());
     }
+  }
+
+  /** Gives a stopped member the name that it had while it ran, because its files may lack it. */
+  private NodeReading named(NodeReading local) {
+    NodeReading.Stopped stopped = local.stopped();
+    for (WatchedMember member : watched()) {
+      if (stopped != null && member.id.equals(stopped.id()) && !member.name.isEmpty()) {
+        return new NodeReading(null, null, stopped.withName(member.name), null);
+      }
+    }
+    return local;
   }
 
   /** Takes the names and the member list from a peer port, until the client API provides them. */

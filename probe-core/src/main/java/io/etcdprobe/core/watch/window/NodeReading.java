@@ -104,6 +104,11 @@ public record NodeReading(
     public Stopped {
       peerUrls = List.copyOf(peerUrls);
     }
+
+    /** Returns a copy with another name. */
+    public Stopped withName(String other) {
+      return new Stopped(other, id, clusterId, peerUrls);
+    }
   }
 
   /**
