@@ -55,6 +55,7 @@ public final class Oracle {
           Cause.FOLLOWER_LAGGING,
           Cause.SLOW_REQUESTS,
           Cause.OVERLOAD,
+          Cause.REQUESTS_FAIL,
           Cause.APPLY_BACKLOG,
           Cause.HIGHER_TERM);
 

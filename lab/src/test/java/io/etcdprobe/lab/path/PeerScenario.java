@@ -99,7 +99,9 @@ final class PeerScenario {
    * The causes that the sidecar may report after an election. A scenario accepts findings with
    * these causes if its fault can trigger an election.
    */
-  private static final String[] ELECTIONS = {"leader-flapping", "no-leader", "overload"};
+  private static final String[] ELECTIONS = {
+    "leader-flapping", "no-leader", "overload", "requests-fail"
+  };
 
   static List<PeerScenario> all() {
     return List.of(
@@ -112,7 +114,7 @@ final class PeerScenario {
             .rule("ip saddr LEADER " + LARGE)
             .expect(Role.LEADER, 10, "to ONE and TWO are lost", "network-mtu")
             .may(Role.CLUSTER, ELECTIONS)
-            .may(Role.LEADER, "raft-stuck", "overload"),
+            .may(Role.LEADER, "raft-stuck", "overload", "requests-fail"),
         of("one follower is cut off from the leader")
             .rule(BETWEEN + "drop")
             .expect(Role.ONE, 5, "gets nothing back from ONE", "network-partition")

@@ -56,6 +56,7 @@ public enum Topic implements Keyed {
           RAFT_STUCK,
           FOLLOWER_LAGGING,
           SLOW_REQUESTS,
+          REQUESTS_FAIL,
           UNRESPONSIVE,
           STOPPED,
           DOWN_TOGETHER,

@@ -255,7 +255,8 @@ final class Trouble {
     if (!disrupts(other.time) || !support().atLeast(other.support())) {
       return false;
     }
-    if (other.polled() && other.cause() == Cause.OVERLOAD && family() != Family.UNKNOWN) {
+    boolean congested = other.cause() == Cause.OVERLOAD || other.cause() == Cause.REQUESTS_FAIL;
+    if (other.polled() && congested && family() != Family.UNKNOWN) {
       // Its rule sees only requests that wait or fail, which another member can cause too.
       return time.fromNanos() <= other.time.fromNanos();
     }

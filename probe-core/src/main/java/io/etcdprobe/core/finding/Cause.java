@@ -167,6 +167,9 @@ public enum Cause implements Keyed {
   OVERLOAD(
       "overloaded",
       Step.run("Find the clients that write or list too much", "sudo etcd-probe top")),
+  /** Many of the member's requests fail, but nothing shows that it has too many. */
+  REQUESTS_FAIL(
+      "requests fail (cause unknown)", Step.readLog("Look for the errors in its log", "%")),
   /** The member itself uses a lot of CPU, and even local reads are slow. */
   CLIENT_LOAD(
       "busy with client requests",
@@ -532,6 +535,7 @@ public enum Cause implements Keyed {
               SHARED_STALL,
               FOLLOWER_LAGGING,
               OVERLOAD,
+              REQUESTS_FAIL,
               APPLY_BACKLOG,
               MAINTENANCE,
               COMPACTION,

@@ -32,7 +32,8 @@ public final class Impairments {
           Cause.CLIENT_LOAD,
           Cause.APPLY_BACKLOG,
           Cause.OPEN_FILES,
-          Cause.OVERLOAD);
+          Cause.OVERLOAD,
+          Cause.REQUESTS_FAIL);
 
   private Impairments() {}
 

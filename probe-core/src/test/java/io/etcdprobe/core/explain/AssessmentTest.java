@@ -41,6 +41,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Times are seconds. The sidecar has watched m1, m2 and m3 all the time. */
 class AssessmentTest {
@@ -239,10 +241,11 @@ class AssessmentTest {
         .containsExactlyInAnyOrder(at(100), at(130), at(160));
   }
 
-  @Test
-  void doesNotCallAMemberOverloadedWhoseRequestsFailBecauseOfAnother() {
+  @ParameterizedTest
+  @CsvSource({"OVERLOAD", "REQUESTS_FAIL"})
+  void doesNotBlameAMemberWhoseRequestsFailBecauseOfAnother(Cause symptom) {
     found("m3", Cause.DISK_SLOW, 100, 170);
-    found("m1", Cause.OVERLOAD, 155, 182);
+    found("m1", symptom, 155, 182);
 
     assertThat(only(300).culprit().orElseThrow().member()).isEqualTo("m3");
   }

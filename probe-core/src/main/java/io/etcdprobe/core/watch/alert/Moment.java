@@ -39,6 +39,7 @@ record Moment(Instant now, WatchReport report, String local, Timeline timeline) 
           Cause.NETWORK_LOSS,
           Cause.NETWORK_SLOW,
           Cause.OVERLOAD,
+          Cause.REQUESTS_FAIL,
           Cause.SLOW_REQUESTS);
 
   /** Returns the findings that need action, worst first. */

@@ -41,11 +41,17 @@ public record RecordedFinding(Finding finding, Instant from, Instant to) {
           Cause.LEADER_FLAPPING,
           Cause.NETWORK_PARTITION,
           Cause.NOT_REACHABLE,
+          Cause.REQUESTS_FAIL,
           Cause.SHARED_STALL);
 
   /** The causes that only describe what was seen. */
   private static final Set<Cause> SYMPTOMS =
-      EnumSet.of(Cause.UNRESPONSIVE, Cause.SLOW_REQUESTS, Cause.RAFT_STUCK, Cause.NOT_REACHABLE);
+      EnumSet.of(
+          Cause.UNRESPONSIVE,
+          Cause.SLOW_REQUESTS,
+          Cause.REQUESTS_FAIL,
+          Cause.RAFT_STUCK,
+          Cause.NOT_REACHABLE);
 
   /** Orders findings so that the one that best explains an incident is the greatest. */
   public static final Comparator<RecordedFinding> BY_IMPORTANCE =

@@ -154,6 +154,7 @@ final class ImpactJudge {
               RAFT_STUCK,
               FOLLOWER_LAGGING,
               OVERLOAD,
+              REQUESTS_FAIL,
               CLIENT_LOAD,
               DEFRAGMENTATION,
               COMPACTION,

@@ -22,6 +22,7 @@ import static io.etcdprobe.core.finding.Cause.OTHER_CLUSTER;
 import static io.etcdprobe.core.finding.Cause.OVERLOAD;
 import static io.etcdprobe.core.finding.Cause.QUOTA;
 import static io.etcdprobe.core.finding.Cause.RAFT_STUCK;
+import static io.etcdprobe.core.finding.Cause.REQUESTS_FAIL;
 import static io.etcdprobe.core.finding.Cause.REVISION_WENT_BACK;
 import static io.etcdprobe.core.finding.Cause.SHARED_STALL;
 import static io.etcdprobe.core.finding.Cause.SLOW_REQUESTS;
@@ -64,8 +65,11 @@ public final class SuppressionTable {
       Set.of(
           UNRESPONSIVE, MEMBER_DOWN, NOT_REACHABLE, NOT_SERVING, FOLLOWER_LAGGING, SLOW_REQUESTS);
 
+  /** Requests queue up or fail, which almost any fault can cause. */
+  private static final Set<Cause> CONGESTED = Set.of(OVERLOAD, REQUESTS_FAIL);
+
   /** The symptoms of a member whose Raft loop is blocked for any reason. */
-  private static final Set<Cause> BACKLOG = Set.of(FOLLOWER_LAGGING, RAFT_STUCK, OVERLOAD);
+  private static final Set<Cause> BACKLOG = with(CONGESTED, FOLLOWER_LAGGING, RAFT_STUCK);
 
   /** The causes that the diagnosis rules report when only a few requests are slow. */
   private static final Set<Cause> SOME_SLOW = Set.of(NETWORK_LOSS, SLOW_REQUESTS);
@@ -155,14 +159,18 @@ public final class SuppressionTable {
               .when(CAUSE_IS_WARNING)
               .lingering()
               .because("a member that waits for its disk or a CPU is slow under any load"),
-          row(Set.of(CLIENT_LOAD), with(ANY_SLOW, OVERLOAD))
+          row(Set.of(CLIENT_LOAD), union(ANY_SLOW, CONGESTED))
               .when(CAUSE_IS_WARNING)
               .lingering()
               .because("requests wait behind those that keep the member busy"),
-          row(Set.of(FOLLOWER_LAGGING, APPLY_BACKLOG), Set.of(OVERLOAD))
+          row(Set.of(FOLLOWER_LAGGING, APPLY_BACKLOG), CONGESTED)
               .when(CAUSE_IS_WARNING)
               .lingering()
               .because("requests through a member wait until it has applied the latest entries"),
+          row(Set.of(OVERLOAD), Set.of(REQUESTS_FAIL))
+              .when(CAUSE_IS_WARNING)
+              .lingering()
+              .because("requests time out in a long queue"),
           row(ANY_SLOW, BACKLOG)
               .when(CAUSE_IS_WARNING)
               .lingering()
@@ -176,7 +184,7 @@ public final class SuppressionTable {
 
           // These rows are for planned maintenance. It usually has only INFO severity, but it
           // explains many other problems.
-          row(Set.of(NOT_SERVING), Set.of(FOLLOWER_LAGGING, OVERLOAD))
+          row(Set.of(NOT_SERVING), with(CONGESTED, FOLLOWER_LAGGING))
               .lingering()
               .because("a starting member has to catch up"),
           row(Set.of(NOT_SERVING), Set.of(NOT_REACHABLE, MAINTENANCE))
@@ -184,7 +192,11 @@ public final class SuppressionTable {
           row(
                   Set.of(DEFRAGMENTATION, MAINTENANCE),
                   with(
-                      ANY_SLOW, FOLLOWER_LAGGING, OVERLOAD, CLIENT_LOAD, CPU_STARVED, UNRESPONSIVE))
+                      union(ANY_SLOW, CONGESTED),
+                      FOLLOWER_LAGGING,
+                      CLIENT_LOAD,
+                      CPU_STARVED,
+                      UNRESPONSIVE))
               .lingering()
               .because("requests wait for the database during maintenance"),
           row(Set.of(DEFRAGMENTATION), Set.of(RAFT_STUCK))
@@ -202,12 +214,12 @@ public final class SuppressionTable {
               .because("snapshots and compactions write to the same disk"),
 
           // In these rows, a fault of the leader explains problems of other members.
-          row(with(FELT_BY_ALL, MAINTENANCE), Set.of(NETWORK_SLOW, NETWORK_LOSS, OVERLOAD))
+          row(with(FELT_BY_ALL, MAINTENANCE), with(CONGESTED, NETWORK_SLOW, NETWORK_LOSS))
               .on(LEADER)
               .when(CAUSE_IS_WARNING)
               .lingering()
               .because("requests through every member wait for the leader"),
-          row(with(WAITING, DEFRAGMENTATION), Set.of(NETWORK_LOSS, OVERLOAD))
+          row(with(WAITING, DEFRAGMENTATION), with(CONGESTED, NETWORK_LOSS))
               .on(LEADER)
               .because("even one short stall of the leader delays some requests everywhere"),
           row(Set.of(NETWORK_SLOW, NETWORK_LOSS), Set.of(FOLLOWER_LAGGING))
@@ -255,7 +267,7 @@ public final class SuppressionTable {
               .on(CLUSTER)
               .when(EFFECT_IS_INFERRED)
               .because("a follower gives up on a leader that is stuck"),
-          row(Set.of(NO_LEADER, WRITES_STALLED, MAINTENANCE), Set.of(OVERLOAD))
+          row(Set.of(NO_LEADER, WRITES_STALLED, MAINTENANCE), CONGESTED)
               .on(CLUSTER)
               .lingering()
               .because("requests fail while nothing is committed and during a restore"),

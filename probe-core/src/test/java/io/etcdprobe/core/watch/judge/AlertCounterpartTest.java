@@ -63,7 +63,7 @@ class AlertCounterpartTest {
                 follower("m2").healthy(25),
                 follower("m3").healthy(25))),
     HIGH_NUMBER_OF_FAILED_GRPC_REQUESTS(
-        Cause.OVERLOAD,
+        Cause.REQUESTS_FAIL,
         Severity.WARNING,
         () ->
             with(
@@ -93,7 +93,7 @@ class AlertCounterpartTest {
                     .healthy(10),
                 far(follower("m3").healthy(45)))),
     HIGH_NUMBER_OF_FAILED_PROPOSALS(
-        Cause.OVERLOAD,
+        Cause.REQUESTS_FAIL,
         Severity.WARNING,
         () ->
             cluster(

@@ -1029,7 +1029,7 @@ class ClusterJudgeTest {
    * them.
    */
   @Test
-  void doesNotReportLearnerAsOverloadedForRejectingRequests() {
+  void doesNotReportLearnerForRejectingRequests() {
     Samples refusing = refusing(follower("m3").learner());
     Samples promoted = refusing(follower("m3").learner()).promoted().healthy(10);
 
@@ -1037,18 +1037,17 @@ class ClusterJudgeTest {
     assertThat(judge(leader().healthy(35), follower("m2").healthy(35), promoted)).isEmpty();
     assertThat(judge(leader().healthy(25), follower("m2").healthy(25), refusing(follower("m3"))))
         .extracting(Suspicion::cause)
-        .containsExactly(Cause.OVERLOAD);
+        .containsExactly(Cause.REQUESTS_FAIL);
   }
 
   /**
    * The member's metrics count Unavailable errors, which may come from the probe's own requests. If
    * the probe's requests fail with a different gRPC code, the Unavailable errors must come from
-   * other clients. Only then do they indicate overload.
+   * other clients. Only then are they reported.
    */
   @ParameterizedTest
   @CsvSource({"UNAVAILABLE,false", "FORBIDDEN,true", "NO_SPACE,true"})
-  void doesNotReportOverloadIfOnlyRequestsOfTheProbeFailed(
-      ReadError.Kind kind, boolean overloaded) {
+  void doesNotReportFailuresIfOnlyRequestsOfTheProbeFailed(ReadError.Kind kind, boolean reported) {
     Samples member =
         follower("m3")
             .byLabel(EtcdMetric.HANDLED, Map.of("OK", 100.0, "Unavailable", 10.0))
@@ -1060,7 +1059,7 @@ class ClusterJudgeTest {
             .map(Suspicion::cause)
             .toList();
 
-    assertThat(causes.contains(Cause.OVERLOAD)).isEqualTo(overloaded);
+    assertThat(causes.contains(Cause.REQUESTS_FAIL)).isEqualTo(reported);
   }
 
   private static Samples refusing(Samples member) {

@@ -23,7 +23,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Reports members that are overloaded although their disk, CPU and network have no fault. */
+/**
+ * Reports members whose requests queue up or fail. Only a long queue of proposals shows overload.
+ * Without one, failures have an unknown cause, such as a link that only another node can measure.
+ */
 public final class LoadRule implements Rule {
 
   /**
@@ -68,13 +71,15 @@ public final class LoadRule implements Rule {
                   EtcdMetric.PROPOSALS_FAILED,
                   cluster.nowNanos(),
                   Thresholds.EVENT_WINDOW_NANOS);
-      if ((pending >= Thresholds.PENDING_PROPOSALS
-              && pendingProposalsWaitLong(member, pending, cluster))
-          || failed > Thresholds.MANY_EVENTS) {
+      boolean queued =
+          pending >= Thresholds.PENDING_PROPOSALS
+              && pendingProposalsWaitLong(member, pending, cluster);
+      Cause cause = queued ? Cause.OVERLOAD : Cause.REQUESTS_FAIL;
+      if (queued || failed > Thresholds.MANY_EVENTS) {
         suspicions.add(
             Suspicion.of(
                     member,
-                    Cause.OVERLOAD,
+                    cause,
                     failed > Thresholds.MANY_EVENTS && cluster.leads(member)
                         ? Severity.WARNING
                         : Severity.INFO)
@@ -87,7 +92,7 @@ public final class LoadRule implements Rule {
                 .evidence("slow_requests", slowRequests, EtcdMetric.SLOW_APPLY)
                 .after(Thresholds.LASTING_NANOS));
       }
-      failedRequests(member, cluster, elected, suspicions);
+      failedRequests(member, cause, cluster, elected, suspicions);
     }
     return suspicions;
   }
@@ -178,7 +183,11 @@ public final class LoadRule implements Rule {
    * requires a minimum number of failures.
    */
   private static void failedRequests(
-      MemberWindow member, ClusterWindow cluster, boolean elected, List<Suspicion> suspicions) {
+      MemberWindow member,
+      Cause cause,
+      ClusterWindow cluster,
+      boolean elected,
+      List<Suspicion> suspicions) {
     List<MetricsReading> readings =
         Lookback.responses(member.metrics(), cluster.nowNanos(), Thresholds.EVENT_WINDOW_NANOS);
     if (elected
@@ -198,19 +207,24 @@ public final class LoadRule implements Rule {
       return;
     }
     suspicions.add(
-        Suspicion.of(member, Cause.OVERLOAD, Severity.WARNING)
+        Suspicion.of(member, cause, Severity.WARNING)
             .text(
                 "%s of its requests failed in the last 20s (%s of %s)"
                     .formatted(
                         ValueText.percent(failed / all), Math.round(failed), Math.round(all)))
             .evidence("requests_failed", failed, EtcdMetric.HANDLED)
             .evidence("requests", all, EtcdMetric.HANDLED)
-            .advice(
-                Step.run(
-                    "Fix any other findings first. Then look for the errors in the log of "
-                        + member.name()
-                        + ", and see what the clients send",
-                    "sudo etcd-probe top"))
+            .advice(advice(member, cause, cluster))
             .after(Thresholds.SUSTAINED_NANOS));
+  }
+
+  /** Only the sender sees that its packets are lost, and most of them come from the leader. */
+  private static List<Step> advice(MemberWindow member, Cause cause, ClusterWindow cluster) {
+    List<Step> own = cause.advice(member.name());
+    String leader = cluster.leaderName();
+    if (cause == Cause.OVERLOAD || leader.isEmpty() || cluster.leads(member)) {
+      return own;
+    }
+    return Step.concat(List.of(Step.check("Check the link from the leader", leader)), own);
   }
 }

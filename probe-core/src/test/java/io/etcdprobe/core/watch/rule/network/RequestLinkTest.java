@@ -53,7 +53,7 @@ class RequestLinkTest {
         .extracting(Suspicion::member, Suspicion::cause, Suspicion::severity)
         .containsExactlyInAnyOrder(
             tuple("m1", Cause.NETWORK_SLOW, Severity.INFO),
-            tuple("m2", Cause.OVERLOAD, Severity.WARNING));
+            tuple("m2", Cause.REQUESTS_FAIL, Severity.WARNING));
   }
 
   /**

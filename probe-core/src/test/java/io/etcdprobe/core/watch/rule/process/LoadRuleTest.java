@@ -8,6 +8,7 @@ import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.judge.Samples;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,13 +48,39 @@ class LoadRuleTest {
 
   @Test
   void doesNotTakeRequestsThatWereLostWithALeaderBeforeTheWatchForOverload() {
-    assertThat(afterSixFailures(2, 3)).doesNotContain(Cause.OVERLOAD);
+    assertThat(afterSixFailures(2, 3)).doesNotContain(Cause.OVERLOAD, Cause.REQUESTS_FAIL);
   }
 
   @ParameterizedTest
   @CsvSource({"1, 3", "2, 10"})
   void reportsFailuresThatNoElectionCanExplain(int leadersSeen, int afterSeconds) {
-    assertThat(afterSixFailures(leadersSeen, afterSeconds)).contains(Cause.OVERLOAD);
+    assertThat(afterSixFailures(leadersSeen, afterSeconds)).containsOnly(Cause.REQUESTS_FAIL);
+  }
+
+  /** An MTU black hole makes a follower's requests fail at three writes per second. */
+  @ParameterizedTest
+  @CsvSource({"3, REQUESTS_FAIL, true", "600, OVERLOAD, false"})
+  void callsFailuresOverloadOnlyBesideALongQueue(int pending, Cause cause, boolean asksLeader) {
+    Samples failing =
+        Samples.follower("m3")
+            .value(EtcdMetric.PROPOSALS_PENDING, pending)
+            .byLabel(EtcdMetric.HANDLED, Map.of("OK", 100.0, "Unavailable", 0.0))
+            .healthy(15)
+            .byLabel(EtcdMetric.HANDLED, Map.of("OK", 138.0, "Unavailable", 36.0))
+            .healthy(10);
+
+    List<Suspicion> found =
+        Samples.judge(
+            Samples.cluster(
+                Samples.leader().healthy(25), Samples.follower("m2").healthy(25), failing));
+
+    assertThat(found).extracting(Suspicion::member).containsOnly("m3");
+    assertThat(found).extracting(Suspicion::cause).containsOnly(cause);
+    assertThat(
+            found.stream()
+                .flatMap(each -> each.advice().stream())
+                .anyMatch(step -> step.isOn("m1")))
+        .isEqualTo(asksLeader);
   }
 
   private static List<Cause> afterSixFailures(int leadersSeen, int afterSeconds) {
