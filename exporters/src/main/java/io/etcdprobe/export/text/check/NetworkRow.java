@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Builds the checklist's row about the network if no finding is about it. */
@@ -29,6 +30,10 @@ record NetworkRow(WatchReport watch) {
   private static final long FAR_NANOS = 5_000_000;
 
   private static final String READ = "linearizable-read";
+
+  /** The symptoms that a bad link causes on nodes that cannot see it. */
+  private static final Set<Cause> MAY_BE_LINK =
+      Set.of(Cause.SLOW_REQUESTS, Cause.FOLLOWER_LAGGING, Cause.REQUESTS_FAIL);
 
   Item item() {
     if (watch.known() == 1 && watch.cluster().size() == 1) {
@@ -86,8 +91,7 @@ record NetworkRow(WatchReport watch) {
             && paths.stream().anyMatch(each -> each.name().equals(watch.cluster().leader()))
             && watch.findings().stream()
                 .filter(each -> each.severity() != Severity.INFO)
-                .anyMatch(each ->
-                    each.cause() == Cause.SLOW_REQUESTS || each.cause() == Cause.FOLLOWER_LAGGING);
+                .anyMatch(each -> MAY_BE_LINK.contains(each.cause()));
     return row(
         !doubtful && silent.isEmpty() && !elsewhere,
         "round trip up to "

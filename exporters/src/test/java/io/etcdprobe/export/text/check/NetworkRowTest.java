@@ -3,7 +3,11 @@ package io.etcdprobe.export.text.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.PeersReport;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.export.WatchReports;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -35,5 +39,19 @@ class NetworkRowTest {
 
     assertThat(new NetworkRow(WatchReports.healthy().with(peers)).item().status())
         .isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"SLOW_REQUESTS,", "FOLLOWER_LAGGING,", "REQUESTS_FAIL,", "QUOTA, OK"})
+  void isNotOkOnAFollowerIfTheLeadersLinkCouldExplainAFinding(
+      Cause cause, @Nullable Status expected) {
+    Finding finding =
+        new Finding("m3", cause, Severity.WARNING, WatchReports.NOW, "", List.of(), List.of());
+    WatchReport watch =
+        WatchReports.report("m1", WatchReports.healthy().members(), List.of(finding));
+    PeersReport peers =
+        new PeersReport("", List.of(path("m1", 26_000L, 0, 0), path("m3", 26_000L, 0, 0)), null);
+
+    assertThat(new NetworkRow(watch.with(peers)).item().status()).isEqualTo(expected);
   }
 }
