@@ -51,7 +51,7 @@ class VerifyIT {
 
   @BeforeEach
   void layOut() throws Exception {
-    clone = Files.createDirectories(directory.resolve("clone/build")).getParent();
+    clone = Files.createDirectories(directory.resolve("etcd-probe/build")).getParent();
     Files.copy(SOURCE.resolve("verify"), clone.resolve("verify"));
     path = Files.createDirectory(directory.resolve("bin"));
     for (String program : PROGRAMS) {
@@ -136,6 +136,17 @@ class VerifyIT {
 
     assertThat(result.output()).containsSubsequence("BUILD SUCCESS", "1 failed", "verify.log");
     assertThat(result.status()).isEqualTo(1);
+  }
+
+  @Test
+  void tellsThePeersApartInACloneWhoseNameBeginsWithEtcd() throws Exception {
+    Path etcd = Files.createDirectories(clone.resolve("target/peers/etcd-3.5.30/bin"));
+    Path prometheus = Files.createDirectories(clone.resolve("target/peers/prometheus-3.5.3/bin"));
+    script(etcd.resolve("etcd"), "echo etcd Version: 3.5.30");
+    script(prometheus.resolve("prometheus"), "echo prometheus, version 3.5.3");
+    script(clone.resolve("build/install-test-tools"), "");
+
+    assertThat(verify("--nightly").output()).contains("with etcd 3.5.30 and Prometheus 3.5.3");
   }
 
   private void refused(String reason, String... arguments) throws Exception {
