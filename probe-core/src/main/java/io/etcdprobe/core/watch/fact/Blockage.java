@@ -46,6 +46,12 @@ public final class Blockage {
    * none recently. It can have begun before its first sample.
    */
   public static @Nullable Wait latest(MemberWindow member, ClusterWindow cluster) {
+    return latest(member, cluster, Thresholds.EVENT_WINDOW_NANOS);
+  }
+
+  /** Returns the latest such wait if it ended within the given time, or else null. */
+  public static @Nullable Wait latest(
+      MemberWindow member, ClusterWindow cluster, long withinNanos) {
     long least = cluster.timing(member).leadershipAtRiskNanos();
     Wait latest = null;
     Wait run = null;
@@ -59,8 +65,6 @@ public final class Blockage {
         latest = run;
       }
     }
-    return latest != null && cluster.nowNanos() - latest.toNanos() <= Thresholds.EVENT_WINDOW_NANOS
-        ? latest
-        : null;
+    return latest != null && cluster.nowNanos() - latest.toNanos() <= withinNanos ? latest : null;
   }
 }

@@ -91,10 +91,12 @@ final class LatestStall {
   private static List<Period> periods(
       Finding finding, MemberFacts member, ClusterWindow cluster, long suspectedNanos) {
     List<Period> periods = new ArrayList<>();
-    Wait blocked = Blockage.latest(member.member(), cluster);
-    if (blocked != null && Measure.BLOCKED_SECONDS.of(finding.evidence()) > 0) {
-      long nanos = blocked.toNanos() - blocked.fromNanos();
-      periods.add(new Period(blocked.fromNanos(), blocked.toNanos(), nanos));
+    if (Measure.BLOCKED_SECONDS.of(finding.evidence()) > 0) {
+      Wait blocked = Blockage.latest(member.member(), cluster, REPORTED_NANOS);
+      if (blocked != null) {
+        long nanos = blocked.toNanos() - blocked.fromNanos();
+        periods.add(new Period(blocked.fromNanos(), blocked.toNanos(), nanos));
+      }
     } else if (finding.cause() == Cause.DISK_SLOW || finding.cause() == Cause.DISK_STALL) {
       // A hang that has ended need not show as a slow fsync, because it can be in a write(2).
       long hung = Math.round(Measure.HANGING_SECONDS.of(finding.evidence()) * 1e9);

@@ -16,8 +16,10 @@ import io.etcdprobe.core.finding.Remedies;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.ReadError;
+import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.sidecar.HostReading;
+import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.testing.Steps;
 import java.time.Instant;
 import java.util.List;
@@ -114,6 +116,20 @@ class StallReasonsTest {
 
     assertThat(finding.cause()).isEqualTo(Cause.DISK_STALL);
     assertThat(finding.reason()).isNull();
+  }
+
+  @Test
+  void aStopKeepsItsEndWhileItsFindingLingers() {
+    Samples member = Samples.follower("m2").healthy(15);
+    member.waited(5, WaitReason.STOPPED, WaitDetail.at("42")).healthy(10).waited(10, null, null);
+    Finding reported = only(member);
+    ClusterWindow later = Samples.cluster(Samples.leader().healthy(37), member.healthy(12));
+
+    Finding lingering =
+        LatestStall.add(reported, Facts.of(later), later.nowNanos() - 2 * Samples.SECOND);
+
+    assertThat(later.nowNanos() - later.nanosAt(lingering.latestStall().to()))
+        .isEqualTo(22 * Samples.SECOND);
   }
 
   @Test
