@@ -107,7 +107,9 @@ final class FoundProblems {
     unavailableAt = unavailable ? moment.now() : unavailableAt;
     excused.values().removeIf(time -> moment.passed(SETTLING, time));
     for (MemberReport member : moment.report().members()) {
-      if (unavailable || moment.away(member.name())) {
+      if (moment.portBlocked(member.name())) {
+        excused.remove(member.name());
+      } else if (unavailable || moment.away(member.name())) {
         excused.put(member.name(), moment.now());
       }
     }
@@ -156,7 +158,7 @@ final class FoundProblems {
       return Optional.empty();
     }
     Kind kind = kind(finding);
-    if (kind != Kind.DEGRADED) {
+    if (kind != Kind.DEGRADED || moment.portBlocked(finding.member())) {
       return Optional.of(new Problem.Id(kind, member, cause));
     }
     if (moment.away(finding.member())) {

@@ -2,6 +2,7 @@ package io.etcdprobe.core.watch.alert;
 
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.timeline.Timeline;
@@ -55,6 +56,16 @@ record Moment(Instant now, WatchReport report, String local, Timeline timeline) 
     return report.findings().stream()
             .anyMatch(each -> each.member().equals(member) && ABSENCES.contains(each.cause()))
         || (!member.equals(local) && silent(member));
+  }
+
+  /**
+   * Returns whether a member has replicated for too long without serving us to be in a restart, so
+   * that its client port is blocked.
+   */
+  boolean portBlocked(String member) {
+    return warnings()
+        .filter(each -> each.member().equals(member))
+        .anyMatch(each -> Measure.REACHED_BY_PEERS.of(each.evidence()) > 0);
   }
 
   private boolean silent(String member) {

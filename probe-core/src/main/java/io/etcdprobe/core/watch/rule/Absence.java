@@ -1,9 +1,11 @@
 package io.etcdprobe.core.watch.rule;
 
+import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.member.StatusReading;
+import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
@@ -21,6 +23,14 @@ import org.jspecify.annotations.Nullable;
 public final class Absence {
 
   private Absence() {}
+
+  /**
+   * Describes how long a member has not responded, from nanoseconds. Only the requests of about a
+   * minute are kept, so a longer silence has no known length.
+   */
+  public static String length(double nanos) {
+    return nanos > Thresholds.LONG_WINDOW_NANOS ? "over a minute" : ValueText.nanos(nanos);
+  }
 
   /**
    * Returns the suspicion with advice, and with the reason if this node's files show it.

@@ -156,7 +156,17 @@ class ProblemTrackerTest {
   }
 
   @Test
-  void reportsAPeerWhoseClientPortWasClosed() {
+  void reportsABlockedClientPortWithoutWaitingForAReboot() {
+    Evidence reached = new Evidence(Measure.REACHED_BY_PEERS, 1, "");
+    found("m2", Cause.NOT_REACHABLE, INFO, 100, 129, reached);
+    found("m2", Cause.NOT_REACHABLE, WARNING, 130, 190, reached);
+    polled("m2", State.NOT_SERVING, 100, 190);
+
+    assertThat(problems()).containsExactly("degraded m2 170-190", "at-risk m2 250-309");
+  }
+
+  @Test
+  void reportsAPeerAsDownIfNoMemberIsKnownToReachIt() {
     found("m2", Cause.NOT_REACHABLE, Severity.WARNING, 100, 500);
 
     assertThat(problems()).containsExactly("member-down m2 100-500");

@@ -12,6 +12,7 @@ import io.etcdprobe.core.watch.fact.LaggingMembers;
 import io.etcdprobe.core.watch.fact.Lateness;
 import io.etcdprobe.core.watch.fact.MemberFacts;
 import io.etcdprobe.core.watch.fact.PathState;
+import io.etcdprobe.core.watch.rule.Absence;
 import io.etcdprobe.core.watch.rule.Failover;
 import io.etcdprobe.core.watch.rule.MemberRule;
 import io.etcdprobe.core.watch.rule.Suspicion;
@@ -73,7 +74,7 @@ public final class ResponseRule implements MemberRule {
             (Lookback.failures(member.raft()) > 1
                     ? "no response for %s although it accepts connections"
                     : "no response for %s on open connections")
-                .formatted(ValueText.nanos(since)))
+                .formatted(Absence.length(since)))
         .evidence(Measure.SILENT_SECONDS, since / 1e9, "/debug/vars")
         .advice(
             Failover.advice(member, facts, now - since, now)

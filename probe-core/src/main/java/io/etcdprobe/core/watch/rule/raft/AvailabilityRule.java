@@ -1,6 +1,5 @@
 package io.etcdprobe.core.watch.rule.raft;
 
-import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.Where.Role;
 import io.etcdprobe.core.finding.Cause;
@@ -147,14 +146,11 @@ public final class AvailabilityRule implements Rule {
             member,
             Cause.MEMBER_DOWN,
             facts.cannotSpare(member) ? Severity.CRITICAL : Severity.WARNING)
-        .text("no response for %s (%s)%s".formatted(silence(since), reason(member, error), others))
+        .text(
+            "no response for %s (%s)%s"
+                .formatted(Absence.length(since), reason(member, error), others))
         .evidence(Measure.SILENT_SECONDS, since / 1e9, "/debug/vars")
         .evidence(Measure.MEMBERS_RESPONDING, quorum.serving(), "/debug/vars");
-  }
-
-  /** Only the requests of about a minute are kept, so a longer silence has no known length. */
-  private static String silence(double nanos) {
-    return nanos > Thresholds.LONG_WINDOW_NANOS ? "over a minute" : ValueText.nanos(nanos);
   }
 
   private static String alone(ClusterWindow cluster) {
@@ -177,7 +173,7 @@ public final class AvailabilityRule implements Rule {
                 member, Cause.NOT_REACHABLE, reached && !lost ? Severity.INFO : Severity.WARNING)
             .text(
                 "no response for "
-                    + silence(since)
+                    + Absence.length(since)
                     + " ("
                     + reason(member, error)
                     + "), "
@@ -188,6 +184,7 @@ public final class AvailabilityRule implements Rule {
                                 : "")
                         : "so it may be down, although the cluster works"))
             .evidence(Measure.UNREACHED_SECONDS, since / 1e9, "/debug/vars")
+            .evidence(Measure.REACHED_BY_PEERS, reached ? 1 : 0, "/debug/vars")
             .after(mayBeStopping ? Thresholds.SUSTAINED_NANOS : Thresholds.LASTING_NANOS);
     String here =
         cluster.members().stream()
