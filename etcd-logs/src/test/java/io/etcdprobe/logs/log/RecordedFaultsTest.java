@@ -7,6 +7,7 @@ import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.Suspect;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.timeline.Harm;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -60,6 +61,33 @@ class RecordedFaultsTest {
     Explanation said = Answer.explained(List.of(LOGS.resolve("leader-paused.tar.gz")));
 
     assertThat(said.incidents().getFirst().suspects()).map(Suspect::member).containsOnly("m3");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "followers-paused, node2 node3, 96",
+    "frozen-then-leader-paused, node1 node2, 74",
+    "followers-frozen, node2 node3, 25",
+    "paused-then-frozen-3.4, node2 node3, 24",
+    "leader-and-follower-paused, node1 node2, 24"
+  })
+  void doesNotTakeTheSilenceOfHungMembersForAQuorum(String fault, String hung, long seconds)
+      throws IOException {
+    Explanation said = Answer.explained(List.of(LOGS.resolve(fault + ".tar.gz")));
+    Harm outage = said.incidents().getFirst().noQuorum().orElseThrow();
+
+    assertThat(outage.members()).containsExactly(hung.split(" "));
+    assertThat(outage.length().toSeconds()).isBetween(seconds - 3, seconds + 3);
+    assertThat(said.blames()).map(Explanation.Blame::member).isSubsetOf(hung.split(" "));
+  }
+
+  /** The packets from node1 were dropped, so its vote requests were read late too. */
+  @Test
+  void takesNoMemberThatReplacedItsLeaderForHungOrLost() throws IOException {
+    Explanation said = Answer.explained(List.of(LOGS.resolve("leader-muted.tar.gz")));
+
+    assertThat(said.incidents()).allMatch(each -> each.noQuorum().isEmpty());
+    assertThat(said.incidents().getFirst().lostLeader()).isEqualTo("node1");
   }
 
   @Test

@@ -105,8 +105,10 @@ public final class LoggedPeriods {
    */
   public static List<MemberPeriod> of(List<Event> events, List<MemberCoverage> members) {
     List<MemberPeriod> all = new ArrayList<>();
+    LeaderLapses lapses = LeaderLapses.of(events);
     byWriter(events)
-        .forEach((writer, own) -> all.addAll(new LoggedPeriods(writer, own, members).periods));
+        .forEach((writer, own) ->
+            all.addAll(lapses.correct(new LoggedPeriods(writer, own, members).periods, own)));
     return all;
   }
 

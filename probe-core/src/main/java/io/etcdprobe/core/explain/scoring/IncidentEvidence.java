@@ -311,6 +311,10 @@ final class IncidentEvidence extends ProcessEvidence {
    * although it sent its heartbeats on time, because the sender then missed those too.
    */
   boolean held(String sender) {
+    // The survivor of an outage waits for the missing members, and not for its link.
+    if (!missing().isEmpty() && !missing().contains(sender)) {
+      return false;
+    }
     List<Event> late = about(sender, EventType.LATE_MESSAGE);
     List<Event> refused = late.isEmpty() ? List.of() : about(sender, EventType.VOTE_IGNORED);
     return several(late)

@@ -584,7 +584,8 @@ public final class IncidentFinder {
                 evidence.from(),
                 evidence.to())
             .of(suspects, lost, course, leader),
-        lost == null ? null : lost.peer(),
+        // A leader that was cut off loses its successor too, and for longer.
+        lost == null ? null : evidence.leaderReplaced() ? leader : lost.peer(),
         shown.stream().map(Event::summed).toList(),
         (int) (IncidentEvents.count(course) - IncidentEvents.count(shown)));
   }
