@@ -35,6 +35,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests what explain says about the files of a sidecar's history. */
 class ExplainHistoryTest {
@@ -104,6 +106,28 @@ class ExplainHistoryTest {
     assertThat(explain())
         .startsWith("CRITICAL No quorum for 1m (m2 and m3 missing); m2, m3: member down")
         .contains("culprit m2 and m3");
+  }
+
+  @Test
+  void namesASecondMemberThatHadAFaultAtTheSameTime() throws IOException {
+    incident(
+        "20261201T031000Z",
+        List.of(),
+        lasting("m1", Cause.DISK_SLOW, Severity.CRITICAL),
+        lasting("m2", Cause.NETWORK_LOSS, Severity.WARNING));
+
+    assertThat(explain()).containsSubsequence("m1: disk slow", "m2: packet loss");
+  }
+
+  @ParameterizedTest
+  @EnumSource(
+      names = {"NETWORK_SLOW", "NETWORK_LOSS", "NETWORK_MTU", "NETWORK_PARTITION", "NOT_REACHABLE"})
+  void givesTheStepsForALinkInsteadOfAnotherCheck(Cause cause) throws IOException {
+    incident("20261201T031000Z", List.of(), lasting("m1", cause, Severity.WARNING));
+
+    assertThat(explain())
+        .contains("m1: " + cause.text(), "Next")
+        .doesNotContain("etcd-probe check");
   }
 
   @Test

@@ -328,6 +328,17 @@ public record Incident(
         .orElseGet(culprit::why);
   }
 
+  /** Returns whether another member caused this incident during the given one. */
+  public boolean isSecondFaultIn(Incident other) {
+    return time.overlaps(other.time.fromNanos(), other.time.toNanos())
+        && culprit()
+            .map(Culprit::member)
+            .filter(member -> !member.equals(Finding.CLUSTER))
+            .filter(
+                member -> other.culprit().stream().noneMatch(each -> each.member().equals(member)))
+            .isPresent();
+  }
+
   /** Returns the harm if it is a lost quorum. */
   public Optional<Harm> noQuorum() {
     return Optional.ofNullable(harm()).filter(each -> each.is(Harm.Kind.NO_QUORUM));

@@ -582,6 +582,14 @@ public enum Cause implements Keyed {
         || this == RAFT_STUCK;
   }
 
+  /** Returns whether the problem is on a network path to the member. */
+  public boolean ofLink() {
+    return switch (this) {
+      case NETWORK_SLOW, NETWORK_LOSS, NETWORK_MTU, NETWORK_PARTITION, NOT_REACHABLE -> true;
+      default -> false;
+    };
+  }
+
   /** Returns the cause of a stall that has this reason. */
   public static Cause implied(WaitReason reason) {
     return reason.ofDisk()

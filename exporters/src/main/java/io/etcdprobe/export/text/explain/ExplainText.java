@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -78,7 +79,9 @@ public final class ExplainText {
       explanation
           .connectionError()
           .ifPresent(text -> layout.required(Priority.INPUT, text, 3, 2, row("client")));
-      others(incidents.subList(1, incidents.size()));
+      Predicate<Incident> overlaps = each -> each.isSecondFaultIn(incidents.getFirst());
+      overlaps(incidents.stream().skip(1).filter(overlaps).toList());
+      others(incidents.stream().skip(1).filter(overlaps.negate()).toList());
       planned(layout.verbose() ? PLANNED : 0);
       addWarnings(Priority.DETAIL);
       input();
@@ -186,6 +189,18 @@ public final class ExplainText {
         start == null ? "etcd started" : times.day(start.getEpochSecond() * 1_000_000_000L);
     String text = "%s, since %s: %s".formatted(layout.name(totals.member()), since, totals.text());
     layout.optional(Priority.FIRST_EVIDENCE, layout.limited(text, 5, row("totals")));
+  }
+
+  /** Adds the row that names the faults of other members during the worst incident. */
+  private void overlaps(List<Incident> incidents) {
+    String text =
+        incidents.stream()
+            .map(each -> IncidentSummary.culprit(each, each.culprit().orElseThrow()))
+            .distinct()
+            .collect(Collectors.joining("; "));
+    if (!text.isEmpty()) {
+      layout.required(Priority.INPUT, text, 3, 1, row("meanwhile"));
+    }
   }
 
   /** Adds the row that counts the other incidents by cause, with the most frequent cause first. */

@@ -163,8 +163,10 @@ public final class IncidentSummary {
       return general(incident, culprit);
     }
     Finding finding = main.finding();
-    List<Step> next =
-        HistoryText.next(finding, finding.reason() != null || finding.culprit() != null);
+    // Both ends measure a link, but only the member's own node finds a reason or a process.
+    boolean firstHand =
+        finding.cause().ofLink() || finding.reason() != null || finding.culprit() != null;
+    List<Step> next = HistoryText.next(finding, firstHand);
     return next.isEmpty() ? general(incident, culprit) : next;
   }
 

@@ -257,6 +257,9 @@ public final class HistoryText {
     if (finding.member().equals(Finding.CLUSTER)) {
       return List.of();
     }
+    if (finding.cause().ofLink()) {
+      return linkSteps(finding, local);
+    }
     if (!local && (finding.stallNanos() > 0 || finding.cause() != Cause.CPU_STARVED)) {
       return List.of(Step.check("Only its own node sees the reason", finding.member()));
     }
@@ -283,6 +286,16 @@ public final class HistoryText {
     return device && Resource.of(finding) == Resource.DISK
         ? List.of(measureDisk(finding.member(), true))
         : List.of();
+  }
+
+  /** A node records the state of its own interface, but cannot see that its port was blocked. */
+  private static List<Step> linkSteps(Finding finding, boolean local) {
+    List<Step> steps = new ArrayList<>(finding.cause().advice(finding.member()));
+    steps.removeIf(step -> step.action() == Step.Action.CHECK);
+    if (!local && finding.cause() != Cause.NOT_REACHABLE) {
+      steps.add(Step.check("See what its own node recorded", finding.member()));
+    }
+    return steps;
   }
 
   private static Step measureDisk(String member, boolean local) {

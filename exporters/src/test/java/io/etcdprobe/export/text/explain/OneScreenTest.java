@@ -127,7 +127,7 @@ class OneScreenTest {
     String text = joined(text(crowded("m1", "m1.log", "", incidents), false));
 
     // m1 caused more elections, but lost data is worse.
-    assertThat(text).contains("m9: data lost", "3 more incidents");
+    assertThat(text).contains("m9: data lost", "meanwhile m1: disk stalls");
   }
 
   private static String joined(String text) {
