@@ -10,6 +10,8 @@ import io.etcdprobe.core.watch.fact.PathState;
 import io.etcdprobe.core.watch.fact.PeerPath;
 import io.etcdprobe.core.watch.rule.Rule;
 import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.Lookback;
 import java.util.List;
 
 /** Reports a peer whose etcd sends nothing while its host acknowledges every packet. */
@@ -22,12 +24,21 @@ public final class SilentPeerRule implements Rule {
         .flatMap(local ->
             local.paths().stream()
                 .filter(state -> state.fault() == PathState.Fault.MUTE)
+                .filter(
+                    state -> !(local.leaderless() && serves(state.path().peer(), facts.window())))
                 .map(state ->
                     silent(
                         local.member().name(),
                         facts.window().displayName(state.path().peer()),
                         state.path())))
         .toList();
+  }
+
+  /** If a peer has a quorum that the local member lacks, its data is lost on the way. */
+  private static boolean serves(String peer, ClusterWindow cluster) {
+    return cluster.members().stream()
+        .filter(each -> each.id().equals(peer))
+        .anyMatch(each -> Lookback.reachedQuorum(each.canary().linearizable(), cluster.nowNanos()));
   }
 
   private static Suspicion silent(String from, String to, PeerPath path) {
