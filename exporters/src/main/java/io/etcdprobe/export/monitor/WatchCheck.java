@@ -37,7 +37,7 @@ record WatchCheck(WatchReport report) {
     String text =
         Stream.of(
                 brief + ".",
-                FindingImpactText.of(lead),
+                FindingImpactText.of(lead, report),
                 MonitorLine.advice(lead.advice()),
                 others(lead))
             .filter(part -> !part.isEmpty())

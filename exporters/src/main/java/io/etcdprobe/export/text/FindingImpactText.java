@@ -4,9 +4,11 @@ import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.timing.ClientDeadlines;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.finding.Impact;
 import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.finding.WatchReport;
 
 /** Describes the effect of a finding on etcd's clients. */
 public final class FindingImpactText {
@@ -36,6 +38,19 @@ public final class FindingImpactText {
     return text.absentApiServer() + text.effect();
   }
 
+  /**
+   * Returns the impact of a report's leading finding. If that omits an outage, it returns the
+   * impact of the outage.
+   */
+  public static String of(Finding lead, WatchReport report) {
+    Impact own = lead.impact();
+    boolean statesOutage =
+        own != null
+            && (own.effect() == Impact.Effect.NO_COMMITS
+                || own.effect() == Impact.Effect.QUORUM_LOST);
+    return of(statesOutage ? lead : Headline.worstOutage(report).orElse(lead));
+  }
+
   private String effect() {
     String delay = ValueText.nanos(impact.delayNanos());
     return switch (impact.effect()) {
@@ -43,7 +58,7 @@ public final class FindingImpactText {
       case NO_COMMITS -> "No write has committed for at least %s. %s".formatted(delay, deadline());
       case REQUESTS_WAIT ->
           (impact.delayNanos() > impact.requestTimeoutNanos()
-                  ? "Requests through %s have been waiting or failing for %s. %s"
+                  ? "Requests through %s have been waiting or failing for at least %s. %s"
                   : "Requests through %s have waited for %s. %s")
               .formatted(via(), delay, deadline());
       case LEADERSHIP_LOST -> name + " lost the leadership. " + election();
@@ -142,6 +157,9 @@ public final class FindingImpactText {
   }
 
   private String via() {
+    if (name.equals(Finding.CLUSTER)) {
+      return "a member";
+    }
     return impact.apiServer() == Impact.LocalApiServer.ALIVE ? name + " and its API server" : name;
   }
 

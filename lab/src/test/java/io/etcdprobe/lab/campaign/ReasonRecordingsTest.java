@@ -2,6 +2,7 @@ package io.etcdprobe.lab.campaign;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -37,7 +38,7 @@ class ReasonRecordingsTest {
     "database-read, critical, m1 unresponsive database-read",
     "compaction, warning, m1 compaction",
     "narrow-link, critical, m3 network-slow",
-    "narrow-link-follower, warning, m3 follower-lagging",
+    "narrow-link-follower, critical, m3 follower-lagging",
     "snapshot, ok, m4 not-serving",
     "distance, ok,",
     "unit-cpu-quota, warning, default cpu-starved cpu-limit",
@@ -93,6 +94,17 @@ class ReasonRecordingsTest {
   }
 
   @Test
+  void datesAnOutageThatBeganAMinuteBeforeTheCheck() throws IOException {
+    Path overlaps = Path.of("overlaps");
+    JsonNode result = new ObjectMapper().readTree(replay(overlaps, "both-paused", "json"));
+
+    Generated.assertFile(
+        overlaps.resolve("both-paused.out"), replay(overlaps, "both-paused", "text"));
+    assertThat(result.at("/earlier/episodes/0/harm").asText()).isEqualTo("no-quorum");
+    assertThat(result.at("/earlier/episodes/0/from").asText()).startsWith("2027-01-03T15:23:58");
+  }
+
+  @Test
   void countsNoVotersThatOnlyTimeOutAsMissing() throws IOException {
     Path overlaps = Path.of("overlaps");
     String name = "slow-and-paused-can-stop";
@@ -126,22 +138,46 @@ class ReasonRecordingsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"cut-one-way, m3, m1, false", "cut-slow-peer, m1, m2, true"})
+  @CsvSource({
+    "cut-one-way, m3, m1, false",
+    "cut-slow-peer, m1, m2, true",
+    "black-hole-receiver, node1, node3, false"
+  })
   void doesNotBlameTheLeaderWhenOnlyOneFollowerIsCutOffFromIt(
       String name, String leader, String follower, boolean noRoute) throws IOException {
-    List<Finding> all = new ArrayList<>();
-    try (Replay replay = new Replay(Path.of("links", name + ".trace.xz"))) {
-      for (Replay.Step step = replay.next(); step != null; step = replay.next()) {
-        all.addAll(step.report().findings());
-      }
-    }
-
-    assertThat(all)
+    assertThat(sidecarFindings(name))
         .filteredOn(each -> each.severity() != Severity.INFO)
         .anyMatch(each -> each.member().equals(follower) && each.cause() == Cause.NETWORK_PARTITION)
         .filteredOn(each -> each.member().equals(leader))
         // Without a route, the leader really cannot be reached from this node.
         .allMatch(each -> noRoute && each.cause() == Cause.NOT_REACHABLE);
+  }
+
+  @Test
+  void ratesRequestsThatKeepFailingAsCriticalBeforeTheCauseIsKnown() throws IOException {
+    assertThat(sidecarFindings("black-hole-receiver"))
+        .filteredOn(each -> each.cause() == Cause.REQUESTS_FAIL)
+        .extracting(Finding::member, Finding::severity)
+        .containsOnly(tuple("node3", Severity.CRITICAL));
+  }
+
+  @Test
+  void doesNotTakeTheRecoveryFromACutForABlackHole() throws IOException {
+    assertThat(sidecarFindings("cut-healed"))
+        .filteredOn(
+            each -> each.severity() != Severity.INFO && !each.member().equals(Finding.CLUSTER))
+        .extracting(Finding::member, Finding::cause)
+        .containsOnly(tuple("node1", Cause.NETWORK_PARTITION));
+  }
+
+  private static List<Finding> sidecarFindings(String link) throws IOException {
+    List<Finding> all = new ArrayList<>();
+    try (Replay replay = new Replay(Path.of("links", link + ".trace.xz"))) {
+      for (Replay.Step step = replay.next(); step != null; step = replay.next()) {
+        all.addAll(step.report().findings());
+      }
+    }
+    return all;
   }
 
   /** See {@code links/README.md} for the truth. */

@@ -57,6 +57,9 @@ public record Episode(
           .thenComparing(Episode::incident, Comparator.nullsLast(Incident.WORST_FIRST))
           .thenComparing(each -> each.to == null);
 
+  /** A check watches for less time by default, so its findings understate trouble of this age. */
+  private static final Duration LASTING = Duration.ofSeconds(30);
+
   /** How a cause is known, from the weakest basis to the best. */
   public enum Basis implements Keyed, Ranked<Basis> {
     /** The cause is unknown. */
@@ -185,10 +188,9 @@ public record Episode(
     return recorded.present()
         && (atMost(Harm.Kind.LEADER_LOST)
             || present.stream().anyMatch(now -> atMost(now.harm().orElse(null))))
-        // The present findings do not say that the trouble is much older, or what a log states.
+        // The present findings do not say how old the trouble is, or what a log states.
         && (basis != Basis.STATED || present.stream().anyMatch(now -> now.cause() == cause))
-        && present.stream()
-            .anyMatch(now -> incident.time().from().isAfter(now.since().minusSeconds(60)));
+        && incident.time().nanos() < LASTING.toNanos();
   }
 
   /**

@@ -249,7 +249,8 @@ public record Headline(String title, Optional<Finding> finding) {
         .orElse(first);
   }
 
-  private static Optional<Finding> worstOutage(WatchReport report) {
+  /** Returns the finding of the outage that the title begins with, if there is one. */
+  public static Optional<Finding> worstOutage(WatchReport report) {
     return report.findings().stream()
         .filter(each -> each.harm().filter(Harm.Kind::outage).isPresent())
         .max(Ranked.by(each -> each.harm().orElseThrow()));

@@ -85,7 +85,7 @@ public record ClusterChecklist(WatchReport watch) {
         .withRows(items)
         .withLead(
             lead.isPresent() ? headline.title() : withoutProblem(headline, items),
-            lead.map(FindingImpactText::of).orElse(""),
+            lead.map(each -> FindingImpactText.of(each, watch)).orElse(""),
             lead.map(Finding::advice).orElseGet(this::nextWithoutProblem));
   }
 

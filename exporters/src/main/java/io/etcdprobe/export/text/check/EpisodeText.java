@@ -88,12 +88,19 @@ record EpisodeText(Episode episode, Instant now) {
     Instant from = Objects.requireNonNull(episode.from());
     Harm harm = incident().harm();
     Duration length = Duration.between(from, episode.to());
-    return HistoryText.time(from, now)
-        + (length.toSeconds() == 0 ? "" : " for " + LatencyText.span(length))
-        + (harm == null || (!leads && impliedByCause(harm))
-            ? ": "
-            : ": " + harm(harm, length) + ". ")
-        + cause().filter(_ -> !leads).orElseGet(this::evidence);
+    String time =
+        HistoryText.time(from, now)
+            + (length.toSeconds() == 0 ? "" : " for " + LatencyText.span(length));
+    Optional<String> cause = cause().filter(_ -> !leads);
+    if (harm == null || (!leads && impliedByCause(harm))) {
+      return time + ": " + cause.orElseGet(this::evidence);
+    }
+    // The cause comes first, because a full screen cuts off the end of a row.
+    return time
+        + ": "
+        + cause
+            .map(each -> each + "; " + harm(harm, length))
+            .orElseGet(() -> harm(harm, length) + ". " + evidence());
   }
 
   private boolean impliedByCause(Harm harm) {
@@ -112,8 +119,12 @@ record EpisodeText(Episode episode, Instant now) {
   }
 
   /** Names the harm, with the length of an outage if its incident took much longer. */
-  private static String harm(Harm harm, Duration incident) {
-    boolean shorter = harm.kind().outage() && incident.minus(harm.length()).compareTo(SIMILAR) > 0;
+  private String harm(Harm harm, Duration incident) {
+    // The saved history ends some seconds before the check does.
+    Instant end = episode.goesOn() && !harm.ended() ? now : harm.to();
+    boolean shorter =
+        harm.kind().outage()
+            && incident.minus(Duration.between(harm.from(), end)).compareTo(SIMILAR) > 0;
     return harm.kind().title().toLowerCase(Locale.ROOT)
         + (shorter && harm.length().toSeconds() > 0
             ? " during " + LatencyText.span(harm.length()) + " of it"

@@ -267,7 +267,7 @@ class RecordedPastTest {
     assertThat(rows(check(3.21)))
         .containsExactly(
             "WARNING Earlier 03:12:00 UTC for 2s: slow requests. m2 stalled for 2s",
-            "WARNING Earlier 03:00:00 UTC for 25s: slow requests. m2: disk stalls");
+            "WARNING Earlier 03:00:00 UTC for 25s: m2: disk stalls; slow requests");
     assertThat(check(3.21).next().toString()).doesNotContain("nightly").contains("T03:11");
   }
 

@@ -64,6 +64,20 @@ final class ImpactJudge {
     return damage.above(suspicion.severity()) ? suspicion.withSeverity(damage) : suspicion;
   }
 
+  /**
+   * Returns a problem that no other one explains, with its final severity. Whatever its cause, a
+   * delay is critical once requests have waited for so long that controllers lose their leases.
+   */
+  static Suspicion rate(Suspicion shown, Facts facts) {
+    ImpactJudge judge = new ImpactJudge(shown.member(), shown.cause(), facts);
+    // While the whole cluster stalls, the wait has a finding of its own.
+    boolean leasesExpire =
+        judge.waitNanos() >= ClientDeadlines.LEASE_NANOS && !judge.clusterStalls();
+    return leasesExpire && shown.severity() == Severity.WARNING && shown.cause().delays()
+        ? shown.withSeverity(Severity.CRITICAL)
+        : escalate(shown, facts);
+  }
+
   /** Returns the finding with its current or expected impact on clients. */
   static Finding describe(Finding finding, Facts facts) {
     ImpactJudge judge = new ImpactJudge(finding.member(), finding.cause(), facts);
@@ -118,7 +132,12 @@ final class ImpactJudge {
   }
 
   private long waitNanos() {
-    return member == null ? 0 : facts.of(member).waitNanos();
+    if (member != null) {
+      return facts.of(member).waitNanos();
+    }
+    return cause == Cause.SLOW_REQUESTS
+        ? facts.members().stream().mapToLong(MemberFacts::waitNanos).max().orElse(0)
+        : 0;
   }
 
   private boolean hasApiServer() {

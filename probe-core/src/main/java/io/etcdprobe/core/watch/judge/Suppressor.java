@@ -151,7 +151,7 @@ final class Suppressor {
         .map(each ->
             critical.contains(each) && severity(each, facts) != Severity.INFO
                 ? each.withSeverity(Severity.CRITICAL)
-                : ImpactJudge.escalate(each, facts))
+                : ImpactJudge.rate(each, facts))
         .toList();
   }
 }
