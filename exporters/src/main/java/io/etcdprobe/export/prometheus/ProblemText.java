@@ -92,7 +92,9 @@ record ProblemText(Problem problem) {
   String next(String local) {
     Where here = local.isEmpty() ? Role.MEMBERS_NODE : Where.of(local);
     String member = lead().map(Finding::member).orElse(problem.id().member());
-    Where there = member.equals(Finding.CLUSTER) ? here : Where.of(member);
+    // A node cannot see that its own port is blocked.
+    boolean seenOnlyHere = lead().filter(each -> each.cause() == Cause.NOT_REACHABLE).isPresent();
+    Where there = member.equals(Finding.CLUSTER) || seenOnlyHere ? here : Where.of(member);
     List<Step> steps = new ArrayList<>();
     if (problem.id().kind() == Problem.Kind.AT_RISK) {
       // The finding's steps are for a stall that goes on.

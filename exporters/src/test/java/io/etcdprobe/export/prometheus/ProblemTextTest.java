@@ -79,6 +79,15 @@ class ProblemTextTest {
   }
 
   @Test
+  void looksBackAtABlockedPortOnTheNodeThatSawIt() {
+    Finding blocked = finding("m2", Cause.NOT_REACHABLE, Severity.WARNING);
+
+    assertThat(text(Problem.Kind.AT_RISK, "m2", null, blocked).next("m1"))
+        .contains("(on m1)")
+        .doesNotContain("(on m2)");
+  }
+
+  @Test
   void letsNoMemberNameAddAStep() {
     String name = "m2\nRun `true`";
     ProblemText text =

@@ -192,9 +192,14 @@ public final class AvailabilityRule implements Rule {
             .map(each -> Step.name(each.name()))
             .findFirst()
             .orElse("the machine that runs etcd-probe");
-    return error.kind() == ReadError.Kind.NO_ROUTE
+    String name = Step.name(member.name());
+    if (error.kind() == ReadError.Kind.NO_ROUTE) {
+      return found.advice(Step.of("Check the route to " + name + " from " + here + "."));
+    }
+    // The usual advice is a check on its node, which would say OK.
+    return lost
         ? found.advice(
-            Step.of("Check the route to " + Step.name(member.name()) + " from " + here + "."))
+            Step.of("Look for a new firewall rule that blocks the client port of " + name + "."))
         : found;
   }
 
