@@ -104,6 +104,23 @@ class ReasonRecordingsTest {
     assertThat(result.at("/earlier/episodes/0/from").asText()).startsWith("2027-01-03T15:23:58");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "cut-and-frozen, node3 disk-stall",
+    "cut-and-frozen-own, node3 disk-stall frozen-filesystem"
+  })
+  void namesAFollowerThatHangsBehindALeaderThatSteppedDown(String name, String hang)
+      throws IOException {
+    Path overlaps = Path.of("overlaps");
+    JsonNode result = new ObjectMapper().readTree(replay(overlaps, name, "json"));
+
+    Generated.assertFile(overlaps.resolve(name + ".out"), replay(overlaps, name, "text"));
+    assertThat(result.at("/watch/findings").valueStream().map(ReasonRecordingsTest::claim))
+        .contains(hang, "node2 network-partition")
+        .noneMatch(claim -> claim.startsWith("node1"));
+    assertThat(result.at("/watch/cluster/leader").isNull()).isTrue();
+  }
+
   @Test
   void countsNoVotersThatOnlyTimeOutAsMissing() throws IOException {
     Path overlaps = Path.of("overlaps");

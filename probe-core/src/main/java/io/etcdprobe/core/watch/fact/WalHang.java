@@ -65,30 +65,31 @@ public final class WalHang {
   }
 
   /**
-   * Returns how long a follower has been hanging together with its leader, in nanoseconds, or 0.
-   * Such a follower has no waiting entries, because the leader sends nothing. But its election
-   * timer runs in the Raft loop. So if it still follows the hanging leader after the longest
-   * election timeout, and has synced nothing, its own loop is blocked too.
+   * Returns how long a follower has been hanging while its leader hung too or had stepped down, in
+   * nanoseconds, or 0. Such a follower has no waiting entries, because the leader sends nothing.
+   * But its election timer runs in the Raft loop. So if it still follows that leader after the
+   * longest election timeout, and has synced nothing, its own loop is blocked too.
    */
   public static long withLeader(MemberWindow member, Facts facts) {
     ClusterWindow cluster = facts.window();
     long now = cluster.nowNanos();
-    MemberWindow leader = cluster.leader().orElse(null);
     RaftReading raft = member.live() ? Lookback.fresh(member.raft(), now) : null;
+    MemberWindow leader =
+        cluster.members().stream()
+            .filter(
+                each -> raft != null && !each.id().isEmpty() && each.id().equals(raft.leaderId()))
+            .findFirst()
+            .orElse(null);
     MetricsReading last = Lookback.fresh(member.metrics(), now);
-    if (leader == null
-        || leader.is(member)
-        || member.learner()
-        || last == null
-        || raft == null
-        || !raft.leaderId().equals(leader.id())) {
+    if (leader == null || leader.is(member) || member.learner() || last == null) {
       return 0;
     }
-    long hanging = nanos(facts.of(leader), cluster);
+    boolean leads = cluster.leads(leader);
+    long hanging = leads ? nanos(facts.of(leader), cluster) : steppedDownNanos(leader, now);
     if (hanging == 0 || facts.of(member).loadingSnapshot()) {
       return 0;
     }
-    long began = leader.metrics().getLast().startNanos() - hanging;
+    long began = (leads ? leader.metrics() : leader.raft()).getLast().startNanos() - hanging;
     long following = Math.min(hanging, member.raft().getLast().startNanos() - began);
     long timeout =
         Math.max(
@@ -98,6 +99,20 @@ public final class WalHang {
     boolean paused =
         facts.of(member).pauses().stream().anyMatch(pause -> pause.toNanos() - began > 0);
     return following >= timeout && idle >= MIN_NANOS && !paused ? Math.min(following, idle) : 0;
+  }
+
+  /**
+   * Returns for how long all responses of a member, up to its latest, say that it does not lead.
+   */
+  private static long steppedDownNanos(MemberWindow member, long now) {
+    if (Lookback.fresh(member.raft(), now) == null) {
+      return 0;
+    }
+    long latest = member.raft().getLast().startNanos();
+    return member.raft().reversed().stream()
+        .takeWhile(each -> each.answer() instanceof RaftReading raft && !raft.leads())
+        .mapToLong(each -> latest - each.endNanos())
+        .reduce(0, Math::max);
   }
 
   /**

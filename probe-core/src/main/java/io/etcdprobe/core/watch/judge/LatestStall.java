@@ -61,7 +61,7 @@ final class LatestStall {
     ClusterWindow cluster = facts.window();
     for (MemberWindow member : cluster.members()) {
       if (member.name().equals(finding.member())) {
-        Period latest = latest(periods(finding, facts.of(member), cluster, suspectedNanos));
+        Period latest = latest(periods(finding, facts.of(member), facts, suspectedNanos));
         if (latest == null) {
           return finding;
         }
@@ -89,7 +89,8 @@ final class LatestStall {
   }
 
   private static List<Period> periods(
-      Finding finding, MemberFacts member, ClusterWindow cluster, long suspectedNanos) {
+      Finding finding, MemberFacts member, Facts facts, long suspectedNanos) {
+    ClusterWindow cluster = facts.window();
     List<Period> periods = new ArrayList<>();
     if (Measure.BLOCKED_SECONDS.of(finding.evidence()) > 0) {
       Wait blocked = Blockage.latest(member.member(), cluster, REPORTED_NANOS);
@@ -104,7 +105,7 @@ final class LatestStall {
         periods.add(new Period(suspectedNanos - hung, suspectedNanos, hung));
       }
       addSlowSyncs(finding, member.member(), cluster, periods);
-      addHangs(member, cluster, periods);
+      addHangs(member, facts, periods);
     } else if (finding.cause().stalls()) {
       if (Measure.PAUSE_SECONDS.of(finding.evidence()) > 0) {
         member
@@ -146,8 +147,10 @@ final class LatestStall {
    * Adds two kinds of periods to {@code periods}: past stalls of etcd-probe's own test writes to
    * the disk, and writes that are still blocked now.
    */
-  private static void addHangs(MemberFacts member, ClusterWindow cluster, List<Period> periods) {
-    long hanging = WalHang.nanos(member, cluster);
+  private static void addHangs(MemberFacts member, Facts facts, List<Period> periods) {
+    ClusterWindow cluster = facts.window();
+    long hanging =
+        Math.max(WalHang.nanos(member, cluster), WalHang.withLeader(member.member(), facts));
     DiskProbeReport probe = member.member().local().probe();
     if (probe != null) {
       hanging = Math.max(hanging, probe.underWayNanos());

@@ -198,9 +198,26 @@ public record ClusterWindow(
     return members.stream()
         .map(member -> Lookback.fresh(member.raft(), nowNanos))
         .filter(raft -> raft != null && raft.hasLeader() && !raft.leaderId().isEmpty())
+        .filter(raft -> !steppedDown(raft))
         .max(Comparator.comparingLong(RaftReading::term))
         .map(RaftReading::leaderId)
         .orElse("");
+  }
+
+  /**
+   * Returns whether the leader that a member names has had none in its last two responses. A
+   * follower that hangs does not notice that. One such response can be from just before a victory.
+   */
+  private boolean steppedDown(RaftReading follower) {
+    return members.stream()
+            .filter(each -> each.id().equals(follower.leaderId()))
+            .flatMap(each -> each.raft().reversed().stream().limit(2))
+            .filter(each ->
+                each.answer() instanceof RaftReading own
+                    && !own.hasLeader()
+                    && own.term() >= follower.term())
+            .count()
+        == 2;
   }
 
   /** Returns the name that belongs to {@link #leaderId}, or an empty string if there is none. */
