@@ -122,6 +122,17 @@ class ReasonRecordingsTest {
   }
 
   @Test
+  void doesNotCallTheDisksOkWhileWritesStall() throws IOException {
+    JsonNode result =
+        new ObjectMapper().readTree(replay(Path.of("overlaps"), "link-and-frozen", "json"));
+
+    assertThat(result.path("items").valueStream())
+        .filteredOn(each -> each.path("topic").asText().equals("disk"))
+        .singleElement()
+        .matches(disk -> disk.path("status").isNull());
+  }
+
+  @Test
   void countsNoVotersThatOnlyTimeOutAsMissing() throws IOException {
     Path overlaps = Path.of("overlaps");
     String name = "slow-and-paused-can-stop";

@@ -363,6 +363,10 @@ public record ClusterChecklist(WatchReport watch) {
     if (unseen.size() == watch.respondingCount()) {
       return new Item(Topic.DISK, null, "not visible from here (no access to the metrics)");
     }
+    // etcd counts an fsync only when it ends, so the latencies are from before the stall.
+    if (watch.findings().stream().anyMatch(found -> found.cause() == Cause.WRITES_STALLED)) {
+      return new Item(Topic.DISK, null, "not ruled out while writes stall");
+    }
     MachineReading machine = watch.machine();
     Long free = machine == null ? null : machine.freeBytes();
     return new Item(
