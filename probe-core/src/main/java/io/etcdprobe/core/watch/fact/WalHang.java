@@ -110,7 +110,10 @@ public final class WalHang {
     }
     long latest = member.raft().getLast().startNanos();
     return member.raft().reversed().stream()
-        .takeWhile(each -> each.answer() instanceof RaftReading raft && !raft.leads())
+        .takeWhile(each -> {
+          RaftReading raft = each.answer();
+          return raft != null && !raft.leads();
+        })
         .mapToLong(each -> latest - each.endNanos())
         .reduce(0, Math::max);
   }

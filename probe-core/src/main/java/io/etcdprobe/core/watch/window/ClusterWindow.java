@@ -8,6 +8,7 @@ import io.etcdprobe.core.member.Alarm;
 import io.etcdprobe.core.member.CertificateChain;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.member.RaftReading;
+import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.Thresholds;
 import java.time.Duration;
 import java.time.Instant;
@@ -212,10 +213,8 @@ public record ClusterWindow(
     return members.stream()
             .filter(each -> each.id().equals(follower.leaderId()))
             .flatMap(each -> each.raft().reversed().stream().limit(2))
-            .filter(each ->
-                each.answer() instanceof RaftReading own
-                    && !own.hasLeader()
-                    && own.term() >= follower.term())
+            .map(ReadResult::answer)
+            .filter(own -> own != null && !own.hasLeader() && own.term() >= follower.term())
             .count()
         == 2;
   }
