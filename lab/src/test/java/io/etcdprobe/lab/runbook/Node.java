@@ -202,16 +202,19 @@ final class Node implements AutoCloseable {
     assertThat(result.status()).isNotZero();
   }
 
-  /** Installs and starts the service from examples/systemd. */
+  /**
+   * Installs and starts the service from examples/systemd. It runs the distribution where it was
+   * built, because /opt/etcd-probe can already exist, for example as this clone.
+   */
   void startSidecar() throws Exception {
     for (String file : List.of("etcd-probe.service", "probe.yaml")) {
-      Files.copy(Path.of("../examples/systemd", file), files().resolve(file));
+      String example = Files.readString(Path.of("../examples/systemd", file));
+      Files.writeString(
+          files().resolve(file), example.replace("/opt/etcd-probe/", Tool.distribution() + "/"));
     }
     run(
-        "ln -sfT "
-            + Tool.distribution()
-            + " /opt/etcd-probe && cp /var/etcd-probe.service /etc/systemd/system && install -Dt"
-            + " /etc/etcd-probe /var/probe.yaml && systemctl start etcd-probe");
+        "cp /var/etcd-probe.service /etc/systemd/system && install -Dt /etc/etcd-probe"
+            + " /var/probe.yaml && systemctl start etcd-probe");
   }
 
   /** Kills etcd, and keeps it down. */

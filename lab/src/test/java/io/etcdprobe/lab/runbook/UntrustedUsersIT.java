@@ -66,11 +66,11 @@ class UntrustedUsersIT extends OneNode {
 
   @Test
   void refusesAStrangersSidecarAndTakesThePortWhenItIsFree() throws Exception {
-    node.run("ln -sfT " + Tool.distribution() + " /opt/etcd-probe");
     node.run(
         "systemd-run --unit other "
             + AS_STRANGER
-            + "/opt/etcd-probe/bin/etcd-probe sidecar --endpoints 127.0.0.1:2379");
+            + Tool.distribution()
+            + "/bin/etcd-probe sidecar --endpoints 127.0.0.1:2379");
     node.eventually("ss -ltn | grep :9579");
     assertThat(probe("check --timeout 30s --sidecar localhost:9579")).contains("user 61001");
     assertThat(probe("can-stop --timeout 30s --sidecar 127.0.0.1:9579")).contains("user 61001");
