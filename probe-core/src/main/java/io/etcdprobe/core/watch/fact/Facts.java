@@ -80,7 +80,7 @@ public record Facts(
 
   /** Returns whether enough working voters for a quorum remain without the given member. */
   public boolean hasQuorumWithout(MemberWindow member) {
-    return quorum.margin() >= (Quorum.serves(of(member), window) ? 1 : 0);
+    return quorum.margin() >= (Quorum.serves(of(member), members, window) ? 1 : 0);
   }
 
   /** Returns the voters that refuse connections. That proves that the network to them works. */

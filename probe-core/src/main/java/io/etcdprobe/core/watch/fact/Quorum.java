@@ -1,6 +1,7 @@
 package io.etcdprobe.core.watch.fact;
 
 import io.etcdprobe.core.member.MemberInfo;
+import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
@@ -21,7 +22,7 @@ public record Quorum(int voters, int needed, int serving, boolean known) {
 
   /** Counts the working voters, based on the recent data about the cluster. */
   static Quorum of(List<MemberFacts> members, ClusterWindow cluster) {
-    long watched = members.stream().filter(member -> serves(member, cluster)).count();
+    long watched = members.stream().filter(member -> serves(member, members, cluster)).count();
     long unwatched =
         cluster.membership().unwatched().stream().filter(member -> serves(member, cluster)).count();
     return new Quorum(
@@ -32,7 +33,7 @@ public record Quorum(int voters, int needed, int serving, boolean known) {
   }
 
   /** Returns whether a watched member is a working voter, and so counts in {@link #serving}. */
-  static boolean serves(MemberFacts facts, ClusterWindow cluster) {
+  static boolean serves(MemberFacts facts, List<MemberFacts> all, ClusterWindow cluster) {
     MemberWindow member = facts.member();
     boolean answers =
         Lookback.fresh(member.raft(), cluster.nowNanos()) != null
@@ -42,7 +43,11 @@ public record Quorum(int voters, int needed, int serving, boolean known) {
             || (facts.unreachable() != null
                 && PeerReachability.quorumWorksWithout(member, cluster)
                 && PeerReachability.of(member, cluster) == PeerReachability.REACHED);
-    return !member.learner() && answers && !facts.cutOff() && writes(member.id(), cluster);
+    return !member.learner()
+        && answers
+        && !facts.cutOff()
+        && writes(member.id(), cluster)
+        && WalHang.longest(facts, all, cluster) < Thresholds.WRITES_WITHIN_NANOS;
   }
 
   private static boolean serves(MemberInfo member, ClusterWindow cluster) {

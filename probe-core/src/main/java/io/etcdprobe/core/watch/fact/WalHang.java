@@ -11,6 +11,7 @@ import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,46 +66,93 @@ public final class WalHang {
   }
 
   /**
-   * Returns how long a follower has been hanging while its leader hung too or had stepped down, in
-   * nanoseconds, or 0. Such a follower has no waiting entries, because the leader sends nothing.
-   * But its election timer runs in the Raft loop. So if it still follows that leader after the
-   * longest election timeout, and has synced nothing, its own loop is blocked too.
+   * Returns how long a member has been hanging by any sign, in nanoseconds, or 0.
+   *
+   * @param all the facts of all watched members
    */
-  public static long withLeader(MemberWindow member, Facts facts) {
-    ClusterWindow cluster = facts.window();
+  public static long longest(MemberFacts facts, List<MemberFacts> all, ClusterWindow cluster) {
+    return facts.unsafe()
+        ? 0
+        : Math.max(nanos(facts, cluster), missedElection(facts, all, cluster));
+  }
+
+  /**
+   * Returns how long a voter has been hanging without a working leader, in nanoseconds, or 0. Such
+   * a member has no waiting entries, because it receives none. But its election timer runs in the
+   * Raft loop. So if it has not campaigned after the longest election timeout, and has synced
+   * nothing, that loop is blocked.
+   */
+  private static long missedElection(
+      MemberFacts facts, List<MemberFacts> all, ClusterWindow cluster) {
+    MemberWindow member = facts.member();
     long now = cluster.nowNanos();
     RaftReading raft = member.live() ? Lookback.fresh(member.raft(), now) : null;
-    MemberWindow leader =
-        cluster.members().stream()
-            .filter(
-                each -> raft != null && !each.id().isEmpty() && each.id().equals(raft.leaderId()))
-            .findFirst()
-            .orElse(null);
     MetricsReading last = Lookback.fresh(member.metrics(), now);
-    if (leader == null || leader.is(member) || member.learner() || last == null) {
+    if (raft == null
+        || last == null
+        || raft.leads()
+        || member.learner()
+        || facts.loadingSnapshot()) {
       return 0;
     }
-    boolean leads = cluster.leads(leader);
-    long hanging = leads ? nanos(facts.of(leader), cluster) : steppedDownNanos(leader, now);
-    if (hanging == 0 || facts.of(member).loadingSnapshot()) {
-      return 0;
-    }
-    long began = (leads ? leader.metrics() : leader.raft()).getLast().startNanos() - hanging;
-    long following = Math.min(hanging, member.raft().getLast().startNanos() - began);
+    long waiting =
+        raft.hasLeader()
+            ? all.stream()
+                .filter(each -> !raft.leaderId().isEmpty())
+                .filter(each -> each.member().id().equals(raft.leaderId()))
+                .mapToLong(leader -> withoutHeartbeats(member, leader, cluster))
+                .findFirst()
+                .orElse(0)
+            : always(member, now, each -> each.term() == raft.term() && awaitsTimer(each));
+    long began = member.raft().getLast().startNanos() - waiting;
     long timeout =
         Math.max(
             cluster.timing(member).leadershipLostNanos(),
             2 * cluster.knownTiming(member).surelyAtRiskNanos());
     long idle = member.metrics().getLast().startNanos() - noProgressSince(member.metrics(), last);
-    boolean paused =
-        facts.of(member).pauses().stream().anyMatch(pause -> pause.toNanos() - began > 0);
-    return following >= timeout && idle >= MIN_NANOS && !paused ? Math.min(following, idle) : 0;
+    boolean paused = facts.pauses().stream().anyMatch(pause -> pause.toNanos() - began > 0);
+    return waiting >= timeout && idle >= MIN_NANOS && !paused ? Math.min(waiting, idle) : 0;
   }
 
   /**
-   * Returns for how long all responses of a member, up to its latest, say that it does not lead.
+   * Returns whether the next timeout would change the member's state or term. A pre-candidate
+   * repeats its requests without any change. A member that has no log yet, or has not applied a
+   * change of the membership, does not campaign (raft.go, hup).
    */
-  private static long steppedDownNanos(MemberWindow member, long now) {
+  private static boolean awaitsTimer(RaftReading raft) {
+    return !raft.hasLeader()
+        && !raft.state().equals("StatePreCandidate")
+        && raft.commit() > 0
+        && raft.applied() == raft.commit();
+  }
+
+  /**
+   * Returns for how long, up to a follower's latest response, its leader has hung, has stepped down
+   * or has been stopped.
+   */
+  private static long withoutHeartbeats(
+      MemberWindow follower, MemberFacts facts, ClusterWindow cluster) {
+    MemberWindow leader = facts.member();
+    long now = cluster.nowNanos();
+    long nanos;
+    long until;
+    if (Liveness.stopped(leader)
+        && PeerReachability.of(leader, cluster) == PeerReachability.UNREACHED) {
+      nanos = Lookback.failing(leader.raft(), now);
+      until = now;
+    } else {
+      boolean leads = cluster.leads(leader);
+      nanos = leads ? nanos(facts, cluster) : always(leader, now, raft -> !raft.leads());
+      if (nanos == 0) {
+        return 0;
+      }
+      until = (leads ? leader.metrics() : leader.raft()).getLast().startNanos();
+    }
+    return nanos - Math.max(0, until - follower.raft().getLast().startNanos());
+  }
+
+  /** Returns for how long all responses of a member, up to its latest, have met a condition. */
+  private static long always(MemberWindow member, long now, Predicate<RaftReading> condition) {
     if (Lookback.fresh(member.raft(), now) == null) {
       return 0;
     }
@@ -112,7 +160,7 @@ public final class WalHang {
     return member.raft().reversed().stream()
         .takeWhile(each -> {
           RaftReading raft = each.answer();
-          return raft != null && !raft.leads();
+          return raft != null && condition.test(raft);
         })
         .mapToLong(each -> latest - each.endNanos())
         .reduce(0, Math::max);

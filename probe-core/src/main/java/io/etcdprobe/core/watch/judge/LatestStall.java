@@ -149,8 +149,7 @@ final class LatestStall {
    */
   private static void addHangs(MemberFacts member, Facts facts, List<Period> periods) {
     ClusterWindow cluster = facts.window();
-    long hanging =
-        Math.max(WalHang.nanos(member, cluster), WalHang.withLeader(member.member(), facts));
+    long hanging = WalHang.longest(member, facts.members(), cluster);
     DiskProbeReport probe = member.member().local().probe();
     if (probe != null) {
       hanging = Math.max(hanging, probe.underWayNanos());

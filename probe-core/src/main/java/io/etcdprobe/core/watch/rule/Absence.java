@@ -3,10 +3,12 @@ package io.etcdprobe.core.watch.rule;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.WordList;
+import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.member.StatusReading;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.fact.RequestWait;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.NodeReading.Stopped;
@@ -118,7 +120,7 @@ public final class Absence {
   }
 
   /**
-   * Returns how to give up a member. A removal needs a quorum and a leader.
+   * Returns how to give up a member. A removal must be committed like any write.
    *
    * @param local whether the member is this node's, so that the node is there to replace it
    */
@@ -130,7 +132,10 @@ public final class Absence {
       return List.of(
           Step.of("If it has lost its data, follow \"Replace a member\" in docs/runbook.md."));
     }
-    if (facts.quorum().margin() >= 0 && facts.window().leaderId().isEmpty()) {
+    boolean commits =
+        !facts.window().leaderId().isEmpty()
+            && RequestWait.severity(facts.commitStallNanos()) == Severity.INFO;
+    if (facts.quorum().margin() >= 0 && !commits) {
       return List.of();
     }
     return List.of(

@@ -38,10 +38,7 @@ public final class DiskHangRule implements MemberRule {
   }
 
   private static long nanos(MemberWindow member, Facts facts) {
-    return facts.of(member).unsafe()
-        ? 0
-        : Math.max(
-            WalHang.nanos(facts.of(member), facts.window()), WalHang.withLeader(member, facts));
+    return WalHang.longest(facts.of(member), facts.members(), facts.window());
   }
 
   private static Suspicion hangs(MemberWindow member, Facts facts, long nanos) {
