@@ -8,10 +8,14 @@ import io.etcdprobe.core.common.text.Plural;
 import io.etcdprobe.core.timeline.Harm;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -55,15 +59,14 @@ public record Headline(String title, Optional<Finding> finding) {
           lead);
     }
     Optional<Finding> outage = worstOutage(report);
-    List<List<Finding>> groups =
-        byCause(
-            Stream.concat(lead.stream(), report.findings().stream())
-                .distinct()
-                .filter(each -> each.severity() != Severity.INFO)
-                .filter(each -> outage.isEmpty() || !each.cause().ofOutage())
-                .filter(
-                    each -> report.findings().stream().noneMatch(other -> hasReached(other, each)))
-                .toList());
+    List<Finding> problems =
+        Stream.concat(lead.stream(), report.findings().stream())
+            .distinct()
+            .filter(each -> each.severity() != Severity.INFO)
+            .filter(each -> outage.isEmpty() || !each.cause().ofOutage())
+            .filter(each -> report.findings().stream().noneMatch(other -> hasReached(other, each)))
+            .toList();
+    List<List<Finding>> groups = byCause(oncePerReason(problems));
     Stream<String> named =
         groups.stream()
             .limit(causes)
@@ -78,6 +81,18 @@ public record Headline(String title, Optional<Finding> finding) {
                 ? " (and " + (groups.size() - causes) + " more)"
                 : ""),
         lead);
+  }
+
+  /** Keeps the first of a member's findings with one reason, such as an I/O limit. */
+  private static List<Finding> oncePerReason(List<Finding> findings) {
+    Set<Map.Entry<String, WaitReason>> named = new HashSet<>();
+    List<Finding> kept = new ArrayList<>();
+    for (Finding each : findings) {
+      if (each.reason() == null || named.add(Map.entry(each.member(), each.reason().kind()))) {
+        kept.add(each);
+      }
+    }
+    return kept;
   }
 
   /**
@@ -232,10 +247,10 @@ public record Headline(String title, Optional<Finding> finding) {
 
   /**
    * In an outage, each member that comes back counts. So a stall that goes on, and whose reason is
-   * known, leads instead of a member that is only known to be silent.
+   * known, leads instead of a member that is only known to be silent or down.
    */
   private static Finding actionable(Finding first, WatchReport report) {
-    if (first.cause() != Cause.UNRESPONSIVE
+    if ((first.cause() != Cause.UNRESPONSIVE && first.cause() != Cause.MEMBER_DOWN)
         || first.reason() != null
         || worstOutage(report).isEmpty()) {
       return first;

@@ -81,6 +81,16 @@ class WatchReportTest {
     assertThat(Headline.of(report).finding()).map(Finding::member).contains(member);
   }
 
+  @Test
+  void namesALimitOnceIfItCausesTwoFindings() {
+    StallReason limit = new StallReason(WaitReason.IO_LIMIT, null, 1, Map.of());
+    Finding slow = finding("m2", Severity.WARNING).withReason(Cause.DISK_SLOW, limit);
+    Finding stall = finding("m2", Severity.CRITICAL).withReason(Cause.DISK_STALL, limit);
+
+    assertThat(Headline.of(report(Status.CRITICAL, slow, stall), 2, Headline::title).title())
+        .isEqualTo(Headline.title(stall));
+  }
+
   /** Returns a report on three members, of which m3 is unreachable. */
   private static WatchReport report(Status status, Finding... findings) {
     return new WatchReport(
