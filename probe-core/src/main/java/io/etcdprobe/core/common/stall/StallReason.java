@@ -109,6 +109,15 @@ public record StallReason(
     };
   }
 
+  /** Returns whether this is the same limit as in an earlier reason, but with another value. */
+  public boolean changesLimitOf(@Nullable StallReason earlier) {
+    WaitDetail before = earlier != null && earlier.kind == kind ? earlier.detail : null;
+    return detail != null
+        && before != null
+        && detail.place().equals(before.place())
+        && !detail.limit().equals(before.limit());
+  }
+
   /**
    * Returns this reason for the case that another process caused most of the device's I/O. A device
    * can be slow by itself beside such a process, so that is not enough to call it busy.

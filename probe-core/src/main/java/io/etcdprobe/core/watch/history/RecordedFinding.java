@@ -106,6 +106,11 @@ public record RecordedFinding(Finding finding, Instant from, Instant to) {
     if (sameStall(kept, other)) {
       kept = completed(kept, other);
     }
+    // An operator who looks for a limit finds its latest value.
+    StallReason latest = later.finding.reason();
+    if (latest != null && latest.changesLimitOf(kept.reason())) {
+      kept = kept.withReason(kept.cause(), latest);
+    }
     // A finding outlasts its stall, and forgets the stall's time before it ends.
     boolean lingers = finding.latestStall() != null && later.finding.latestStall() == null;
     if (lingers || (stalled() && !later.stalled())) {

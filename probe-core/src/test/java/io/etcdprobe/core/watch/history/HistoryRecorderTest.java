@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
 
 import io.etcdprobe.core.common.stall.StallOrigin;
+import io.etcdprobe.core.common.stall.StallReason;
+import io.etcdprobe.core.common.stall.WaitDetail;
+import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.explain.Assessment;
 import io.etcdprobe.core.explain.Incident;
@@ -231,6 +234,21 @@ class HistoryRecorderTest implements HistoryRecorder.Listener {
             .and(RecordedFinding.of(steal, WeekBuilder.at(2)));
 
     assertThat(new StallPeriod(recorded.from(), recorded.to())).isEqualTo(stall.latestStall());
+  }
+
+  @Test
+  void keepsTheLatestValueOfALimit() {
+    RecordedFinding recorded = limited(1, "25 writes/s").and(limited(2, "4 writes/s"));
+
+    assertThat(recorded.finding().reason()).isEqualTo(limited(2, "4 writes/s").finding().reason());
+  }
+
+  private static RecordedFinding limited(double time, String limit) {
+    StallReason reason =
+        new StallReason(WaitReason.IO_LIMIT, new WaitDetail("io.max", limit, "max"), 1, Map.of());
+    return RecordedFinding.of(
+        WeekBuilder.finding("m2", Cause.DISK_SLOW, 1, 0).withReason(Cause.DISK_SLOW, reason),
+        WeekBuilder.at(time));
   }
 
   @Test
