@@ -100,6 +100,9 @@ class ReasonRecordingsTest {
 
     Generated.assertFile(
         overlaps.resolve("both-paused.out"), replay(overlaps, "both-paused", "text"));
+    assertThat(result.path("items").valueStream())
+        .extracting(each -> each.path("topic").asText(), each -> each.path("status").textValue())
+        .contains(tuple("ongoing", "critical"), tuple("disk", null));
     assertThat(result.at("/earlier/episodes/0/harm").asText()).isEqualTo("no-quorum");
     assertThat(result.at("/earlier/episodes/0/from").asText()).startsWith("2027-01-03T15:23:58");
   }

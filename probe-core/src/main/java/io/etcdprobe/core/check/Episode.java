@@ -248,7 +248,7 @@ public record Episode(
         && outage() == other.outage();
   }
 
-  private boolean outage() {
+  boolean outage() {
     return harm != null && harm.outage();
   }
 }

@@ -73,6 +73,13 @@ public record PastReport(
     risks = List.copyOf(risks);
   }
 
+  /** Returns the status of an episode's row. An outage that goes on is as severe as the present. */
+  public Status statusOf(Episode episode) {
+    return episode.goesOn() && episode.outage()
+        ? episode.status().worse(present)
+        : episode.status();
+  }
+
   /**
    * Orders the episodes, and takes the status from the first.
    *

@@ -364,7 +364,7 @@ public record ClusterChecklist(WatchReport watch) {
       return new Item(Topic.DISK, null, "not visible from here (no access to the metrics)");
     }
     // etcd counts an fsync only when it ends, so the latencies are from before the stall.
-    if (watch.findings().stream().anyMatch(found -> found.cause() == Cause.WRITES_STALLED)) {
+    if (watch.findings().stream().anyMatch(found -> found.cause().ofOutage())) {
       return new Item(Topic.DISK, null, "not ruled out while writes stall");
     }
     MachineReading machine = watch.machine();

@@ -150,7 +150,7 @@ public record PastText(CheckReport present) {
     List<Item> rows = new ArrayList<>();
     for (Episode each : all.subList(0, Math.min(all.size(), MAX_LISTED))) {
       Topic topic = each.goesOn() ? Topic.ONGOING : Topic.EARLIER;
-      rows.add(new Item(topic, each.status(), text(each).row(leads && rows.isEmpty())));
+      rows.add(new Item(topic, past.statusOf(each), text(each).row(leads && rows.isEmpty())));
     }
     if (all.size() > MAX_LISTED) {
       rows.add(
