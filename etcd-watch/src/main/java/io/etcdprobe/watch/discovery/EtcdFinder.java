@@ -3,6 +3,7 @@ package io.etcdprobe.watch.discovery;
 import io.etcdprobe.core.common.installation.InstallationKind;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.member.CertificateChain;
+import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.watch.window.NodeReading;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.fsync.host.EtcdProcess;
@@ -238,11 +239,21 @@ public final class EtcdFinder {
       return null;
     }
     StartSettings flags = flags(etcd);
+    String name =
+        Objects.requireNonNullElseGet(
+            flags.value("name"),
+            () ->
+                etcd.storedMembers().stream()
+                    .filter(each -> each.id().equals(owner.id()))
+                    .map(MemberInfo::displayName)
+                    .findFirst()
+                    .orElse(owner.id()));
     return new NodeReading.Stopped(
-        OneLine.of(Objects.requireNonNullElse(flags.value("name"), owner.id())),
+        OneLine.of(name),
         owner.id(),
         owner.clusterId(),
-        flags.peerUrls());
+        flags.peerUrls(),
+        etcd.endpoint().getPort());
   }
 
   /** Reads the flags of a stopped member from the files of its distribution. */

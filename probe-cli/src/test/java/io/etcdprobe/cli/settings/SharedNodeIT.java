@@ -103,6 +103,21 @@ class SharedNodeIT {
     assertThat(output).startsWith("CRITICAL").contains("nothing changed").doesNotContain("private");
   }
 
+  @Concurrent
+  @Test
+  void sidecarNamesAMemberThatStoppedBeforeItStarted() throws Exception {
+    String output =
+        run(
+            """
+            own; kill ${pid[1]}; wait ${pid[1]} || true
+            sidecar
+            await says member-down
+            ask_sidecar
+            """);
+
+    assertThat(output).startsWith("CRITICAL  m1: member down");
+  }
+
   @Nightly
   @Concurrent
   @Test

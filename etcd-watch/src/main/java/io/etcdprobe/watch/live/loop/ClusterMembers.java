@@ -197,9 +197,18 @@ final class ClusterMembers {
     }
   }
 
-  /** Gives a stopped member the name that it had while it ran, because its files may lack it. */
+  /**
+   * Gives a stopped member the name that it had while it ran, because its files may lack it. If it
+   * was stopped before the watch began, its endpoint gets the name from the files.
+   */
   private NodeReading named(NodeReading local) {
     NodeReading.Stopped stopped = local.stopped();
+    if (stopped != null
+        && samplers.size() == 1
+        && first().name.isEmpty()
+        && Integer.valueOf(first().endpoint.getPort()).equals(stopped.clientPort())) {
+      first().name = stopped.name();
+    }
     for (WatchedMember member : watched()) {
       if (stopped != null && member.id.equals(stopped.id()) && !member.name.isEmpty()) {
         return new NodeReading(null, null, stopped.withName(member.name), null);

@@ -98,8 +98,14 @@ public record NodeReading(
    * @param id the member ID in its WAL
    * @param clusterId the cluster ID in its WAL
    * @param peerUrls its {@code --initial-advertise-peer-urls}; empty if unknown
+   * @param clientPort the port on which it serves clients; null if unknown
    */
-  public record Stopped(String name, String id, String clusterId, List<String> peerUrls) {
+  public record Stopped(
+      String name,
+      String id,
+      String clusterId,
+      List<String> peerUrls,
+      @Nullable Integer clientPort) {
 
     public Stopped {
       peerUrls = List.copyOf(peerUrls);
@@ -107,7 +113,7 @@ public record NodeReading(
 
     /** Returns a copy with another name. */
     public Stopped withName(String other) {
-      return new Stopped(other, id, clusterId, peerUrls);
+      return new Stopped(other, id, clusterId, peerUrls, clientPort);
     }
   }
 

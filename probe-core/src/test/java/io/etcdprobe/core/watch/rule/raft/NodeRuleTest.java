@@ -176,7 +176,8 @@ class NodeRuleTest {
   }
 
   private static NodeReading stopped(String cluster, String peerUrl) {
-    return new NodeReading(null, null, new Stopped("m3", "m3", cluster, List.of(peerUrl)), null);
+    return new NodeReading(
+        null, null, new Stopped("m3", "m3", cluster, List.of(peerUrl), 2379), null);
   }
 
   private static Samples down(String name) {
