@@ -187,6 +187,17 @@ final class QuorumSweep {
     return Majority.state(size(slot) - out - silent(time).size(), out, size(slot));
   }
 
+  /** Returns since when too few voters were left to follow a leader, or else the given time. */
+  Instant unableToElectSince(Instant time) {
+    Instant since = time;
+    for (int slot = slot(time.minusNanos(1));
+        slot >= 0 && canElect(starts.get(slot)) == QuorumState.LOST;
+        slot--) {
+      since = starts.get(slot);
+    }
+    return since;
+  }
+
   /** Returns whether the member list had a voter at one time, and lacked it at a later one. */
   boolean removed(String name, Instant before, Instant after) {
     Member member = members.get(name);

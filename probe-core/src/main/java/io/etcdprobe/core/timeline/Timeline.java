@@ -69,13 +69,12 @@ public record Timeline(
     for (Outage outage : outages.stream().filter(Outage::proven).toList()) {
       List<Harm> during =
           waits.stream().filter(each -> outage.overlaps(each.from(), each.to())).toList();
-      Harm lost = noQuorum(outage, during, all);
+      Harm lost = noQuorum(outage, during, all, sweep);
       harms.add(lost);
       waits.removeAll(during);
       during.stream()
-          .filter(each -> each.from().plus(NOTICE).isBefore(outage.from()))
-          .forEach(
-              each -> waits.add(new Harm(each.kind(), each.members(), each.from(), lost.from())));
+          .filter(each -> each.from().plus(GAP).isBefore(lost.from()))
+          .forEach(each -> waits.add(before(each, lost.from())));
     }
     for (Harm wait : waits) {
       boolean isLong = wait.length().compareTo(OUTAGE) >= 0;
@@ -83,7 +82,11 @@ public record Timeline(
       if (wait.is(Kind.WRITES_STALLED)) {
         harms.add(isLong ? wait : wait.as(Kind.SLOW_REQUESTS));
       } else if (isLong && sweep.canElect(middle) == QuorumState.LOST) {
-        harms.add(wait.as(Kind.NO_LEADER));
+        Instant from = stoppedAll(wait, middle, sweep);
+        harms.add(new Harm(Kind.NO_LEADER, wait.members(), from, wait.to(), wait.ended()));
+        if (from.isAfter(wait.from())) {
+          harms.add(before(wait, from));
+        }
       } else {
         harms.add(wait);
         if (isLong && sweep.canElect(middle) == QuorumState.UNKNOWN) {
@@ -174,16 +177,15 @@ public record Timeline(
    *
    * @param waits the commit stalls and the times without a leader that overlap it
    */
-  private static Harm noQuorum(Outage outage, List<Harm> waits, List<MemberPeriod> all) {
+  private static Harm noQuorum(
+      Outage outage, List<Harm> waits, List<MemberPeriod> all, QuorumSweep sweep) {
     Optional<Harm> last = waits.stream().max(Comparator.comparing(Harm::to));
     Instant to = last.map(Harm::to).filter(outage.to()::isBefore).orElse(outage.to());
     // An earlier election may have succeeded between two polls.
     Instant from =
         waits.stream()
             .filter(each -> each.to().isAfter(outage.from().plus(MOMENT)))
-            .map(Harm::from)
-            // A member that was cut off has waited since long before the others failed.
-            .filter(each -> each.plus(NOTICE).isAfter(outage.from()))
+            .map(each -> stoppedAll(each, outage.from(), sweep))
             .reduce(outage.from(), BinaryOperator.minBy(Instant::compareTo));
     boolean ended =
         last.map(Harm::ended)
@@ -194,6 +196,22 @@ public record Timeline(
     // Times that the sources give for one moment are no length.
     return new Harm(
         Kind.NO_QUORUM, outage.missing(), from.plus(MOMENT).isBefore(to) ? from : to, to, ended);
+  }
+
+  /**
+   * Returns since when a wait was a part of the outage at a time. A member that is cut off has no
+   * leader while the others still commit writes, so its wait counts only from their failure.
+   */
+  private static Instant stoppedAll(Harm wait, Instant outage, QuorumSweep sweep) {
+    if (wait.is(Kind.WRITES_STALLED)) {
+      return wait.from().plus(NOTICE).isAfter(outage) ? wait.from() : outage;
+    }
+    Instant since = sweep.unableToElectSince(outage);
+    return wait.from().plus(GAP).isAfter(since) ? wait.from() : since;
+  }
+
+  private static Harm before(Harm wait, Instant end) {
+    return new Harm(wait.kind(), wait.members(), wait.from(), end);
   }
 
   private static Harm harm(Kind kind, List<String> members, MemberPeriod time) {

@@ -425,13 +425,27 @@ class AssessmentTest {
     assertThat(assess(300).planned()).singleElement().returns(false, Restart::witnessed);
   }
 
-  @Test
-  void doesNotBackdateAnOutageToWhenOneMemberWasCutOff() {
-    polled("m3", LEADERLESS, 100, 2010);
+  @ParameterizedTest
+  @CsvSource({"100", "1971", "1992"})
+  void doesNotBackdateAnOutageToWhenOneMemberWasCutOff(int cut) {
+    polled("m3", LEADERLESS, cut, 2010);
     polled("m1", DOWN, 2000, 2010);
     polled("m2", DOWN, 2000, 2010);
 
     assertThat(assess(3000).availability().unavailable()).hasSeconds(10);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"8", "15", "27", "300"})
+  void doesNotAddAMembersCutToTheOutageThatFollows(int cut) {
+    polled("m3", LEADERLESS, 500 - cut, 569);
+    polled("m1", DOWN, 500, 569);
+    polled("m2", STALLED, 500, 569);
+    polled("m2", LEADERLESS, 502, 569);
+
+    assertThat(assess(900).availability().unavailable()).hasSeconds(69);
+    assertThat(only(900).harms())
+        .contains(new Harm(Harm.Kind.LEADER_LOST, List.of("m3"), at(500 - cut), at(500)));
   }
 
   @Test

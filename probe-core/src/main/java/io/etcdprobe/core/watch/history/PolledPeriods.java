@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.history;
 
+import io.etcdprobe.core.common.quorum.Majority;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.member.RaftReading;
@@ -51,6 +52,7 @@ public final class PolledPeriods {
       }
       all.requests(member);
     }
+    all.stalled();
     all.served();
     return all.periods;
   }
@@ -174,10 +176,10 @@ public final class PolledPeriods {
   private void served() {
     List<MemberPeriod> missing =
         periods.stream().filter(each -> each.is(State.DOWN, State.HUNG)).toList();
-    if (missing.stream().map(MemberPeriod::member).distinct().count() < 2) {
+    if (members(missing) < 2) {
       return;
     }
-    long since = window.nanosAt(Collections.max(missing.stream().map(MemberPeriod::from).toList()));
+    long since = latestStart(missing);
     for (MemberWindow member : window.members()) {
       List<ReadResult<Long>> good =
           member.canary().linearizable().reversed().stream().takeWhile(ReadResult::ok).toList();
@@ -205,10 +207,33 @@ public final class PolledPeriods {
     if (window.leads(member) && !RaisedAlarms.of(window).isEmpty()) {
       add(member, State.REFUSING, now, now);
     }
+  }
+
+  /**
+   * Adds the time without commits. Members that have exited prove it only from their exit, because
+   * they may have committed out of our sight before. Earlier calls have returned an earlier stall.
+   */
+  private void stalled() {
+    long now = window.nowNanos();
     long stall = facts.commitStallNanos();
-    if (stall > 0 && facts.of(member).waitNanos() >= stall) {
-      add(member, State.STALLED, now - stall, now);
+    List<MemberPeriod> down = periods.stream().filter(each -> each.is(State.DOWN)).toList();
+    long from = now - stall;
+    if (!down.isEmpty() && Majority.lost(members(down), window.voters())) {
+      from = Math.clamp(latestStart(down), from, now);
     }
+    for (MemberWindow member : window.members()) {
+      if (stall > 0 && facts.of(member).waitNanos() >= stall) {
+        add(member, State.STALLED, from, now);
+      }
+    }
+  }
+
+  private static long members(List<MemberPeriod> periods) {
+    return periods.stream().map(MemberPeriod::member).distinct().count();
+  }
+
+  private long latestStart(List<MemberPeriod> some) {
+    return window.nanosAt(Collections.max(some.stream().map(MemberPeriod::from).toList()));
   }
 
   private void add(MemberWindow member, State state, long fromNanos, long toNanos) {

@@ -19,6 +19,9 @@ import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.StallPeriod;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.ReadError;
+import io.etcdprobe.core.timeline.Availability;
+import io.etcdprobe.core.timeline.Timeline;
+import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.heatmap.Heatmap;
 import io.etcdprobe.core.watch.heatmap.PastFinding;
 import io.etcdprobe.core.watch.judge.Samples;
@@ -404,6 +407,21 @@ class HistoryRecorderTest implements HistoryRecorder.Listener {
         .isEqualTo(Assessment.of(history()).availability().degraded());
     assertThat(times.available().plus(times.degraded()).plus(times.unavailable()))
         .isEqualTo(Duration.ofSeconds(67));
+  }
+
+  @Test
+  void countsAnOutageFromTheExitsAndNotFromTheCutBeforeThem() {
+    Samples m1 = Samples.leader().healthy(10);
+    Samples m2 = Samples.follower("m2").healthy(10);
+    Samples m3 = Samples.follower("m3").healthy(10).state("StatePreCandidate", "0");
+    List.of(m1, m2).forEach(peer -> peer.silent(ReadError.Kind.TIMEOUT, 20));
+    List.of(m1, m2).forEach(peer -> peer.silent(ReadError.Kind.REFUSED, 15));
+
+    Timeline timeline =
+        Timeline.of(PolledPeriods.of(Facts.of(Samples.cluster(m1, m2, m3.hanging(35)))), 3);
+
+    assertThat(Availability.of(timeline).unavailable())
+        .isCloseTo(Duration.ofSeconds(15), Duration.ofSeconds(1));
   }
 
   @Test
