@@ -19,7 +19,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -57,8 +56,10 @@ public record Assessment(
    * @param now the present; null if the sources were saved at an unknown time
    */
   public static Assessment of(Observations seen, @Nullable Instant now) {
-    Timeline timeline = Timeline.of(seen.periods(), seen.voters());
-    List<Claim> claims = withoutTransfers(seen.claims());
+    Transfers transfers = Transfers.in(seen.claims());
+    Timeline timeline = Timeline.of(transfers.withoutGaps(seen), seen.voters());
+    List<Claim> claims = new ArrayList<>();
+    seen.claims().forEach(each -> transfers.removeFrom(each).ifPresent(claims::add));
     List<Harm> harms = new ArrayList<>(timeline.harms());
     claims.removeAll(claims.stream().filter(each -> isAftermath(each, claims, timeline)).toList());
     List<Restart> planned = new ArrayList<>();
@@ -96,24 +97,6 @@ public record Assessment(
         all.getOrDefault(true, List.of()),
         planned,
         Availability.of(timeline));
-  }
-
-  /** Removes the elections in logs that a sidecar has seen to be requested transfers. */
-  private static List<Claim> withoutTransfers(List<Claim> claims) {
-    List<Claim> transfers = claims.stream().filter(Trouble::isTransfer).toList();
-    List<Claim> all = new ArrayList<>();
-    for (Claim claim : claims) {
-      boolean moved =
-          claim.polled() == null
-              && claim.elections() > 0
-              && claim.culprit().isEmpty()
-              && claim.elections()
-                  <= transfers.stream()
-                      .filter(each -> each.time().gapNanos(claim.time()) <= Timeline.GAP.toNanos())
-                      .count();
-      (moved ? claim.withoutElections() : Optional.of(claim)).ifPresent(all::add);
-    }
-    return all;
   }
 
   /**

@@ -462,6 +462,55 @@ class AssessmentTest {
         .returns(Harm.Kind.SLOW_REQUESTS, each -> each.harm().kind());
   }
 
+  private void lostLeaders(List<Suspect> suspects, Event... lines) {
+    TimeRange time = lines[0].time().and(lines[lines.length - 1].time());
+    logged.add(
+        new Claim(
+            time,
+            Incident.Kind.LEADERSHIP,
+            1,
+            suspects,
+            List.of(),
+            lines[0].peer(),
+            List.of(lines),
+            0));
+  }
+
+  /** Returns the line in which m3 loses a leader, and adds its time without one. */
+  private Event lost(String leader, int second) {
+    periods.add(new MemberPeriod("m3", LEADERLESS, at(second), at(second).plusMillis(20), "m3"));
+    long nanos = TimeRange.of(at(second), at(second)).fromNanos();
+    Event.Origin line = Event.Origin.line("m3.log", second);
+    return Event.of(EventType.LEADER_LOST, "m3", leader, nanos, nanos, 1, 2, 2, line);
+  }
+
+  /** A follower's log of etcd 3.4 shows both changes in the same way. */
+  @ParameterizedTest
+  @CsvSource({"102, true", "105, true", "125, true", "102, false", "125, false"})
+  void tellsATransferFromTheElectionAfterIt(int election, boolean explained) {
+    changes.add(new LeaderChange(at(101), "m1", "m2", true));
+    Event[] lines = {lost("m1", 100), lost("m2", election)};
+    Suspect down = new Suspect("m2", Cause.MEMBER_DOWN, Confidence.MEDIUM, List.of(lines));
+    lostLeaders(explained ? List.of(down) : List.of(), lines);
+
+    Incident incident = only(300);
+
+    assertThat(incident).returns("m2", Incident::lostLeader).returns(1, Incident::elections);
+    assertThat(incident.harms()).isNotEmpty().allMatch(each -> each.from().equals(at(election)));
+    assertThat(incident.suspects()).flatMap(Suspect::evidence).doesNotContain(lines[0]);
+    assertThat(incident.missing())
+        .flatMap(MissingInput::members)
+        .isEqualTo(explained ? List.of() : List.of("m2"));
+  }
+
+  @Test
+  void keepsAnElectionIfTheLogHasAlreadySetTheTransferBeforeItAside() {
+    changes.add(new LeaderChange(at(101), "m1", "m2", true));
+    lostLeaders(List.of(), lost("m2", 104));
+
+    assertThat(only(300).lostLeader()).isEqualTo("m2");
+  }
+
   @Test
   void doesNotLetASidecarThatIsCutOffSayThatThereWasNoQuorum() {
     polled("m1", LEADERLESS, 100, 160);
