@@ -2,7 +2,7 @@ package io.etcdprobe.export.report;
 
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Explanation.Conclusion;
-import io.etcdprobe.core.explain.Incident;
+import io.etcdprobe.core.explain.IncidentOrder;
 import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.explain.evidence.MemberCoverage;
 import io.etcdprobe.core.explain.evidence.SourceFacts;
@@ -42,10 +42,9 @@ public record ExplainChapter(Explanation result) implements Chapter {
     return result.status() == Conclusion.EXPLAINED ? summary : Sentence.capital(summary);
   }
 
-  /** Returns the worst incidents, the worst first. */
+  /** Returns the most important incidents, the leading one first. */
   public List<IncidentCard> incidents() {
-    return result.incidents().stream()
-        .sorted(Incident.WORST_FIRST)
+    return IncidentOrder.of(result.incidents()).stream()
         .limit(SHOWN_INCIDENTS)
         .map(incident -> new IncidentCard(result, incident))
         .toList();

@@ -227,6 +227,11 @@ public record Episode(
     return status == Status.WARNING;
   }
 
+  /** Returns whether the episode is known to have begun after another one had ended. */
+  public boolean follows(Episode other) {
+    return incident != null && other.incident != null && incident.follows(other.incident);
+  }
+
   /** Returns whether the episode is known to have lasted beyond a time. */
   public boolean endsAfter(Instant time) {
     return to != null && to.isAfter(time);

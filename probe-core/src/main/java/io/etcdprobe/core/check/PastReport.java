@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.etcdprobe.core.common.json.Keyed;
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.explain.IncidentOrder;
 import io.etcdprobe.core.explain.MemberLog;
 import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.timeline.Restart;
@@ -93,7 +94,9 @@ public record PastReport(
       List<Episode> all,
       List<Restart> planned,
       List<Risk> risks) {
-    List<Episode> episodes = all.stream().sorted(Episode.WORST_FIRST).toList();
+    List<Episode> episodes =
+        IncidentOrder.of(
+            all.stream().sorted(Episode.WORST_FIRST).toList(), Episode::incident, Episode::status);
     if (episodes.isEmpty()) {
       return new PastReport(
           blind ? null : Status.OK, Status.OK, from, coverage, 0, true, episodes, planned, risks);

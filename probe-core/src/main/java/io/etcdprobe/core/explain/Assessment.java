@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * The one conclusion from all observations, which {@code check}, {@code explain}, the status page
  * and {@code can-stop} share (decision 0080).
  *
- * @param incidents the incidents, oldest first. See {@link Incident#WORST_FIRST}
+ * @param incidents the incidents, oldest first. See {@link IncidentOrder}
  * @param notes the stalls that were too short to be incidents, oldest first
  * @param planned the restarts after a clean shutdown that did no harm, oldest first
  * @param availability how long clients were harmed

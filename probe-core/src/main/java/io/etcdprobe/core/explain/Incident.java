@@ -74,9 +74,9 @@ public record Incident(
     List<String> alreadyOut) {
 
   /**
-   * Orders incidents as every command shows them (decision 0080). Harm that goes on comes first,
-   * and then harm that has just ended. Lost data follows, because it needs a repair. Then failed
-   * writes come before slow ones, and those before an election.
+   * Orders incidents by their weight, from which {@link IncidentOrder} starts. Harm that goes on
+   * comes first, and then harm that has just ended. Lost data follows, because it needs a repair.
+   * Then failed writes come before slow ones, and those before an election.
    *
    * <p>If members were only slow, an incident with a known cause comes before a longer incident
    * without a known cause. The length of such an incident says little, because even a long
@@ -328,6 +328,11 @@ public record Incident(
         .orElseGet(culprit::why);
   }
 
+  /** Returns whether this incident began after another one had ended. */
+  public boolean follows(Incident other) {
+    return time.fromNanos() > other.time.toNanos();
+  }
+
   /** Returns whether another member caused this incident during the given one. */
   public boolean isSecondFaultIn(Incident other) {
     return time.overlaps(other.time.fromNanos(), other.time.toNanos())
@@ -466,7 +471,7 @@ public record Incident(
         .isPresent();
   }
 
-  private boolean dataLost() {
+  boolean dataLost() {
     return culprit()
         .map(Culprit::cause)
         .filter(cause -> cause == Cause.DATA_LOST || cause == Cause.RECREATED)

@@ -105,10 +105,7 @@ class AssessmentTest {
   }
 
   private String leadingMember(int now) {
-    return Collections.min(assess(now).incidents(), Incident.WORST_FIRST)
-        .culprit()
-        .orElseThrow()
-        .member();
+    return IncidentOrder.of(assess(now).incidents()).getFirst().culprit().orElseThrow().member();
   }
 
   @Test
@@ -210,6 +207,35 @@ class AssessmentTest {
 
     assertThat(leadingMember(700)).isEqualTo("m2");
     assertThat(leadingMember(3000)).isEqualTo("m1");
+  }
+
+  private void stalledWrites(String member, int from, int to) {
+    found(member, Cause.DISK_STALL, from, to);
+    polled(member, STALLED, from, to);
+  }
+
+  private List<String> checked(int now) {
+    return new Retrospect(history(now), null, List.of(), LookbackPeriod.DEFAULT)
+        .report(List.of(), 3, List.of(), _ -> true).episodes().stream()
+            .map(Episode::member)
+            .toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"400, 440, m2 m1", "400, 700, m2 m1", "200, 440, m1 m2", "400, 3000, m1 m2"})
+  void leadsWithANewerIncidentWhileAnOutageIsRecent(int second, int now, String members) {
+    stalledWrites("m1", 100, 170);
+    stalledWrites("m2", second, second + 5);
+
+    assertThat(checked(now)).containsExactly(members.split(" ")).startsWith(leadingMember(now));
+  }
+
+  @Test
+  void putsTheLatestIncidentAmongTheFirstThree() {
+    List.of(100, 400, 700).forEach(from -> stalledWrites("m1", from, from + 30));
+    stalledWrites("m2", 1000, 1005);
+
+    assertThat(checked(3000)).containsExactly("m1", "m2", "m1", "m1");
   }
 
   @Test

@@ -145,8 +145,14 @@ public record PastText(CheckReport present) {
 
   /** Returns one row for each of the most important episodes. */
   private List<Item> warnings(PastReport past, boolean leads) {
+    // A possible crash or outage after the first episode may be why the user asks.
     List<Episode> all =
-        past.episodes().stream().filter(each -> each.status() == past.status()).toList();
+        past.episodes().stream()
+            .filter(each ->
+                each.status() == past.status()
+                    || (each.status() == Status.UNKNOWN
+                        && each.follows(past.episodes().getFirst())))
+            .toList();
     List<Item> rows = new ArrayList<>();
     for (Episode each : all.subList(0, Math.min(all.size(), MAX_LISTED))) {
       Topic topic = each.goesOn() ? Topic.ONGOING : Topic.EARLIER;

@@ -6,6 +6,7 @@ import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Incident;
+import io.etcdprobe.core.explain.IncidentOrder;
 import io.etcdprobe.core.explain.ShortDelays;
 import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.explain.evidence.CountedWarning;
@@ -18,10 +19,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -29,7 +32,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Prints the result of {@code explain}. Without {@code -v}, shows the worst incident on one screen.
+ * Prints the result of {@code explain}. Without {@code -v}, shows the leading incident on one
+ * screen.
  */
 public final class ExplainText {
 
@@ -67,26 +71,41 @@ public final class ExplainText {
   }
 
   private void screen() {
-    List<Incident> incidents =
-        explanation.incidents().stream().sorted(Incident.WORST_FIRST).toList();
+    List<Incident> incidents = IncidentOrder.of(explanation.incidents());
     if (incidents.isEmpty()) {
       withoutIncident();
     } else {
-      IncidentText worst = new IncidentText(explanation, incidents.getFirst(), layout, times);
-      verdict(worst.verdict(), 5);
+      IncidentText lead = new IncidentText(explanation, incidents.getFirst(), layout, times);
+      verdict(lead.verdict(), 5);
       layout.blank();
-      worst.addRows();
+      lead.addRows();
       explanation
           .connectionError()
           .ifPresent(text -> layout.required(Priority.INPUT, text, 3, 2, row("client")));
       Predicate<Incident> overlaps = each -> each.isSecondFaultIn(incidents.getFirst());
       overlaps(incidents.stream().skip(1).filter(overlaps).toList());
-      others(incidents.stream().skip(1).filter(overlaps.negate()).toList());
+      List<Incident> others =
+          new ArrayList<>(incidents.stream().skip(1).filter(overlaps.negate()).toList());
+      Incident first = incidents.getFirst();
+      name(
+          "earlier",
+          others,
+          others.stream()
+              .limit(1)
+              .filter(each -> Incident.WORST_FIRST.compare(each, first) < 0)
+              .findFirst());
+      name(
+          "latest",
+          others,
+          others.stream()
+              .filter(each -> each.follows(first))
+              .max(Comparator.comparingLong(each -> each.time().fromNanos())));
+      others(others);
       planned(layout.verbose() ? PLANNED : 0);
       addWarnings(Priority.DETAIL);
       input();
       layout.blank();
-      worst.addFooter();
+      lead.addFooter();
     }
     if (!layout.verbose()) {
       layout.blank();
@@ -191,7 +210,7 @@ public final class ExplainText {
     layout.optional(Priority.FIRST_EVIDENCE, layout.limited(text, 5, row("totals")));
   }
 
-  /** Adds the row that names the faults of other members during the worst incident. */
+  /** Adds the row that names the faults of other members during the leading incident. */
   private void overlaps(List<Incident> incidents) {
     String text =
         incidents.stream()
@@ -201,6 +220,18 @@ public final class ExplainText {
     if (!text.isEmpty()) {
       layout.required(Priority.INPUT, text, 3, 1, row("meanwhile"));
     }
+  }
+
+  /** Gives an incident a row of its own, and removes it from those that are only counted. */
+  private void name(String label, List<Incident> others, Optional<Incident> incident) {
+    incident.ifPresent(each -> {
+      others.remove(each);
+      String text =
+          times.day(each.time().fromNanos())
+              + ": "
+              + new IncidentText(explanation, each, layout, times).verdict();
+      layout.required(Priority.INPUT, text, 2, 1, row(label));
+    });
   }
 
   /** Adds the row that counts the other incidents by cause, with the most frequent cause first. */

@@ -3,6 +3,7 @@ package io.etcdprobe.export.text.explain;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Incident;
+import io.etcdprobe.core.explain.IncidentOrder;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventText;
 import io.etcdprobe.core.explain.evidence.MemberCoverage;
@@ -29,10 +30,7 @@ record VerboseText(Explanation explanation, Page page, TimeText times) {
 
   void write() {
     List<Incident> worst =
-        explanation.incidents().stream()
-            .sorted(Incident.WORST_FIRST)
-            .limit(DETAILED_INCIDENTS)
-            .toList();
+        IncidentOrder.of(explanation.incidents()).stream().limit(DETAILED_INCIDENTS).toList();
     worst.stream().limit(1).forEach(this::timeline);
     worst.stream().skip(1).forEach(this::details);
     incidents();

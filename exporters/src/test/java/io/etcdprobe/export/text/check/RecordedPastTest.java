@@ -260,6 +260,16 @@ class RecordedPastTest {
   }
 
   @Test
+  void showsAPossibleCrashAfterTheLeadingEpisode() {
+    week.stall("m1", 3, 25_000 * MS).incident(WeekBuilder.finding("m2", Cause.MEMBER_DOWN, 3.2, 0));
+
+    CheckReport report = check(3.25);
+
+    assertThat(report.status()).isEqualTo(Status.WARNING);
+    assertThat(rows(report)).anyMatch(row -> row.startsWith("UNKNOWN") && row.contains("m2"));
+  }
+
+  @Test
   void doesNotBlameAnOlderStallsPodForTheOneThatHasJustHappened() {
     week.stall("m2", 3, 25_000 * MS)
         .incident(WeekBuilder.finding("m2", Cause.DISK_STALL, 3.2, 2000 * MS));

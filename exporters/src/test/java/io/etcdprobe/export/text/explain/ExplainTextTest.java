@@ -2,22 +2,27 @@ package io.etcdprobe.export.text.explain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.explain.Confidence;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.HistoryCoverage;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.ShortDelays;
+import io.etcdprobe.core.explain.Suspect;
 import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.explain.evidence.SourceFacts;
+import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.export.Explanations;
 import io.etcdprobe.export.Golden;
 import io.etcdprobe.export.text.Style;
 import io.etcdprobe.testing.RecordBuilder;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ExplainTextTest {
@@ -108,6 +113,29 @@ class ExplainTextTest {
     assertThat(text(Explanations.diskOrCpu(), PLAIN))
         .startsWith("WARNING  m1: disk stalls or CPU starved (low confidence)")
         .contains("others    1 more incident: disk stalls or CPU starved (1)");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"JUST_ENDED, m2, earlier .*03:17.* m1", "OVER, m1, latest .*03:27.* m2"})
+  void showsBothTheWorstAndTheLatestIncident(Incident.Phase phase, String leads, String row) {
+    Explanation one = Explanations.stalledLeader();
+    Incident worst = RecordBuilder.from(one.incidents().getFirst()).with("phase", phase).build();
+    Instant later = worst.time().to().plusSeconds(600);
+    Incident latest =
+        RecordBuilder.from(worst)
+            .with("time", TimeRange.of(later, later))
+            .with("course", List.of())
+            .with("harms", List.of())
+            .with(
+                "suspects",
+                List.of(new Suspect("m2", Cause.CPU_STARVED, Confidence.HIGH, List.of())))
+            .build();
+
+    String text =
+        text(RecordBuilder.from(one).with("incidents", List.of(worst, latest)).build(), PLAIN);
+
+    Golden.assertFitsScreen(text);
+    assertThat(text).startsWith("CRITICAL  " + leads).containsPattern(row);
   }
 
   @Test
