@@ -233,8 +233,8 @@ final class IncidentEvidence extends ProcessEvidence {
    * report is enough, because the leader is the only member in contact with every follower.
    *
    * <p>A partitioned member notices the loss as soon as the others do, and steps down or campaigns.
-   * A paused member notices nothing until it resumes. For a member that never resumes, see {@link
-   * #gone}.
+   * A paused member notices nothing until it resumes, and closes no connection. For a member that
+   * never resumes, see {@link #gone}.
    */
   List<Event> unaware(String member) {
     List<Event> lostBy = lostBy(member);
@@ -259,7 +259,11 @@ final class IncidentEvidence extends ProcessEvidence {
     boolean ran =
         logged(of(member, EventType.SLOW_READ_INDEX, EventType.SLOW_REQUEST)).stream()
                 .anyMatch(own -> own.within(first - SILENT_NANOS, first - UNAWARE_NANOS))
-            || count(of(member, EventType.CAMPAIGN)) >= REPEATED_CAMPAIGNS;
+            || count(of(member, EventType.CAMPAIGN)) >= REPEATED_CAMPAIGNS
+            || lostBy.stream()
+                .anyMatch(each ->
+                    each.is(EventType.CONNECTION_CLOSED)
+                        && each.within(first, first + TOGETHER_NANOS));
     return lost && logs(member) && !ended(member) && !noticed && !ran ? lostBy : List.of();
   }
 

@@ -185,7 +185,8 @@ public final class IncidentFinder {
         Events.timed(
             events.stream()
                 .filter(event -> !taken.contains(event) && signs.isSymptom(event))
-                .filter(event -> !wasStillWaiting(atStake, event) && !waitedForDisk(syncs, event))
+                .filter(
+                    event -> !isAftermath(atStake, event, timeline) && !waitedForDisk(syncs, event))
                 .toList());
     EventTimeline symptoms = new EventTimeline(slow);
     for (TimeRange span :
@@ -372,15 +373,24 @@ public final class IncidentFinder {
   }
 
   /**
-   * Returns whether the event is a slow request that finished shortly after a leadership incident.
-   * Such a request is only an effect of that incident.
+   * Returns whether the event is only an effect of a leadership incident shortly before it.
+   * Requests finish late then, and connections that were stuck are closed and replaced.
    */
-  private static boolean wasStillWaiting(List<TimeRange> atStake, Event event) {
+  private static boolean isAftermath(List<TimeRange> atStake, Event event, EventTimeline timeline) {
     int next =
         EventTimeline.first(atStake.size(), i -> atStake.get(i).toNanos() >= event.fromNanos());
-    return SlownessFilter.ofRequests(event)
-        && next > 0
-        && event.toNanos() < atStake.get(next - 1).toNanos() + SLOW_GAP_NANOS;
+    return next > 0
+        && event.toNanos() < atStake.get(next - 1).toNanos() + SLOW_GAP_NANOS
+        && (SlownessFilter.ofRequests(event) || reconnectedAtOnce(event, timeline));
+  }
+
+  private static boolean reconnectedAtOnce(Event lost, EventTimeline timeline) {
+    return lost.is(EventType.CONNECTION_CLOSED, EventType.STREAM_LOST, EventType.PEER_INACTIVE)
+        && timeline.within(lost.toNanos(), lost.toNanos() + SECOND).stream()
+            .anyMatch(back ->
+                back.is(EventType.PEER_ACTIVE)
+                    && back.member().equals(lost.member())
+                    && back.peer().equals(lost.peer()));
   }
 
   /** Returns whether a request waited for an fdatasync that belongs to another incident. */

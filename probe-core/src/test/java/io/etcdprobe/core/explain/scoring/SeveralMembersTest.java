@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests causes that involve several members or that occur repeatedly. */
@@ -182,6 +183,37 @@ class SeveralMembersTest {
 
     assertThat(answers(story)).containsExactly("b: network-partition");
     assertThat(only(story).culprit().orElseThrow().alternative()).isEqualTo(Cause.MEMBER_DOWN);
+  }
+
+  /** A link that drops large packets leaves stuck connections, which the member closes. */
+  private static Story closedByA(Story story, double at, double back) {
+    for (String peer : List.of("b", "c")) {
+      story
+          .then(at, peer, CONNECTION_CLOSED, "a")
+          .then(at, peer, PEER_INACTIVE, "a")
+          .then(back, peer, PEER_ACTIVE, "a");
+    }
+    return story;
+  }
+
+  @Test
+  void doesNotCallAMemberPausedIfItClosedItsConnections() {
+    assertThat(only(closedByA(ledByA(), 10, 10.01)).suspects())
+        .noneMatch(each -> each.cause() == Cause.CPU_STARVED);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"35, 35.01, 1", "35, 45, 2", "135, 135.01, 2"})
+  void countsConnectionsThatAreReplacedSoonAfterAnElectionAsItsEffect(
+      double closed, double back, int incidents) {
+    Story story =
+        ledByA()
+            .then(9.9, "a", QUORUM_INACTIVE)
+            .then(10, "b", LEADER_LOST, "a")
+            .then(10.1, "b", BECAME_LEADER)
+            .then(10.1, "b", LEADER_FOUND, "b");
+
+    assertThat(closedByA(story, closed, back).judged()).hasSize(incidents);
   }
 
   @Test
