@@ -10,8 +10,10 @@ import io.etcdprobe.core.watch.window.Lookback;
  * @param atLeastNanos how long the first blocked request waited
  * @param atMostNanos the time from the last response before the pause to the end of the pause
  * @param led whether the member was the leader at that time
+ * @param single whether it rests on one late response that came over the network
  */
-public record Pause(long toNanos, long atLeastNanos, long atMostNanos, boolean led) {
+public record Pause(
+    long toNanos, long atLeastNanos, long atMostNanos, boolean led, boolean single) {
 
   /**
    * Returns the estimated duration of the pause. The exact start is unknown. It lies in the gap

@@ -111,7 +111,9 @@ final class Pauses {
       return;
     }
     long from = Math.max(from(late, waiting), answered);
-    Pause pause = pause(late.endNanos(), late.endNanos() - from, late.endNanos() - answered);
+    boolean single = !isLocal && !(ResponseTimes.connections(waiting) > 1 && endTogether(waiting));
+    Pause pause =
+        pause(late.endNanos(), late.endNanos() - from, late.endNanos() - answered, single);
     if (pause.aboutNanos() >= scale.counts() * 1e9 && isPause(pause, from, waiting, late.end())) {
       found.add(pause);
     }
@@ -209,7 +211,7 @@ final class Pauses {
     }
   }
 
-  private Pause pause(long to, long atLeast, long atMost) {
+  private Pause pause(long to, long atLeast, long atMost, boolean single) {
     long risk = cluster.timing(member).leadershipAtRiskNanos();
     boolean led = led(to, atMost);
     boolean replaced =
@@ -220,7 +222,7 @@ final class Pauses {
                     change -> change - (to - atMost) > 0 && change - to <= Thresholds.OUTAGE_NANOS);
     // If the leader was replaced, the pause lasted at least the election timeout minus one
     // heartbeat interval, because no follower campaigns sooner.
-    return new Pause(to, replaced ? Math.max(atLeast, risk) : atLeast, atMost, led);
+    return new Pause(to, replaced ? Math.max(atLeast, risk) : atLeast, atMost, led, single);
   }
 
   private boolean led(long to, long atMost) {
@@ -252,7 +254,6 @@ final class Pauses {
         || ProbeLateness.of(cluster).explainsAround(pause.toNanos(), pause.atLeastNanos())) {
       return false;
     }
-    boolean several = ResponseTimes.connections(waiting) > 1 && endTogether(waiting);
     if (waiting.stream().allMatch(request -> request.connection() == Connection.METRICS)) {
       // A large metrics response is slow by itself, especially if other clients also request it.
       return false;
@@ -269,7 +270,7 @@ final class Pauses {
     if (stillCommits || sendsHeartbeats(pause)) {
       return false;
     }
-    if (isLocal || several) {
+    if (!pause.single()) {
       return others.quick || !others.late;
     }
     return pause.toNanos() - from >= ALONE_NANOS && cluster.members().size() > 1 && !others.late;

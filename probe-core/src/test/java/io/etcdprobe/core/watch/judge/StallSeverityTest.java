@@ -7,6 +7,7 @@ import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.member.EtcdMetric;
+import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.StallSeverity;
 import io.etcdprobe.core.watch.judge.Samples.Stop;
 import io.etcdprobe.core.watch.rule.Suspicion;
@@ -167,6 +168,20 @@ class StallSeverityTest {
                     late,
                     Samples.follower("m3").healthy(seconds))))
         .noneMatch(suspicion -> suspicion.text().contains("did not respond"));
+  }
+
+  /** A link that fills up delays a response before the kernel shows the link as slow. */
+  @Test
+  void waitsBeforeItReportsAPauseThatRestsOnOneResponse() {
+    Samples late = Samples.follower("m2").healthy(20).lateRaft(950 * MS).healthy(2);
+
+    assertThat(
+            Samples.judge(
+                Samples.cluster(
+                    Samples.leader().healthy(22), late, Samples.follower("m3").healthy(22))))
+        .singleElement()
+        .returns(Cause.UNRESPONSIVE, Suspicion::cause)
+        .returns(Thresholds.LASTING_NANOS, Suspicion::afterNanos);
   }
 
   @Test

@@ -70,6 +70,11 @@ public final class PauseRule implements MemberRule {
     long from = longest == null ? cluster.nowNanos() : longest.toNanos() - longest.atMostNanos();
     StallRole role = StallRole.of(member, cluster, from);
     Suspicion suspicion = Suspicion.of(member, Cause.UNRESPONSIVE, severity).asUnrelatedToDisk();
+    // A link that fills up delays one response first, and the kernel shows its queue a moment
+    // later.
+    if (late == 0 && pauses.stream().allMatch(Pause::single)) {
+      suspicion = suspicion.after(Thresholds.LASTING_NANOS);
+    }
     if (longest != null) {
       suspicion =
           suspicion
