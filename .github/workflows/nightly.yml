@@ -12,7 +12,7 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    timeout-minutes: 180
     # The tests need Debian's packages, and root for loop devices, cgroups, network namespaces and podman.
     container:
       image: debian:12
