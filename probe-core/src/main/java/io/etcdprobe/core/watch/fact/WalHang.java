@@ -104,6 +104,8 @@ public final class WalHang {
                 .findFirst()
                 .orElse(0)
             : always(member, now, each -> each.term() == raft.term() && awaitsTimer(each));
+    // The timer also stands still while the whole process is paused.
+    waiting = Math.min(waiting, always(member, now, _ -> true));
     long began = member.raft().getLast().startNanos() - waiting;
     long timeout =
         Math.max(

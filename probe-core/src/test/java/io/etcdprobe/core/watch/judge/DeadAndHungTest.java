@@ -59,6 +59,16 @@ class DeadAndHungTest {
   }
 
   @Test
+  void doesNotCountTheTimeInWhichTheMemberWasPaused() {
+    m1.silent(ReadError.Kind.REFUSED, 20);
+    m2.hanging(20);
+    m3.silent(ReadError.Kind.TIMEOUT, 20);
+
+    assertThat(stalled(after(2))).isEmpty();
+    assertThat(stalled(after(6))).containsExactly("m3");
+  }
+
+  @Test
   void doesNotBlameAPreCandidate() {
     m3.state("StatePreCandidate", "0");
 
