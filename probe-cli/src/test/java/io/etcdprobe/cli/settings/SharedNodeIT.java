@@ -92,7 +92,7 @@ class SharedNodeIT {
             kill -HUP $sidecar
             await grep reloaded sidecar.log
             mv aside /var/lib/etcd/member; own
-            await says '"m1"'
+            await says '"role" *: *"leader"'
             stop 1; mv /var/lib/etcd/member aside
             own --initial-cluster-token new
                 await says 'came back in cluster'
