@@ -9,6 +9,7 @@ import io.etcdprobe.core.member.StatusReading;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.fact.RequestWait;
+import io.etcdprobe.core.watch.fact.WalHang;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.NodeReading.Stopped;
@@ -134,7 +135,8 @@ public final class Absence {
     }
     boolean commits =
         !facts.window().leaderId().isEmpty()
-            && RequestWait.severity(facts.commitStallNanos()) == Severity.INFO;
+            && RequestWait.severity(facts.commitStallNanos()) == Severity.INFO
+            && facts.members().stream().allMatch(each -> WalHang.nanos(each, facts.window()) == 0);
     if (facts.quorum().margin() >= 0 && !commits) {
       return List.of();
     }

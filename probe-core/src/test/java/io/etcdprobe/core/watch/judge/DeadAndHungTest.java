@@ -109,6 +109,17 @@ class DeadAndHungTest {
     assertThat(offersRemoval(Samples.cluster(m1.hanging(3), m2.hanging(3), m3))).isFalse();
   }
 
+  @Test
+  void doesNotOfferToRemoveADeadMemberWhileAnotherHangs() {
+    m2.state("StateFollower", "leader").healthy(5).unsynced(1).committed(101).hanging(3);
+    m3.silent(ReadError.Kind.REFUSED, 8);
+    m1.byLabel(EtcdMetric.ACTIVE_PEERS, Map.of("m3", 0.0));
+    ClusterWindow cluster = Samples.cluster(m1.healthy(8), m2, m3);
+
+    assertThat(stalled(cluster)).containsExactly("m2");
+    assertThat(offersRemoval(cluster)).isFalse();
+  }
+
   private static boolean offersRemoval(ClusterWindow cluster) {
     return Samples.judge(cluster).stream()
         .anyMatch(each -> Steps.flat(each.advice()).contains("member remove"));
