@@ -254,7 +254,10 @@ final class IncidentEvidence extends ProcessEvidence {
     boolean lost =
         several(lostBy)
             || lostBy.stream()
-                .anyMatch(event -> event.is(EventType.PEER_INACTIVE) && led(event.member()));
+                .anyMatch(event ->
+                    event.is(EventType.PEER_INACTIVE)
+                        && led(event.member())
+                        && !keptQuorumDespite(event));
     // With heavy packet loss, only one side may lose a connection, but the member keeps logging.
     boolean ran =
         logged(of(member, EventType.SLOW_READ_INDEX, EventType.SLOW_REQUEST)).stream()
@@ -265,6 +268,21 @@ final class IncidentEvidence extends ProcessEvidence {
                     each.is(EventType.CONNECTION_CLOSED)
                         && each.within(first, first + TOGETHER_NANOS));
     return lost && logs(member) && !ended(member) && !noticed && !ran ? lostBy : List.of();
+  }
+
+  /**
+   * Returns whether a leader lost so many peers at once that it would have stepped down earlier if
+   * they had been paused. Their responses were still arriving, so only its connections were stuck.
+   */
+  private boolean keptQuorumDespite(Event lost) {
+    long peers =
+        of(lost.member(), EventType.PEER_INACTIVE).stream()
+            .filter(each -> around(lost, UNAWARE_NANOS, each))
+            .map(Event::peer)
+            .distinct()
+            .count();
+    return Majority.lost(peers, voters())
+        && first(of(lost.member(), EventType.QUORUM_INACTIVE)) > lost.toNanos();
   }
 
   /**

@@ -213,7 +213,15 @@ record WaitCauses(IncidentEvidence incident, EvidenceSink taker) {
         !heard.isEmpty()
             && incident.of(leader, EventType.SLOW_READ_INDEX).stream()
                 .anyMatch(wait -> wait.toNanos() > IncidentEvents.first(heard));
+    // A blocked loop does not stop the keepalives of the peer connections.
+    boolean disconnected =
+        incident.of(leader, EventType.PEER_INACTIVE).stream()
+            .anyMatch(lost ->
+                heard.stream()
+                    .anyMatch(found ->
+                        found.peer().equals(lost.peer()) && lost.toNanos() < found.fromNanos()));
     if (stillWaited
+        && !disconnected
         && !moving(leader)
         && !incident.ended(leader)
         && incident

@@ -15,6 +15,7 @@ import static io.etcdprobe.core.explain.event.EventType.QUORUM_INACTIVE;
 import static io.etcdprobe.core.explain.event.EventType.REFUSED;
 import static io.etcdprobe.core.explain.event.EventType.SLOW_APPLY;
 import static io.etcdprobe.core.explain.event.EventType.SLOW_FDATASYNC;
+import static io.etcdprobe.core.explain.event.EventType.SLOW_READ_INDEX;
 import static io.etcdprobe.core.explain.event.EventType.STARTED;
 import static io.etcdprobe.core.explain.event.EventType.STOPPED;
 import static io.etcdprobe.core.explain.event.EventType.STREAM_LOST;
@@ -214,6 +215,24 @@ class SeveralMembersTest {
             .then(10.1, "b", LEADER_FOUND, "b");
 
     assertThat(closedByA(story, closed, back).judged()).hasSize(incidents);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, a: disk-stall", "true, a: network-partition"})
+  void doesNotBlameTheDiskOfASilentLeaderThatHadLostItsConnections(boolean lost, String answer) {
+    Story story = ledByA();
+    for (String peer : lost ? List.of("b", "c") : List.<String>of()) {
+      story.then(8.5, "a", PEER_INACTIVE, peer).then(8.5, "a", STREAM_LOST, peer);
+    }
+    story
+        .then(9.2, "a", SLOW_READ_INDEX, "", 0.5)
+        .then(10, "b", LEADER_LOST, "a")
+        .then(10, "c", LEADER_LOST, "a")
+        .then(10.01, "b", BECAME_LEADER)
+        .then(10.01, "a", LEADER_FOUND, "b")
+        .then(11, "a", SLOW_READ_INDEX, "", 0.5);
+
+    assertThat(answers(story)).containsExactly(answer);
   }
 
   @Test
