@@ -103,6 +103,10 @@ final class Grouping {
       List<Trouble> blamed =
           near.stream()
               .filter(each -> harm.members().contains(each.member()) && each.canCause(harm))
+              // Harm that began much earlier may be due to another member.
+              .filter(each ->
+                  harm.is(Harm.Kind.MEMBER_OUT)
+                      || each.time().fromNanos() - time.fromNanos() <= NEAR_NANOS)
               .toList();
       Optional<Trouble> own = closest(time, blamed.stream());
       if (own.isEmpty() && !harm.is(Harm.Kind.MEMBER_OUT)) {

@@ -3,12 +3,14 @@ package io.etcdprobe.core.explain;
 import static java.util.function.Predicate.not;
 
 import io.etcdprobe.core.common.limit.Ranked;
+import io.etcdprobe.core.explain.Incident.Culprit;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.Events;
 import io.etcdprobe.core.explain.event.LineOrder;
 import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.core.timeline.Outage;
@@ -355,6 +357,23 @@ record MergedClaims(List<Claim> claims, List<Harm> harms, TimeRange extent, Inst
         .toList();
   }
 
+  /**
+   * Returns whether the running command has found this trouble too. Once a lost quorum is back,
+   * another member that is still missing does not continue the culprit's trouble.
+   */
+  private boolean present() {
+    List<Harm> lost = harms.stream().filter(each -> each.is(Harm.Kind.NO_QUORUM)).toList();
+    boolean over = !lost.isEmpty() && lost.stream().allMatch(Harm::ended);
+    return claims.stream()
+        .filter(each -> !over || member(each).equals(member(claims.getFirst())))
+        .flatMap(each -> Stream.ofNullable(each.polled()))
+        .anyMatch(each -> each.record().isEmpty() && each.lasts());
+  }
+
+  private static String member(Claim claim) {
+    return claim.culprit().map(Culprit::member).orElse(Finding.CLUSTER);
+  }
+
   private Incident.@Nullable Measured recorded(boolean absent, @Nullable Restart restart) {
     if (restart == null && polled().findAny().isEmpty()) {
       return null;
@@ -368,7 +387,7 @@ record MergedClaims(List<Claim> claims, List<Harm> harms, TimeRange extent, Inst
             .toList(),
         claims.stream().flatMap(each -> Stream.ofNullable(each.finding())).toList(),
         !claims.isEmpty() && claims.getFirst().finding() != null,
-        polled().anyMatch(each -> each.record().isEmpty() && each.lasts()),
+        present(),
         restart != null || polled().allMatch(Claim.Polled::ended),
         absent,
         restart);

@@ -381,12 +381,11 @@ final class Trouble {
   }
 
   /** A member that was a little slow and then exited was missing because it exited. */
-  private boolean isSymptomBesideExit(Claim claim) {
+  private boolean isMildBesideExit(Claim claim) {
     RecordedFinding found = claim.finding();
     return found != null
         && found.finding().severity() != Severity.CRITICAL
         && family(claim) == Family.DELAY
-        && support(claim) == Support.SYMPTOM
         && claims.stream()
             .filter(each -> family(each) == Family.EXIT)
             .flatMap(each -> each.culprit().stream())
@@ -429,14 +428,16 @@ final class Trouble {
             .filter(each -> each.is(Harm.Kind.NO_QUORUM))
             .flatMap(each -> each.members().stream())
             .toList();
+    Predicate<Claim> secondary = each -> !missing.isEmpty() && isMildBesideExit(each);
     List<Claim> ranked =
         claims.stream()
-            .filter(each -> missing.isEmpty() || !isSymptomBesideExit(each))
+            .filter(each -> !secondary.test(each) || support(each) != Support.SYMPTOM)
             .sorted(
                 Comparator.comparing((Claim each) ->
                         each.culprit()
                             .filter(blamed -> missing.contains(blamed.member()))
                             .isPresent())
+                    .thenComparing(each -> !secondary.test(each))
                     .thenComparing(BEST_FOUNDED)
                     .reversed())
             .toList();

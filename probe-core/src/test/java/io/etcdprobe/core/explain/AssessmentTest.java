@@ -130,8 +130,7 @@ class AssessmentTest {
   @Test
   void doesNotBlameAnOutageOnTheSlownessOfAMemberThatThenExited() {
     found("m3", Cause.UNRESPONSIVE, 80, 104);
-    findings.replaceAll(each ->
-        new RecordedFinding(each.finding().withSeverity(Severity.WARNING), each.from(), each.to()));
+    allAreWarnings();
     for (String member : List.of("m2", "m3")) {
       polled(member, DOWN, 100, 160);
       found(member, Cause.MEMBER_DOWN, 100, 165);
@@ -139,6 +138,56 @@ class AssessmentTest {
 
     assertThat(only(300).suspects()).extracting(Suspect::cause).containsOnly(Cause.MEMBER_DOWN);
     assertThat(only(300).time().from()).isEqualTo(at(100));
+  }
+
+  private void allAreWarnings() {
+    findings.replaceAll(each ->
+        new RecordedFinding(each.finding().withSeverity(Severity.WARNING), each.from(), each.to()));
+  }
+
+  @Test
+  void leadsWithTheExitsOfAnOutageAndKeepsASlowDiskAfterIt() {
+    found("m3", Cause.DISK_SLOW, 118, 150);
+    allAreWarnings();
+    for (String member : List.of("m2", "m3")) {
+      polled(member, DOWN, 100, 113);
+      found(member, Cause.MEMBER_DOWN, 100, 118);
+    }
+
+    assertThat(only(300).suspects())
+        .extracting(Suspect::cause)
+        .containsExactly(Cause.MEMBER_DOWN, Cause.MEMBER_DOWN, Cause.DISK_SLOW);
+  }
+
+  @Test
+  void doesNotBlameAMemberForHarmThatBeganLongBeforeItWasSlow() {
+    found("m2", Cause.UNRESPONSIVE, 141, 155);
+    allAreWarnings();
+    found("m3", Cause.DISK_STALL, 95, 155);
+    polled("m2", LEADERLESS, 101, 149);
+
+    assertThat(assess(300).incidents())
+        .filteredOn(each -> each.harms().stream().anyMatch(harm -> harm.is(Harm.Kind.LEADER_LOST)))
+        .extracting(each -> each.culprit().orElseThrow().member())
+        .containsExactly("m3");
+  }
+
+  @Test
+  void endsAStallWithItsOutageAlthoughAnotherMemberStaysDown() {
+    polled("m1", DOWN, 90, 200);
+    polled("m3", MemberPeriod.State.HUNG, 100, 150);
+    polled("m2", LEADERLESS, 102, 150);
+    found("m1", Cause.MEMBER_DOWN, 90, 200);
+    Finding now = findings.getLast().finding();
+    found("m3", Cause.DISK_STALL, 100, 155);
+
+    assertThat(
+            new Retrospect(history(200), null, List.of(now), LookbackPeriod.DEFAULT)
+                .report(List.of(), 3, List.of(), _ -> true)
+                .episodes())
+        .singleElement()
+        .returns("m3", Episode::member)
+        .returns(false, Episode::goesOn);
   }
 
   @Test
