@@ -113,7 +113,9 @@ public final class WalHang {
             2 * cluster.knownTiming(member).surelyAtRiskNanos());
     long idle = member.metrics().getLast().startNanos() - noProgressSince(member.metrics(), last);
     boolean paused = facts.pauses().stream().anyMatch(pause -> pause.toNanos() - began > 0);
-    return waiting >= timeout && idle >= MIN_NANOS && !paused ? Math.min(waiting, idle) : 0;
+    // A member that synced meanwhile had received a message, which restarted its timer.
+    long hanging = Math.min(waiting, idle);
+    return hanging >= Math.max(timeout, MIN_NANOS) && !paused ? hanging : 0;
   }
 
   /**

@@ -69,6 +69,16 @@ class DeadAndHungTest {
   }
 
   @Test
+  void doesNotCountTheTimeBeforeTheMemberLastSynced() {
+    m1.silent(ReadError.Kind.REFUSED, 8);
+    m2.hanging(8);
+    m3.healthy(8);
+
+    assertThat(stalled(after(1))).isEmpty();
+    assertThat(stalled(after(6))).containsExactly("m3");
+  }
+
+  @Test
   void doesNotBlameAPreCandidate() {
     m3.state("StatePreCandidate", "0");
 
