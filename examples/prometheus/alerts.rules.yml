@@ -71,11 +71,14 @@ groups:
         labels: *page
         annotations: *text
 
-      # ALERTS would not do here, because a restarted Prometheus leaves it out of its first evaluations.
+      # An outage holds back a new page, but does not end an earlier one. ALERTS would not do for the outage,
+      # because a restarted Prometheus leaves it out of its first evaluations.
       - alert: EtcdRequestsFailing
         expr: |-
           last_over_time(member:etcd_probe_problem:seconds{kind="requests-failing"}[1s])
           unless on (job, namespace, cluster, cluster_id) last_over_time(cluster:etcd_probe_outage:seconds[45s])
+          or last_over_time(member:etcd_probe_problem:seconds{kind="requests-failing"}[1s])
+            and on (job, namespace, cluster, cluster_id, member) ALERTS{alertname="EtcdRequestsFailing"}
         keep_firing_for: 1m
         labels: *page
         annotations: *text

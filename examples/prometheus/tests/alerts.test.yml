@@ -69,6 +69,26 @@ tests:
               status_url: http://n1/
               runbook_url: http://n1/runbook#entry
 
+  - name: an outage neither ends nor repeats the page for a member that was cut off before it
+    interval: 15s
+    input_series:
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n1", cluster_id="a"}', values: '1x5 15+15x5 1x20'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n3", cluster_id="a"}', values: '1x5 15+15x5 1x20'}
+      - {series: 'etcd_probe_local_member_info{instance="n1", member="m1"}', values: '1x32'}
+      - {series: 'etcd_probe_local_member_info{instance="n3", member="m3"}', values: '1x32'}
+      - {series: 'etcd_probe_problem_duration_seconds{instance="n1", cluster_id="a", kind="requests-failing", member="m1"}', values: '_ 15+15x4 stale _ 30+15x3 stale 15+15x3 stale'}
+      - {series: 'etcd_probe_problem_duration_seconds{instance="n3", cluster_id="a", kind="unavailable", member="cluster"}', values: '_x6 15+15x5 stale'}
+      - {series: 'etcd_probe_problem_duration_seconds{instance="n3", cluster_id="a", kind="requests-failing", member="m3"}', values: '_x7 30+15x4 stale'}
+    promql_expr_test:
+      - expr: count by (alertname, member) (ALERTS{alertstate="firing", alertname!="EtcdProbeAbsent"})
+        eval_time: 3m15s
+        exp_samples:
+          - {labels: '{alertname="EtcdUnavailable", member="cluster"}', value: 1}
+          - {labels: '{alertname="EtcdRequestsFailing", member="m1"}', value: 1}
+      - expr: count by (alertname, member) (ALERTS{alertstate="firing", alertname!="EtcdProbeAbsent"})
+        eval_time: 6m
+        exp_samples: []
+
   - name: an outage is not described by a sidecar that was cut off before it
     interval: 15s
     input_series:
@@ -167,6 +187,8 @@ tests:
         eval_time: 4m
         exp_samples:
           - {labels: '{alertname="EtcdDegraded", member="m1"}', value: 1}
+          - {labels: '{alertname="EtcdRequestsFailing", member="m1"}', value: 1}
+          - {labels: '{alertname="EtcdRequestsFailing", member="m2"}', value: 1}
           - {labels: '{alertname="EtcdUnavailable", member="cluster"}', value: 1}
     alert_rule_test:
       - {alertname: EtcdDegraded, eval_time: 0s, exp_alerts: []}
