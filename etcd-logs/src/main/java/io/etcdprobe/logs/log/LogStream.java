@@ -52,6 +52,9 @@ final class LogStream {
    */
   private static final long REFUSING_NANOS = 20_000_000_000L;
 
+  /** etcd connects again within 100ms of a stream's end, but a log may have only whole seconds. */
+  private static final long REDIAL_NANOS = 1_000_000_000L;
+
   /**
    * How often {@link #prefixOffset} is measured again, because daylight saving time may change it.
    * That offset is the difference between a line's two timestamps: the one in the prefix and etcd's
@@ -115,6 +118,8 @@ final class LogStream {
   private long prefixOffsetAt;
   private long firstRefusal;
   private long lastRefusal;
+  private String endedStream = "";
+  private long endedStreamAt;
   private boolean listsVoters;
   private boolean mismatch;
   private boolean startedEmpty;
@@ -346,6 +351,21 @@ final class LogStream {
     firstRefusal = Math.abs(at - lastRefusal) > REFUSING_NANOS ? at : firstRefusal;
     lastRefusal = at;
     return at - firstRefusal >= REFUSING_NANOS;
+  }
+
+  /**
+   * Records the end of a stream from a peer.
+   *
+   * @param peer the peer's ID; empty if the stream ended with an error
+   */
+  void streamEnded(String peer, long at) {
+    endedStream = peer;
+    endedStreamAt = at;
+  }
+
+  /** Returns whether the last stream that ended was a peer's, just now and without an error. */
+  boolean justEndedStream(String peer, long at) {
+    return endedStream.equals(peer) && Math.abs(at - endedStreamAt) <= REDIAL_NANOS;
   }
 
   /**

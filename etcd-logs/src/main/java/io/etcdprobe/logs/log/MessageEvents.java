@@ -309,8 +309,7 @@ final class MessageEvents {
       line.quoted(EventType.CERTIFICATE_REFUSED, peer, record.error());
       return;
     }
-    if (record.contains(" failed to find local node ")) {
-      // A member that is shutting down returns this error while its port is still open.
+    if (showsShutdown(line, peer)) {
       line.quoted(EventType.CONNECTION_CLOSED, peer, "EOF");
     }
     line.quoted(type, peer, reason(type));
@@ -320,6 +319,18 @@ final class MessageEvents {
     if (record.contains("dial tcp ")) {
       peers.address(peer, record.word(null, "dial tcp "));
     }
+  }
+
+  /**
+   * Returns whether a failed connection attempt shows that the peer shuts down. Such a peer does
+   * not know its members while its port is still open, but with TLS it rarely gets to say so. A
+   * text log has only the first error of a peer, and none for a stream that ends in an orderly way
+   * (rafthttp/stream.go, streamReader.run). So if the first error is from the next attempt, the
+   * stream ended that way.
+   */
+  private boolean showsShutdown(LogLine line, String peer) {
+    return record.contains(" failed to find local node ")
+        || (record.contains("failed to dial ") && line.writer().justEndedStream(peer, line.at()));
   }
 
   /**
@@ -360,6 +371,9 @@ final class MessageEvents {
    * itself while shutting down.
    */
   private void lost(LogLine line, String peer) {
+    if (!record.contains(" writer)")) {
+      line.writer().streamEnded(record.contains(" reader)") ? peer : "", line.at());
+    }
     if (record.contains("EOF")) {
       peers.peer(peer);
       line.quoted(

@@ -204,6 +204,34 @@ class LocalLogTest {
     assertThat(past.episodes()).isEmpty();
   }
 
+  /** The first errors that etcd 3.4.23 logged with peer TLS after SIGTERM, and after SIGKILL. */
+  @ParameterizedTest
+  @CsvSource({
+    "dial, EOF, OK",
+    "dial, read tcp 192.0.2.1:34762->192.0.2.2:2380: read: connection reset by peer, OK",
+    "read, unexpected EOF, WARNING"
+  })
+  void tellsAPeersShutdownFromItsCrashInATextLog(String action, String error, Status status)
+      throws Exception {
+    String log =
+        """
+        2026-06-01 11:10:00.000000 I | rafthttp: peer %1$s became active
+        2026-06-01 11:59:00.807058 W | rafthttp: lost the TCP streaming connection with peer %1$s (stream Message reader)
+        2026-06-01 11:59:00.808624 E | rafthttp: failed to %2$s %1$s on stream Message (%3$s)
+        2026-06-01 11:59:00.808632 I | rafthttp: peer %1$s became inactive (message send to peer failed)
+        2026-06-01 11:59:00.809352 W | rafthttp: lost the TCP streaming connection with peer %1$s (stream MsgApp v2 reader)
+        2026-06-01 11:59:00.822707 W | rafthttp: lost the TCP streaming connection with peer %1$s (stream MsgApp v2 writer)
+        2026-06-01 11:59:03.440037 I | rafthttp: peer %1$s became active
+        2026-06-01 12:00:00.000000 I | mvcc: finished scheduled compaction at 1200 (took 1.2ms)
+        """
+            .formatted("b2b2b2b2b2b2b2b2", action, error);
+
+    PastReport past = past(read(file(log)), LookbackPeriod.DEFAULT);
+
+    assertThat(past.status()).isEqualTo(status);
+    assertThat(past.planned()).hasSize(status == Status.OK ? 1 : 0);
+  }
+
   @Test
   void warnsAboutAPeerThatCrashedAndThenRefusedAConnectionWhileStarting() throws Exception {
     String peer = "\"msg\":\"peer became %s\",\"peer-id\":\"b2b2b2b2b2b2b2b2\"";
