@@ -282,8 +282,13 @@ public final class AvailabilityRule implements Rule {
   }
 
   private static Suspicion noLeader(Quorum quorum) {
+    // Members that cannot elect a leader may not reach each other, so they are no quorum.
+    String count =
+        quorum.known() && quorum.margin() >= 0 && quorum.voters() > 1
+            ? quorum.serving() + " of " + quorum.voters() + " members are up, but"
+            : quorum.text() + ", and";
     return Suspicion.of(Finding.CLUSTER, Cause.NO_LEADER, Severity.CRITICAL)
-        .text(quorum.text() + ", and none has a leader")
+        .text(count + " none has a leader")
         .evidence(Measure.MEMBERS_RESPONDING, quorum.serving(), "/debug/vars")
         .evidence(Measure.QUORUM, quorum.needed(), "Cluster.MemberList")
         .advice(
