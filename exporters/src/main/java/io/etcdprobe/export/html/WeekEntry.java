@@ -74,7 +74,9 @@ public record WeekEntry(String id, Incident incident, @Nullable Path trace, Inst
               || (main.cause() == Cause.MEMBER_DOWN && harm.is(Harm.Kind.NO_QUORUM));
       return harm.text()
           + IncidentSummary.whileOut(incident.alreadyOut())
-          + (main == null || said ? "" : ". " + Headline.title(main));
+          + IncidentSummary.successiveFaults(incident, name -> name)
+              .map(faults -> ". " + faults)
+              .orElse(main == null || said ? "" : ". " + Headline.title(main));
     }
     return main != null
         ? Headline.title(main)

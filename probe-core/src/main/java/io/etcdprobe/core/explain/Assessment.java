@@ -140,24 +140,41 @@ public record Assessment(
   /** Returns whether a log shows that something was wrong with a member when it restarted. */
   private static boolean contradicts(Claim claim, Restart restart) {
     return claim.polled() == null
+        && !onlyMisses(claim, restart.member())
         && claim.time().gapNanos(TimeRange.of(restart.from(), restart.to()))
             <= Timeline.GAP.toNanos()
         && claim.culprit().filter(each -> each.member().equals(restart.member())).isPresent();
   }
 
-  /** Returns whether a sidecar's claim is about a restarting member, or about its handover. */
+  /**
+   * Returns whether logs show only that they lost their connections to a member, and not how. etcd
+   * 3.4 logs only the first error of a peer, which need not show that the peer has exited.
+   */
+  private static boolean onlyMisses(Claim claim, String member) {
+    return claim.culprit().filter(each -> each.cause().endsProcess()).isEmpty()
+        && claim.course().stream()
+            .filter(Event::trouble)
+            .allMatch(each ->
+                each.is(EventType.STREAM_LOST, EventType.PEER_INACTIVE, EventType.UNREACHABLE)
+                    && each.peer().equals(member));
+  }
+
+  /** Returns whether a claim is about a restarting member, or about its handover. */
   private static boolean isPartOf(Claim claim, Restart restart) {
-    Event event = claim.polled() == null ? null : claim.course().getFirst();
+    return isDuring(claim.time().from(), claim.time().to(), restart)
+        && (claim.polled() == null ? onlyMisses(claim, restart.member()) : sawIt(claim, restart));
+  }
+
+  private static boolean sawIt(Claim claim, Restart restart) {
+    Event event = claim.course().getFirst();
     RecordedFinding found = claim.finding();
     // A disk or a CPU that holds the new process up is a problem of its own.
     boolean own = found != null && found.explains() && found.finding().cause().stalls();
-    return event != null
-        && !own
+    return !own
         && (event.is(EventType.BECAME_LEADER)
             ? event.peer().equals(restart.member())
                 && event.time().from().isBefore(restart.to().plus(Timeline.GAP))
-            : event.member().equals(restart.member()))
-        && isDuring(claim.time().from(), claim.time().to(), restart);
+            : event.member().equals(restart.member()));
   }
 
   private static boolean isPartOf(Harm harm, Restart restart) {

@@ -344,6 +344,41 @@ public record Incident(
             .isPresent();
   }
 
+  /**
+   * Returns the fault of each member that a lost quorum was missing, in the order in which they
+   * began. A guess is left out. The list is empty unless the last began clearly after the first.
+   */
+  public List<Culprit> successiveFaults() {
+    List<Culprit> faults =
+        noQuorum().stream()
+            .flatMap(outage -> outage.members().stream())
+            .flatMap(member -> faultOf(member).stream())
+            .filter(each -> each.confidence() != Confidence.LOW && !each.evidence().isEmpty())
+            .sorted(Comparator.comparingLong(Incident::beganNanos))
+            .toList();
+    return faults.size() > 1
+            && beganNanos(faults.getLast()) - beganNanos(faults.getFirst()) > Grouping.NEAR_NANOS
+        ? faults
+        : List.of();
+  }
+
+  private Optional<Culprit> faultOf(String member) {
+    List<Suspect> own = suspects.stream().filter(each -> each.member().equals(member)).toList();
+    StallReason reason =
+        findings().stream()
+            .map(RecordedFinding::finding)
+            .filter(each -> each.member().equals(member))
+            .findFirst()
+            .filter(each -> !own.isEmpty() && each.cause() == own.getFirst().cause())
+            .map(Finding::reason)
+            .orElse(null);
+    return Culprit.of(own, reason);
+  }
+
+  private static long beganNanos(Culprit fault) {
+    return fault.evidence().stream().mapToLong(Event::begunNanos).min().orElseThrow();
+  }
+
   /** Returns the harm if it is a lost quorum. */
   public Optional<Harm> noQuorum() {
     return Optional.ofNullable(harm()).filter(each -> each.is(Harm.Kind.NO_QUORUM));

@@ -292,12 +292,22 @@ record MergedClaims(List<Claim> claims, List<Harm> harms, TimeRange extent, Inst
   }
 
   private boolean alsoCaused(Suspect suspect, Claim claim) {
+    boolean missing =
+        harms.stream()
+            .anyMatch(
+                each -> each.is(Harm.Kind.NO_QUORUM) && each.members().contains(suspect.member()));
+    // In its own log, a member that stalled looks cut off.
+    boolean guessed =
+        claim.polled() == null
+            && suspect.confidence() != Confidence.HIGH
+            && claims.stream()
+                .anyMatch(each -> explains(each) && member(each).equals(suspect.member()));
+    return suspect.confidence() != null && (explains(claim) || (missing && !guessed));
+  }
+
+  private static boolean explains(Claim claim) {
     RecordedFinding recorded = claim.finding();
-    return suspect.confidence() != null
-        && ((recorded != null && recorded.explains())
-            || harms.stream()
-                .anyMatch(each ->
-                    each.is(Harm.Kind.NO_QUORUM) && each.members().contains(suspect.member())));
+    return recorded != null && recorded.explains();
   }
 
   private static Suspect confirmed(Suspect known, Suspect logged) {

@@ -105,11 +105,15 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
         voters);
   }
 
-  /** Returns the findings of the running command. */
+  /**
+   * Returns the findings of the running command. A count of past elections is left out, because it
+   * is no trouble that goes on.
+   */
   public static Observations of(List<Finding> present, Instant now) {
     return new Observations(
         List.of(),
         present.stream()
+            .filter(each -> each.cause() != Cause.LEADER_FLAPPING)
             .map(each -> claim(new Claim.Polled("", RecordedFinding.of(each, now), false, true)))
             .toList(),
         0);

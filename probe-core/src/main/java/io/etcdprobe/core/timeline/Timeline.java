@@ -78,19 +78,20 @@ public record Timeline(
     }
     for (Harm wait : waits) {
       boolean isLong = wait.length().compareTo(OUTAGE) >= 0;
-      Instant middle = wait.from().plus(wait.length().dividedBy(2));
+      // One member may have lost the leader long before the others.
+      Instant late = wait.to().minus(Collections.min(List.of(wait.length().dividedBy(2), OUTAGE)));
       if (wait.is(Kind.WRITES_STALLED)) {
         harms.add(isLong ? wait : wait.as(Kind.SLOW_REQUESTS));
-      } else if (isLong && sweep.canElect(middle) == QuorumState.LOST) {
-        Instant from = stoppedAll(wait, middle, sweep);
+      } else if (isLong && sweep.canElect(late) == QuorumState.LOST) {
+        Instant from = stoppedAll(wait, late, sweep);
         harms.add(new Harm(Kind.NO_LEADER, wait.members(), from, wait.to(), wait.ended()));
         if (from.isAfter(wait.from())) {
           harms.add(before(wait, from));
         }
       } else {
         harms.add(wait);
-        if (isLong && sweep.canElect(middle) == QuorumState.UNKNOWN) {
-          List<String> silent = sweep.silent(middle);
+        if (isLong && sweep.canElect(late) == QuorumState.UNKNOWN) {
+          List<String> silent = sweep.silent(late);
           doubts.add(new Outage(wait.from(), wait.to(), false, silent, silent));
         }
       }
@@ -138,17 +139,22 @@ public record Timeline(
    * keeps it, and ends when any member has a new one.
    */
   private static List<Harm> leaderGaps(List<MemberPeriod> all, QuorumSweep sweep) {
+    List<MemberPeriod> leaderless =
+        all.stream().filter(each -> each.is(State.LEADERLESS) && !sweep.led(each.from())).toList();
     List<Harm> gaps = new ArrayList<>();
-    for (List<MemberPeriod> run :
-        runs(all.stream().filter(each -> each.is(State.LEADERLESS) && !sweep.led(each.from())))) {
-      MemberPeriod last =
-          run.stream()
-              .filter(MemberPeriod::ended)
-              .min(Comparator.comparing(MemberPeriod::to))
-              .orElse(whole(run));
-      MemberPeriod first = run.getFirst();
-      gaps.add(
-          harm(Kind.LEADER_LOST, List.of(first.member()), first.until(last.to(), last.ended())));
+    for (List<MemberPeriod> run : runs(MemberPeriod.joined(leaderless, Duration.ZERO).stream())) {
+      // The others can lose their leader several times while one member is cut off.
+      for (List<MemberPeriod> rest = run; !rest.isEmpty(); ) {
+        MemberPeriod first = rest.getFirst();
+        MemberPeriod last =
+            rest.stream()
+                .filter(MemberPeriod::ended)
+                .min(Comparator.comparing(MemberPeriod::to))
+                .orElse(whole(rest));
+        gaps.add(
+            harm(Kind.LEADER_LOST, List.of(first.member()), first.until(last.to(), last.ended())));
+        rest = rest.stream().dropWhile(each -> !each.from().isAfter(last.to())).toList();
+      }
     }
     return gaps;
   }

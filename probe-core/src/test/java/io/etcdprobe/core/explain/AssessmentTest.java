@@ -71,6 +71,12 @@ class AssessmentTest {
     return Event.of(type, member, "", nanos, nanos, 1, 2, 2, Event.Origin.line("etcd.log", second));
   }
 
+  /** Returns a line of m1's log about a peer. */
+  private static Event about(String peer, EventType type, int second) {
+    long nanos = TimeRange.of(at(second), at(second)).fromNanos();
+    return Event.of(type, "m1", peer, nanos, nanos, 1, 2, 2, Event.Origin.line("etcd.log", second));
+  }
+
   private void logged(int elections, List<Suspect> suspects, Event... course) {
     logged.add(
         new Claim(
@@ -452,6 +458,37 @@ class AssessmentTest {
     assertThat(assess(300).availability().unavailable()).isZero();
   }
 
+  /** etcd 3.4 logs only the first error of a peer, which need not show that the peer has exited. */
+  @ParameterizedTest
+  @CsvSource({"m1, NETWORK_LOSS, LOW", "m3, NETWORK_PARTITION, LOW", "m3, NETWORK_PARTITION,"})
+  void takesTheLostConnectionsToARestartingMemberForItsRestart(
+      String member, Cause guess, Confidence confidence) {
+    rebootM3();
+    Event lost = about("m3", EventType.STREAM_LOST, 100);
+    logged(
+        0,
+        List.of(new Suspect(member, guess, confidence, List.of(lost))),
+        lost,
+        about("m3", EventType.PEER_INACTIVE, 100));
+
+    assertThat(only(300).onlyRestart()).isTrue();
+  }
+
+  @Test
+  void keepsTheConnectionsThatWereLostToAnotherMemberDuringARestart() {
+    rebootM3();
+    Event lost = about("m2", EventType.STREAM_LOST, 100);
+    logged(
+        0,
+        List.of(new Suspect("m1", Cause.NETWORK_LOSS, Confidence.LOW, List.of(lost))),
+        about("m3", EventType.STREAM_LOST, 100),
+        lost);
+
+    assertThat(assess(300).incidents())
+        .extracting(Incident::onlyRestart)
+        .containsExactlyInAnyOrder(true, false);
+  }
+
   @Test
   void reportsARestartIfALogStatesAnError() {
     rebootM3();
@@ -521,6 +558,77 @@ class AssessmentTest {
     assertThat(assess(900).availability().unavailable()).hasSeconds(69);
     assertThat(only(900).harms())
         .contains(new Harm(Harm.Kind.LEADER_LOST, List.of("m3"), at(500 - cut), at(500)));
+  }
+
+  /** The node cannot tell whether m2 hangs, because its link to m2 is cut. */
+  @ParameterizedTest
+  @CsvSource({"20, 12", "60, 20", "300, 75"})
+  void findsTheOutagesWhileItsOwnMemberIsCutOff(int cut, int length) {
+    // A record was full, so the period has two parts.
+    polled("m1", LEADERLESS, 500 - cut, 505);
+    polled("m1", LEADERLESS, 450, 900);
+    for (int from : List.of(500, 700)) {
+      polled("m2", NOT_SERVING, from, from + length);
+      polled("m3", LEADERLESS, from, from + length);
+    }
+    // When the link is back, m1's higher term forces a short election.
+    polled("m3", LEADERLESS, 898, 900);
+
+    assertThat(assess(1000).availability().unavailable()).hasSeconds(2L * length);
+  }
+
+  @Test
+  void doesNotProlongTroubleBecauseThePresentCountsEarlierElections() {
+    found("m2", Cause.CPU_STARVED, 100, 220);
+    Finding count =
+        new Finding(
+            Finding.CLUSTER,
+            Cause.LEADER_FLAPPING,
+            Severity.WARNING,
+            at(110),
+            "4 elections",
+            List.of(),
+            List.of());
+    Observations seen = Observations.of(history(380)).and(Observations.of(List.of(count), at(380)));
+
+    assertThat(Assessment.of(seen, at(380)).incidents())
+        .singleElement()
+        .returns(TimeRange.of(at(100), at(220)), Incident::time)
+        .returns(Incident.Phase.OVER, Incident::phase);
+  }
+
+  private void cutAndThenHang(Cause hang) {
+    found("m1", Cause.NETWORK_PARTITION, 100, 280);
+    polled("m1", LEADERLESS, 100, 280);
+    found("m2", hang, 180, 240);
+    polled("m2", MemberPeriod.State.HUNG, 180, 240);
+    polled("m3", LEADERLESS, 181, 241);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"DISK_STALL", "UNRESPONSIVE"})
+  void listsTheFaultsOfAnOutageInTheirOrder(Cause second) {
+    cutAndThenHang(second);
+
+    assertThat(only(400).successiveFaults())
+        .extracting(Incident.Culprit::member, Incident.Culprit::cause)
+        .containsExactly(tuple("m1", Cause.NETWORK_PARTITION), tuple("m2", second));
+  }
+
+  /** A member that wakes up has lost its connections, so its log reads like that of a cut. */
+  @Test
+  void addsNoCauseFromTheLogForAMemberWhoseFaultASidecarFound() {
+    cutAndThenHang(Cause.DISK_STALL);
+    Event woke = line(EventType.STREAM_LOST, "m2", 240);
+    logged(
+        0,
+        List.of(new Suspect("m2", Cause.NETWORK_PARTITION, Confidence.MEDIUM, List.of(woke))),
+        woke);
+
+    assertThat(only(400).suspects())
+        .extracting(Suspect::member, Suspect::cause)
+        .containsExactlyInAnyOrder(
+            tuple("m1", Cause.NETWORK_PARTITION), tuple("m2", Cause.DISK_STALL));
   }
 
   @Test

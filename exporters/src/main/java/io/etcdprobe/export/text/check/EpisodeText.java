@@ -132,6 +132,11 @@ record EpisodeText(Episode episode, Instant now) {
   }
 
   private Optional<String> cause() {
+    return blamed()
+        .map(one -> IncidentSummary.successiveFaults(incident(), name -> name).orElse(one));
+  }
+
+  private Optional<String> blamed() {
     return culprit()
         .map(each -> {
           List<String> missing = incident().noQuorum().map(Harm::members).orElse(List.of());

@@ -27,6 +27,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /** Formats short summaries of incidents and of a whole explanation. */
 public final class IncidentSummary {
@@ -154,6 +156,22 @@ public final class IncidentSummary {
   /** Formats a culprit, such as {@code m1: disk stalls or CPU starved (low confidence)}. */
   public static String culprit(Incident incident, Culprit culprit) {
     return culprit.member() + ": " + incident.why(culprit) + " " + confidence(culprit.confidence());
+  }
+
+  /**
+   * Returns the faults that added up to an outage, such as {@code m1: cut off from its peers, then
+   * m2: disk stalls}. It is empty unless one followed another.
+   *
+   * @param name returns the name to show for a member
+   */
+  public static Optional<String> successiveFaults(Incident incident, UnaryOperator<String> name) {
+    List<Culprit> faults = incident.successiveFaults();
+    return faults.stream().map(Culprit::cause).distinct().count() < 2
+        ? Optional.empty()
+        : Optional.of(
+            faults.stream()
+                .map(each -> name.apply(each.member()) + ": " + incident.why(each))
+                .collect(Collectors.joining(", then ")));
   }
 
   /** Returns what to do about an incident's culprit. For a recorded stall, check says the same. */

@@ -67,7 +67,9 @@ record IncidentText(
       return new Harm(harm.kind(), names, harm.from(), harm.to()).text()
           + IncidentSummary.whileOut(incident.alreadyOut().stream().map(layout::name).toList())
           + "; "
-          + culprit.orElse("cause unknown");
+          + IncidentSummary.successiveFaults(incident, layout::name)
+              .or(() -> culprit)
+              .orElse("cause unknown");
     }
     return culprit
         .or(() -> IncidentSummary.undecided(incident))
