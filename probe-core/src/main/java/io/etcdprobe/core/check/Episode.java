@@ -149,14 +149,10 @@ public record Episode(
     };
   }
 
-  /**
-   * Returns whether this is at least as bad as another. A member's absence includes its election.
-   */
+  /** Returns whether any of its harm, such as an election, is at least as bad as another's. */
   boolean asHarmfulAs(Episode other) {
     return other.atMost(harm)
-        || (harm == Harm.Kind.MEMBER_OUT
-            && incident != null
-            && incident.harms().stream().map(Harm::kind).anyMatch(other::atMost));
+        || (incident != null && incident.harms().stream().map(Harm::kind).anyMatch(other::atMost));
   }
 
   Episode with(Status other) {

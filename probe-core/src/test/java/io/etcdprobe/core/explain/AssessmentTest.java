@@ -20,6 +20,7 @@ import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.TimeRange;
+import io.etcdprobe.core.explain.evidence.ProcessTotals;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
@@ -267,6 +268,28 @@ class AssessmentTest {
   private void stalledWrites(String member, int from, int to) {
     found(member, Cause.DISK_STALL, from, to);
     polled(member, STALLED, from, to);
+  }
+
+  @Test
+  void doesNotListACountedElectionBesideTheFailedRequestsThatItBelongsTo() {
+    found("m2", Cause.UNRESPONSIVE, 100, 220);
+    polled("m2", FAILING, 100, 220);
+    polled("m2", LEADERLESS, 110, 112);
+    changes.add(new LeaderChange(at(112), "m2", "m1", false));
+    List<ProcessTotals> totals =
+        WeekBuilder.MEMBERS.stream()
+            .map(name ->
+                new ProcessTotals(
+                    name, name, at(0), at(300), 0L, null, null, 2L, 0L, 0L, 0L, 0L, 0L, 0L,
+                    Map.of(), List.of()))
+            .toList();
+
+    assertThat(
+            new Retrospect(history(300), null, List.of(), LookbackPeriod.DEFAULT)
+                .report(totals, 3, List.of(), _ -> true)
+                .episodes())
+        .extracting(Episode::member, Episode::harm)
+        .containsExactly(tuple("m2", Harm.Kind.FAILED_REQUESTS));
   }
 
   private List<String> checked(int now) {
