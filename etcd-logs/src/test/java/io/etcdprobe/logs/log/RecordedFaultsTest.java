@@ -3,6 +3,7 @@ package io.etcdprobe.logs.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.Suspect;
@@ -54,6 +55,17 @@ class RecordedFaultsTest {
         .map(each -> each.culprit().orElseThrow().cause())
         .contains(cause)
         .doesNotContain(Cause.DATA_DAMAGED);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"loss-30-follower-probes-fail, node3"})
+  void blamesOnlyTheFollowerWhoseLinkIsBad(String fault, String member) throws IOException {
+    Explanation said = Answer.explained(List.of(LOGS.resolve(fault + ".tar.gz")));
+
+    assertThat(said.verdict()).isEqualTo(Status.WARNING);
+    assertThat(said.blames())
+        .extracting(Explanation.Blame::member, Explanation.Blame::cause)
+        .containsExactly(tuple(member, Cause.NETWORK_SLOW));
   }
 
   @Test

@@ -52,7 +52,8 @@ class ProcessEvidence extends IncidentEvents {
   /**
    * Returns the events in which peers lost this member, if the member's own log stops at the same
    * time. The log may continue after a restart. This detects a host that lost power, which writes
-   * no final log line.
+   * no final log line. A healthy member logs nothing either, so one peer's report counts only if
+   * the quorum was lost without this member.
    */
   List<Event> gone(String member) {
     List<Event> lostBy = inTime(lostBy(member));
@@ -62,24 +63,9 @@ class ProcessEvidence extends IncidentEvents {
             && (several(lostBy)
                 || (voters() == 2
                     && lostBy.stream().anyMatch(each -> each.is(EventType.CONNECTION_CLOSED)))
-                || onlySurvivor(lostBy.getFirst().member(), first))
+                || missing().contains(member))
         ? lostBy
         : List.of();
-  }
-
-  /**
-   * Returns whether this member was the last one running at the given time. This is the case if all
-   * its peers were reported as lost, and the peers' logs had ended by then. A peer that lost this
-   * member too, or refused its campaign, was running and only had nothing more to log.
-   */
-  private boolean onlySurvivor(String member, long at) {
-    return coverage().size() > 2
-        && lostBy(member).isEmpty()
-        && about(member, EventType.VOTE_IGNORED).isEmpty()
-        && coverage().stream()
-            .filter(peer -> !peer.member().equals(member))
-            .allMatch(
-                peer -> peer.endsBefore(at + AT_ONCE_NANOS) && !lostBy(peer.member()).isEmpty());
   }
 
   /**
