@@ -58,7 +58,7 @@ class RecordedFaultsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"loss-30-follower-probes-fail, node3"})
+  @CsvSource({"loss-30-follower-probes-fail, node3", "delay-100-follower, node3"})
   void blamesOnlyTheFollowerWhoseLinkIsBad(String fault, String member) throws IOException {
     Explanation said = Answer.explained(List.of(LOGS.resolve(fault + ".tar.gz")));
 

@@ -29,6 +29,7 @@ final class SlownessFilter {
 
   private static final long SECOND = 1_000_000_000L;
   private static final int MANY_REQUESTS = 5;
+  private static final int STEADY_SECONDS = 30;
   private static final int REPEATED_HANDSHAKES = 3;
   private static final long RETRY_NANOS = 30_000_000_000L;
 
@@ -58,6 +59,8 @@ final class SlownessFilter {
             timing.election().toNanos() / 2,
             3 * MANY_REQUESTS,
             10 * IncidentFinder.SLOW_GAP_NANOS));
+    often.addAll(
+        recurring(events, timing.heartbeatNanos(), STEADY_SECONDS, IncidentFinder.SLOW_GAP_NANOS));
   }
 
   /**
@@ -88,7 +91,7 @@ final class SlownessFilter {
    * Returns the requests that count by their number. As in the live verdict, a request is slow from
    * two heartbeat intervals, and five of them are a warning. They must come in different seconds of
    * one minute, because one hiccup delays many requests at once. From half an election timeout,
-   * fifteen in ten minutes count too.
+   * fifteen in ten minutes count too. From one heartbeat interval, thirty in a minute do.
    */
   private static List<Event> recurring(
       List<Event> events, long slowNanos, int many, long withinNanos) {
