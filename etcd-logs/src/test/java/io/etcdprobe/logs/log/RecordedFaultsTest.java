@@ -15,6 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Explains the logs of real members that had a known fault. */
 class RecordedFaultsTest {
@@ -66,6 +67,19 @@ class RecordedFaultsTest {
     assertThat(said.blames())
         .extracting(Explanation.Blame::member, Explanation.Blame::cause)
         .containsExactly(tuple(member, Cause.NETWORK_SLOW));
+  }
+
+  /** In the first case the link of node2 was full. In the second, the leader node1 lost packets. */
+  @ParameterizedTest
+  @ValueSource(strings = {"full-link-follower", "loss-20-idle-leader"})
+  void suspectsBothLinksIfAFollowerWaitsMuchMoreThanItsLeader(String fault) throws IOException {
+    Explanation said = Answer.explained(List.of(LOGS.resolve(fault + ".tar.gz")));
+
+    assertThat(said.verdict()).isEqualTo(Status.WARNING);
+    assertThat(said.blames()).isEmpty();
+    assertThat(said.incidents().getFirst().suspects())
+        .extracting(Suspect::member, Suspect::cause)
+        .startsWith(tuple("node2", Cause.NETWORK_SLOW), tuple("node1", Cause.NETWORK_SLOW));
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.etcdprobe.core.explain.scoring.StatedCauses.EvidenceSink;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -149,7 +150,16 @@ record WaitCauses(IncidentEvidence incident, EvidenceSink taker) {
               || IncidentEvents.firstEnd(incident.of(leader, EventType.RAFT_WAIT))
                   < incident.began();
       if (all && whileItLed) {
-        link(leader, lossOrDelay(), waits);
+        // Logs don't show fast requests. So if one follower had most of the delay, either its link
+        // was slow while the others had busy moments, or the others have few clients.
+        double greatest = waiting.stream().mapToDouble(this::delay).max().orElseThrow();
+        List<String> most = waiting.stream().filter(each -> 2 * delay(each) >= greatest).toList();
+        if (most.size() > 1 || most.contains(leader)) {
+          link(leader, lossOrDelay(), waits);
+        } else {
+          most.forEach(each -> taker.add(each, lossOrDelay(), MEDIUM, waits(each)));
+          taker.add(leader, lossOrDelay(), UNSURE, waits);
+        }
       } else if (running.size() == incident.voters()
           && waiting.equals(List.of(leader))
           && incident.leaderReplaced()) {
@@ -300,6 +310,16 @@ record WaitCauses(IncidentEvidence incident, EvidenceSink taker) {
   private boolean waited(String member) {
     return IncidentEvents.count(waits(member)) >= SEVERAL
         && 4 * IncidentEvents.worst(incident.of(member, DELAYS)) >= longest();
+  }
+
+  /** Adds up the slowest wait of each second, so that concurrent requests count once. */
+  private double delay(String member) {
+    return waits(member).stream()
+        .collect(Collectors.groupingBy(each -> each.time().to().getEpochSecond()))
+        .values()
+        .stream()
+        .mapToDouble(IncidentEvents::worst)
+        .sum();
   }
 
   private double longest() {
