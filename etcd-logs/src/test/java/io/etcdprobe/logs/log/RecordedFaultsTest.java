@@ -82,6 +82,17 @@ class RecordedFaultsTest {
         .startsWith(tuple("node2", Cause.NETWORK_SLOW), tuple("node1", Cause.NETWORK_SLOW));
   }
 
+  /** The leader's large packets were dropped from 09:21:07, and it was replaced at 09:21:21. */
+  @Test
+  void datesAnElectionByTheSlowRequestsThatLedUpToIt() throws IOException {
+    Explanation said = Answer.explained(List.of(LOGS.resolve("large-packets-leader.tar.gz")));
+
+    assertThat(said.verdict()).isEqualTo(Status.CRITICAL);
+    assertThat(said.blames()).map(Explanation.Blame::member).containsExactly("node3");
+    assertThat(said.incidents().getFirst().time().from())
+        .isBetween("2027-01-04T09:21:07Z", "2027-01-04T09:21:08Z");
+  }
+
   @Test
   void suspectsALeaderThatFellSilentAndNotTheFollowerThatNoticedIt() throws IOException {
     Explanation said = Answer.explained(List.of(LOGS.resolve("leader-paused.tar.gz")));

@@ -294,6 +294,16 @@ public final class IncidentFinder {
     return joined(extended, SLOW_GAP_NANOS);
   }
 
+  /** Moves the start of an election back to the first of the slow requests that led up to it. */
+  private static TimeRange sinceSlow(TimeRange span, List<Event> course) {
+    List<TimeRange> parts = new ArrayList<>(List.of(span));
+    IncidentEvents.logged(course).stream()
+        .filter(each -> SlownessFilter.ofRequests(each) && each.trouble())
+        .filter(each -> each.begunNanos() < span.fromNanos())
+        .forEach(each -> parts.add(new TimeRange(each.begunNanos(), each.toNanos())));
+    return new TimeRange(joined(parts, 2 * SECOND).getLast().fromNanos(), span.toNanos());
+  }
+
   /**
    * What the events show.
    *
@@ -582,7 +592,7 @@ public final class IncidentFinder {
     List<Suspect> ranked =
         brokenFirst(downFirst(new Ranking(suspects).suspects(shown), out), evidence);
     return new Claim(
-        span,
+        kind == Kind.LEADERSHIP ? sinceSlow(span, course) : span,
         kind,
         elections,
         causes ? WaitCauses.withAlternatives(ranked, evidence) : ranked,
