@@ -82,6 +82,17 @@ class RecordedFaultsTest {
         .startsWith(tuple("node2", Cause.NETWORK_SLOW), tuple("node1", Cause.NETWORK_SLOW));
   }
 
+  /** The leader node2 had a CPU limit, and node1 was the first to miss its heartbeats. */
+  @Test
+  void doesNotBlameTheFollowerThatDeposedALateLeader() throws IOException {
+    Explanation said = Answer.explained(List.of(LOGS.resolve("cpu-limit-leader-3.4.tar.gz")));
+
+    assertThat(said.verdict()).isEqualTo(Status.CRITICAL);
+    assertThat(said.incidents())
+        .map(each -> each.culprit().orElseThrow().member())
+        .containsOnly("node2");
+  }
+
   /** The leader's large packets were dropped from 09:21:07, and it was replaced at 09:21:21. */
   @Test
   void datesAnElectionByTheSlowRequestsThatLedUpToIt() throws IOException {

@@ -186,6 +186,7 @@ record StatedCauses(IncidentEvidence incident, EvidenceSink taker) {
             incident.about(member, EventType.HIGHER_TERM),
             event ->
                 !electedBefore(member, event)
+                    && !sentHeartbeatsLateBefore(event)
                     && (!ignored.isEmpty() || aloneCameBack(member, event)));
     if (!deposed.isEmpty()) {
       taker.add(member, Cause.HIGHER_TERM, STRONG, deposed);
@@ -230,6 +231,12 @@ record StatedCauses(IncidentEvidence incident, EvidenceSink taker) {
             incident.of(deposed.member(), EventType.PEER_ACTIVE),
             event -> event.within(deposed.fromNanos() - BACK_NANOS, deposed.toNanos()));
     return !back.isEmpty() && back.stream().allMatch(event -> event.peer().equals(member));
+  }
+
+  /** A leader whose heartbeats were late has caused the campaign itself. */
+  private boolean sentHeartbeatsLateBefore(Event deposed) {
+    return incident.late(deposed.member()).stream()
+        .anyMatch(late -> late.within(deposed.fromNanos() - WAIT_NANOS, deposed.toNanos()));
   }
 
   private boolean electedBefore(String member, Event deposed) {
