@@ -149,10 +149,15 @@ public record Episode(
     };
   }
 
-  /** Returns whether any of its harm, such as an election, is at least as bad as another's. */
+  /**
+   * Returns whether this shows harm that is at least as bad as another's. Earlier trouble and a
+   * member's absence include their election.
+   */
   boolean asHarmfulAs(Episode other) {
     return other.atMost(harm)
-        || (incident != null && incident.harms().stream().map(Harm::kind).anyMatch(other::atMost));
+        || ((harm == Harm.Kind.MEMBER_OUT || !goesOn())
+            && incident != null
+            && incident.harms().stream().map(Harm::kind).anyMatch(other::atMost));
   }
 
   Episode with(Status other) {
