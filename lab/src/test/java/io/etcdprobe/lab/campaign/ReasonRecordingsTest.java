@@ -192,13 +192,21 @@ class ReasonRecordingsTest {
         .containsOnly(tuple("node3", Severity.CRITICAL));
   }
 
-  @Test
-  void doesNotTakeTheRecoveryFromACutForABlackHole() throws IOException {
-    assertThat(sidecarFindings("cut-healed"))
+  /** The member lags until TCP has recovered. See {@code links/README.md} for the truth. */
+  @ParameterizedTest
+  @CsvSource({
+    "port-cut-healed, node1 network-partition; node1 follower-lagging; node2 member-down",
+    "cut-healed, node1 network-partition; node1 follower-lagging",
+    "host-cut-healed, node2 network-partition; node2 follower-lagging",
+    "cut-beside-slow-disk, node3 disk-stall; node2 network-partition",
+    "cut-beside-slow-disk-own, node3 disk-stall; node2 network-partition"
+  })
+  void blamesNoHealthyMemberWhenACutEnds(String name, String claims) throws IOException {
+    assertThat(sidecarFindings(name))
         .filteredOn(
             each -> each.severity() != Severity.INFO && !each.member().equals(Finding.CLUSTER))
-        .extracting(Finding::member, Finding::cause)
-        .containsOnly(tuple("node1", Cause.NETWORK_PARTITION));
+        .map(each -> each.member() + " " + each.cause().key())
+        .containsOnly(claims.split("; "));
   }
 
   private static List<Finding> sidecarFindings(String link) throws IOException {
@@ -221,6 +229,7 @@ class ReasonRecordingsTest {
     "loss-heavy, node3 network-loss",
     "loss-heavy-own, node3 network-partition",
     "loss-mild, ''",
+    "port-cut-healed-check, cluster peer-link-down",
     "one-link, node1 network-slow",
     "spikes, node1 network-slow",
     "full, node2 network-slow",

@@ -129,6 +129,8 @@ final class Liveness {
     if (first == null) {
       return false;
     }
+    // The member needs a moment to hear of a new leader.
+    long settled = member.raft().getLast().startNanos() - Thresholds.OUTAGE_NANOS / 2;
     int follow = 0;
     boolean led = false;
     for (MemberWindow other : cluster.members()) {
@@ -136,12 +138,20 @@ final class Liveness {
       if (raft != null
           && other.raft().getLast().startNanos() - first.endNanos() >= 0
           && !other.is(member)) {
-        follow += raft.hasLeader() ? 1 : 0;
+        follow += hadLeaderAt(other, settled) ? 1 : 0;
         led |= raft.leads();
       }
     }
     return (led && follow >= cluster.quorum())
         || cluster.hiddenLeaderCommitsSince(first.endNanos());
+  }
+
+  /** Returns whether a member has reported a leader ever since a time, or earlier. */
+  private static boolean hadLeaderAt(MemberWindow member, long nanos) {
+    return member.raft().reversed().stream()
+        .filter(ReadResult::ok)
+        .takeWhile(each -> Objects.requireNonNull(each.answer()).hasLeader())
+        .anyMatch(each -> each.startNanos() - nanos <= 0);
   }
 
   /**

@@ -260,7 +260,6 @@ public record PathState(PeerPath path, Fault fault) {
     if (!silent
         && stuckByLarge(path).stream().anyMatch(path::deliversBeside)
         && !smallTimedOut(path)
-        && !justReconnected(path, cluster)
         && smallPacketsPass(path.traffic())) {
       return Fault.HOLE;
     }
@@ -309,19 +308,6 @@ public record PathState(PeerPath path, Fault fault) {
         .filter(each -> each.id().equals(path.peer()) && !each.raft().isEmpty())
         .map(each -> each.raft().getLast().error())
         .anyMatch(error -> error != null && error.kind() == kind);
-  }
-
-  /**
-   * Returns whether we reach the peer now, but could not connect to it in the last minute. After a
-   * long cut, TCP waits about that long before it retransmits, which looks like a black hole.
-   */
-  private static boolean justReconnected(PeerPath path, ClusterWindow cluster) {
-    return cluster.members().stream()
-        .filter(each -> each.id().equals(path.peer()))
-        .filter(each -> Lookback.fresh(each.raft(), cluster.nowNanos()) != null)
-        .flatMap(each -> each.raft().stream())
-        .flatMap(result -> Stream.ofNullable(result.error()))
-        .anyMatch(error -> error.kind() == ReadError.Kind.NO_CONNECTION);
   }
 
   /** A peer that gets nothing from us is not silent, because it retransmits. */
@@ -385,9 +371,16 @@ public record PathState(PeerPath path, Fault fault) {
                 .anyMatch(each -> each.nanos() >= Retransmissions.RETRANSMIT_NANOS));
   }
 
-  /** Returns whether data or a connection attempt is being retransmitted without any response. */
+  /**
+   * Returns whether data or a connection attempt is being retransmitted without any response. A
+   * connection that got stuck long before the link last answered is left over from an earlier cut,
+   * because TCP backs off for up to two minutes (TCP_RTO_MAX).
+   */
   private static boolean unanswered(PeerPath path) {
-    return !path.stuck(UNANSWERED).isEmpty() || path.hasUnansweredDial();
+    return path.hasUnansweredDial()
+        || path.stuck(UNANSWERED).stream()
+            .map(tcp -> tcp.sending().acknowledgedAgoNanos() - path.unacknowledgedNanos())
+            .anyMatch(earlier -> earlier < Thresholds.WINDOW_NANOS);
   }
 
   /**

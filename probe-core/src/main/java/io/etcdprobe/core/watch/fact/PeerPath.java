@@ -108,6 +108,11 @@ public record PeerPath(
       return null;
     }
 
+    private int timeouts(TcpConnection same) {
+      TcpConnection tcp = find(same);
+      return tcp == null ? 0 : tcp.sending().timeouts();
+    }
+
     private boolean deliveredSince(Sample before) {
       return open.stream()
           .anyMatch(tcp -> {
@@ -163,23 +168,25 @@ public record PeerPath(
   }
 
   /**
-   * Returns whether other connections have delivered data all the while that one was stuck. They
-   * have not if the link is cut in one direction, or was cut until just now.
+   * Returns whether other connections have delivered data all the while that one was stuck, and it
+   * has retransmitted in vain meanwhile. They have not if the link is cut in one direction. It has
+   * not if the link was cut until a moment ago, and TCP is still backing off.
    */
   boolean deliversBeside(TcpConnection stuck) {
     long last = samples.getFirst().atNanos();
-    boolean meanwhile = false;
+    int timeouts = Integer.MAX_VALUE;
     for (int i = 1; i < samples.size(); i++) {
       Sample sample = samples.get(i);
       if (sample.deliveredSince(samples.get(i - 1))) {
-        TcpConnection then = samples.get(i - 1).find(stuck);
-        meanwhile |= then != null && then.sending().timeouts() > 0;
+        if (samples.get(i - 1).timeouts(stuck) > 0) {
+          timeouts = Math.min(timeouts, sample.timeouts(stuck));
+        }
         last = sample.atNanos();
       } else if (sample.atNanos() - last > Thresholds.SUSTAINED_NANOS) {
         return false;
       }
     }
-    return meanwhile;
+    return stuck.sending().timeouts() > timeouts;
   }
 
   /** Returns whether any reading shows a retransmission timeout. */

@@ -104,8 +104,10 @@ public final class WalHang {
                 .findFirst()
                 .orElse(0)
             : always(member, now, each -> each.term() == raft.term() && awaitsTimer(each));
-    // The timer also stands still while the whole process is paused.
-    waiting = Math.min(waiting, always(member, now, _ -> true));
+    // The timer stands still while the whole process is paused, and restarts with a new leader,
+    // whose own latest response may be from before its election.
+    waiting =
+        Math.min(waiting, always(member, now, each -> each.leaderId().equals(raft.leaderId())));
     long began = member.raft().getLast().startNanos() - waiting;
     long timeout =
         Math.max(

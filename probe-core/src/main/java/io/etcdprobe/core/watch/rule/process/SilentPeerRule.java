@@ -24,8 +24,7 @@ public final class SilentPeerRule implements Rule {
         .flatMap(local ->
             local.paths().stream()
                 .filter(state -> state.fault() == PathState.Fault.MUTE)
-                .filter(
-                    state -> !(local.leaderless() && serves(state.path().peer(), facts.window())))
+                .filter(state -> !serves(state.path().peer(), facts.window()))
                 .map(state ->
                     silent(
                         local.member().name(),
@@ -34,7 +33,7 @@ public final class SilentPeerRule implements Rule {
         .toList();
   }
 
-  /** If a peer has a quorum that the local member lacks, its data is lost on the way. */
+  /** If a peer serves reads, its process runs, and its data is lost on the way. */
   private static boolean serves(String peer, ClusterWindow cluster) {
     return cluster.members().stream()
         .filter(each -> each.id().equals(peer))

@@ -144,6 +144,7 @@ class KernelLinkTest {
   private final Samples second = follower("m2");
   private final Samples third = follower("m3");
   private boolean here = true;
+  private boolean secondIsPolled = true;
   private long silence;
   private long carrierLosses = 1;
   private long interfaceBytes;
@@ -155,8 +156,12 @@ class KernelLinkTest {
       List<PeerConnection> connections = new ArrayList<>();
       toM2.all.forEach(stream -> connections.add(stream.connection()));
       toM3.all.forEach(stream -> connections.add(stream.connection()));
-      for (Samples member : List.of(leader, second, third)) {
-        member.healthy(1);
+      leader.healthy(1);
+      third.healthy(1);
+      if (secondIsPolled) {
+        second.healthy(1);
+      } else {
+        second.unwatched(1);
       }
       leader.peers(
           new PeerReading(
@@ -539,7 +544,23 @@ class KernelLinkTest {
   }
 
   @Test
+  void doesNotCallASilentPeerUnresponsiveWhileItServesReads() {
+    seconds(20, Wire::healthy, Wire::healthy);
+    seconds(
+        6,
+        wire -> {
+          wire.healthy();
+          silence += SECOND;
+          wire.all.forEach(stream -> stream.receivedAgo = silence);
+        },
+        Wire::healthy);
+
+    assertThat(found()).extracting(Suspicion::cause).doesNotContain(Cause.UNRESPONSIVE);
+  }
+
+  @Test
   void reportsPeerAsUnresponsiveWhenItsHostSendsTcpAcksButNoData() {
+    secondIsPolled = false;
     seconds(20, Wire::healthy, Wire::healthy);
     seconds(
         3,
@@ -815,6 +836,7 @@ class KernelLinkTest {
 
   @Test
   void mildLossHidesNoHungPeer() {
+    secondIsPolled = false;
     seconds(20, KernelLinkTest::lossy, KernelLinkTest::lossy);
     seconds(
         6,
