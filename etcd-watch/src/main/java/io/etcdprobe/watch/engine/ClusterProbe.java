@@ -16,6 +16,7 @@ import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.judge.Evaluation;
 import io.etcdprobe.core.watch.pod.PodFindings;
 import io.etcdprobe.core.watch.space.StoredData;
+import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.client.access.Access;
@@ -44,6 +45,7 @@ import io.etcdprobe.watch.trace.Inputs;
 import io.etcdprobe.watch.trace.TraceWriter;
 import java.net.URI;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -112,7 +114,7 @@ public final class ClusterProbe implements AutoCloseable {
     private @Nullable Pods pods;
 
     private LocalMachine machine = LocalMachine.SYSTEM;
-    private Duration podLookback = Duration.ofMinutes(1);
+    private Function<Instant, Duration> podLookback = _ -> Duration.ofMinutes(1);
     private boolean onNode;
     private boolean readsKeys;
     private boolean memberStopped;
@@ -161,9 +163,9 @@ public final class ClusterProbe implements AutoCloseable {
     }
 
     /**
-     * Sets for how long a pod's OOM kill is reported after its restart. The default is a minute.
+     * Sets how old a pod's OOM kill may be at a given time to be reported. The default is a minute.
      */
-    public Builder reportKillsFor(Duration lookback) {
+    public Builder reportKillsFor(Function<Instant, Duration> lookback) {
       podLookback = lookback;
       return this;
     }
@@ -445,8 +447,9 @@ public final class ClusterProbe implements AutoCloseable {
     Evaluation evaluation = watch.evaluation();
     if (setup.pods != null && evaluation != null) {
       setup.pods.requireTunnels();
+      ClusterWindow window = evaluation.facts().window();
       report =
-          new PodFindings(setup.pods.readings(), evaluation.facts().window(), setup.podLookback)
+          new PodFindings(setup.pods.readings(), window, setup.podLookback.apply(window.now()))
               .complete(report);
     }
     Installation installation = installation(report);

@@ -48,6 +48,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Gives the result of {@code check} for one {@link Target}. */
@@ -57,7 +58,7 @@ final class Check {
    * What the user asked for.
    *
    * @param duration the longest time to check; null for the default
-   * @param past how far to look back; null to check only the present
+   * @param past how far to look back from a given time; null to check only the present
    * @param localOnly whether to report only the local member
    * @param monitors whether the result is for a monitoring system
    * @param bundle whether the result goes into a bundle, which must not name keys
@@ -65,11 +66,17 @@ final class Check {
    */
   record Request(
       @Nullable Duration duration,
-      @Nullable LookbackPeriod past,
+      @Nullable Function<Instant, LookbackPeriod> past,
       boolean localOnly,
       boolean monitors,
       boolean bundle,
-      boolean keys) {}
+      boolean keys) {
+
+    /** Returns the age up to which a single problem counts at a given time. */
+    Duration recent(Instant now) {
+      return past == null ? Duration.ZERO : past.apply(now).recent();
+    }
+  }
 
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 
@@ -153,8 +160,7 @@ final class Check {
             request.localOnly() ? given : machine.localFirst(given),
             INTERVAL,
             builder ->
-                (request.keys() ? builder.nameKeys() : builder)
-                    .reportKillsFor(past == null ? Duration.ZERO : past.period().recent()))) {
+                (request.keys() ? builder.nameKeys() : builder).reportKillsFor(request::recent))) {
       running = probe;
       probe.awaitVerdict(request.duration(), interrupt::requested);
       String remark = target.local() != null || probe.onNode() ? addSidecar(probe, target) : "";
@@ -186,7 +192,7 @@ final class Check {
 
   /** Starts to read the history. Returns null if only the present is checked. */
   private @Nullable PastCheck past(Target target) throws UsageException, ProbeException {
-    LookbackPeriod period = request.past();
+    Function<Instant, LookbackPeriod> period = request.past();
     return period == null
         ? null
         : PastCheck.of(environment, target, history, cluster.access(), period, request);
@@ -224,10 +230,7 @@ final class Check {
         return report.status() == Status.OK || request.monitors()
             ? report
             : new SupervisionText(report, supervision(target, target.local()), installation(target))
-                .running(
-                    report
-                        .time()
-                        .minus(request.past() == null ? Duration.ZERO : request.past().recent()));
+                .running(report.time().minus(request.recent(report.time())));
       }
     } catch (ProbeException unreachable) {
       if (!hasExited(target)) {

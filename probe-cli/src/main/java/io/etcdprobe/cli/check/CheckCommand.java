@@ -26,8 +26,10 @@ import io.etcdprobe.export.monitor.CheckResult;
 import io.etcdprobe.export.report.CheckChapter;
 import io.etcdprobe.fsync.ProbeException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -211,16 +213,24 @@ public final class CheckCommand extends ProbeCommand {
     boolean monitors = audience.monitors();
     validate(audience);
     boolean npd = format.get() == Format.npd;
-    LookbackPeriod period =
-        since == null ? LookbackPeriod.DEFAULT : new LookbackPeriod(since, true);
     return new Check.Request(
         duration == null && npd ? OutputAudience.NPD_MAX_DURATION : duration,
-        monitors || Duration.ZERO.equals(since) ? null : period,
+        monitors || Duration.ZERO.equals(since) ? null : period(),
         local || npd, // A condition of node-problem-detector describes one node.
         monitors,
         output.isBundle(),
         // A monitoring system would read the keys each time, and a file must not name them.
         !noKeys && !monitors && !output.isBundle() && !environment().inputs().recorded());
+  }
+
+  /** Returns how far to look back from the time at which the check ends. */
+  private Function<Instant, LookbackPeriod> period() {
+    Duration length = since;
+    if (length == null) {
+      return _ -> LookbackPeriod.DEFAULT;
+    }
+    Instant start = environment().now();
+    return end -> LookbackPeriod.chosen(length, start, end);
   }
 
   private void validate(OutputAudience audience) throws UsageException {

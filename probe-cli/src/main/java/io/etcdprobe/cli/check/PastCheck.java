@@ -28,11 +28,13 @@ import io.etcdprobe.watch.discovery.LogSource;
 import io.etcdprobe.watch.engine.ClusterProbe;
 import java.net.URI;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +45,7 @@ import org.jspecify.annotations.Nullable;
  * @param history the history on this machine, which is being read
  * @param local the member on this machine, or null
  * @param podLogs the logs of all members, if they run in pods
+ * @param period how far to look back from the end of the check
  * @param localOnly whether to leave out what the other members caused
  * @param scrubbed whether to remove keys and credentials from the log first
  */
@@ -51,7 +54,7 @@ record PastCheck(
     HistoryOption.Reading history,
     @Nullable LocalEtcd local,
     List<LogSource> podLogs,
-    LookbackPeriod period,
+    Function<Instant, LookbackPeriod> period,
     boolean localOnly,
     boolean scrubbed) {
 
@@ -63,7 +66,7 @@ record PastCheck(
       Target target,
       HistoryOption files,
       AccessOptions access,
-      LookbackPeriod period,
+      Function<Instant, LookbackPeriod> period,
       Check.Request request)
       throws UsageException, ProbeException {
     HistoryOption.Reading history =
@@ -134,7 +137,10 @@ record PastCheck(
                 ? new MemberLog("", null, "not read, because the disk hangs", "")
                 : new LocalLog(
                         environment.inputs(), source, localId, names, local.timing(), scrubbed)
-                    .read(present.time().minus(period.length()), environment.zone(), LOG_LIMIT);
+                    .read(
+                        present.time().minus(period.apply(present.time()).length()),
+                        environment.zone(),
+                        LOG_LIMIT);
     // In a sidecar's pod, the member is on this node although its process is not visible.
     return judge(present, all, totals, log, local != null || onNode ? localName : "");
   }
@@ -175,7 +181,7 @@ record PastCheck(
             identified ? found.history().of(cluster) : History.empty(present.time()),
             log,
             all.findings(),
-            period,
+            period.apply(present.time()),
             all.flappedInterface().isPresent() ? Set.of(member) : Set.of());
     ElectionTiming timing =
         all.members().stream()

@@ -27,6 +27,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -55,6 +56,7 @@ class LookbackIT {
       String endpoints = "--endpoints=" + member.url();
       cluster.lead(1);
       stallOnce(member, cluster.member(1));
+      Instant stalled = Instant.now();
       awaitRecovery(cluster);
 
       assertThat(afterward(List.of(), "check", endpoints).text())
@@ -63,6 +65,13 @@ class LookbackIT {
       assertThat(afterward(Namespaces.REMOTE, "check", endpoints).text())
           .startsWith("WARNING m1: disk stalled or etcd paused")
           .contains("of uptime", "Counters have no dates");
+      // The period counts back from the start of a check, even if the check takes longer.
+      long seconds = Duration.between(stalled, Instant.now()).toSeconds() + 3;
+      assertThat(
+              afterward(List.of(), "check", endpoints, "--since=" + seconds + "s", "--duration=15s")
+                  .text())
+          .startsWith("WARNING")
+          .contains("m1: disk stalls");
       assertThat(ProbeProcess.expectOk("check", endpoints, "--since=2s").text())
           .contains("OK Earlier", "Note: m1: disk stalled or etcd paused");
       assertThat(ProbeProcess.expectOk("check", endpoints, "--format=nagios").out())
