@@ -78,6 +78,13 @@ public final class LogScrubber {
                   + " invalid syntax.*Hex)$",
               "etcd [\\d:.]+ +(?:ERROR|[A-Z]+ *==> (?:\\*\\* |Stopping etcd|Welcome to|$))"));
 
+  /** Matches the errors of system calls that tell why etcd exited, in the words of Go's library. */
+  private static final Pattern SYSTEM_ERROR =
+      Pattern.compile(
+          "no space left on device|disk quota exceeded|read-only file system|input/output"
+              + " error|permission denied|operation not permitted|no such file or directory|file"
+              + " too large|too many open files|cannot allocate memory|structure needs cleaning");
+
   /**
    * Matches a step of a trace. Its fields stand between its name and its duration, and are dropped.
    */
@@ -176,7 +183,10 @@ public final class LogScrubber {
     }
     LogMessage known = MessageCatalog.find(message, "", true);
     if (known != null && !known.parts().getFirst().isEmpty()) {
-      return known.text();
+      Matcher error = SYSTEM_ERROR.matcher(message);
+      return known.kind() == LogMessage.Kind.EXIT && error.find()
+          ? known.text() + ": " + error.group()
+          : known.text();
     }
     Matcher script = SCRIPT.matcher(message);
     Matcher klog = KLOG.matcher(message);

@@ -74,6 +74,14 @@ class LogScrubberTest {
     assertThat(new LogScrubber().scrub(JOURNAL + "etcd[7]: " + error)).endsWith(error);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"no space left on device", "input/output error", "read-only file system"})
+  void keepsTheSystemErrorThatEndedEtcd34(String error) {
+    String line = JOURNAL + "etcd[7]: cannot commit tx (write /hush/member/snap/db: " + error + ")";
+
+    assertThat(new LogScrubber().scrub(line)).endsWith("cannot commit tx (*): " + error);
+  }
+
   @Test
   void removesTheRestOfALineThatTheRuntimeSplit() {
     LogScrubber scrubber = new LogScrubber();
