@@ -55,7 +55,7 @@ public final class LogTail {
    */
   private static final Pattern FIRST_LINE =
       Pattern.compile(
-          "\"msg\":\"Running: |etcdmain: etcd Version: |flag provided but not defined: |\" for flag"
+          "\"msg\":\"Running: |: etcd Version: |flag provided but not defined: |\" for flag"
               + " -");
 
   private static final Pattern MESSAGE = Pattern.compile("\"msg\":\"([^\"]+)\"");

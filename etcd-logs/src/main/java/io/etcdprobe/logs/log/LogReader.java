@@ -301,7 +301,9 @@ public final class LogReader {
       }
       Timestamp time = record.time();
       LogMessage message = record.known();
-      if (format == Format.JOURNAL && message == null && !record.isRecognized()) {
+      boolean unknown = format == Format.JOURNAL && message == null && !record.isRecognized();
+      starts.ofEtcd(record, number, unknown);
+      if (unknown) {
         // The line does not extend the time range that the log covers, because journald may use a
         // different time zone than etcd.
         if (time == null || file.inTimeRange(time.nanos())) {

@@ -2,6 +2,8 @@ package io.etcdprobe.logs.log;
 
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.LineOrder;
+import io.etcdprobe.logs.catalog.ErrorEntry.Writer;
+import io.etcdprobe.logs.catalog.MessageCatalog;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,7 +54,12 @@ final class StartFailures {
   private static final Pattern EXITED =
       Pattern.compile("Main process exited, code=exited, status=[12]/");
 
+  /** Matches a clean exit, since systemd 248 and before. */
+  private static final Pattern STOPPED = Pattern.compile("Deactivated successfully|Succeeded");
+
   private record Failure(LogLine line, String quote) {}
+
+  private record Unleveled(LogRecord record, long number) {}
 
   private final LogFile file;
   private final LogStreams streams;
@@ -64,6 +71,14 @@ final class StartFailures {
 
   /** The latest error of each start script. It is fatal unless the script goes on. */
   private final Map<LogStream, Failure> pending = new LinkedHashMap<>();
+
+  /** The last line of etcd if it has no level and no known message; otherwise null. */
+  private @Nullable Unleveled last;
+
+  private boolean logsHere;
+
+  /** Whether etcd has logged nothing since its last clean exit. */
+  private boolean silent;
 
   private final boolean usage;
   private boolean untimed;
@@ -84,6 +99,18 @@ final class StartFailures {
   /** Returns whether the file has a failure whose time is unknown. */
   boolean untimed() {
     return untimed;
+  }
+
+  /**
+   * Notes a line of etcd. In the journal, the lines of etcd 3.4 have no level, so only the exit
+   * that follows shows that an error was fatal.
+   *
+   * @param unknown whether the line has neither a level nor a known message
+   */
+  void ofEtcd(LogRecord record, long number, boolean unknown) {
+    last = unknown ? new Unleveled(record, number) : null;
+    logsHere = true;
+    silent = false;
   }
 
   /** Reads a line, and returns whether it shows that etcd failed. */
@@ -143,9 +170,12 @@ final class StartFailures {
   private boolean systemd(String message, LogRecord record, long number) {
     String line = record.message();
     if (EXITED.matcher(message).lookingAt() && file.inTimeRange(line)) {
-      errors.exited(number, message);
+      if (!(silent ? addSilentExit(record, number) : addLastError(record))) {
+        errors.exited(number, message);
+      }
       return true;
     }
+    silent |= logsHere && STOPPED.matcher(message).lookingAt();
     boolean late = message.contains(TIMED_OUT);
     LogStream stream =
         late || NOT_RUN.matcher(message).lookingAt()
@@ -156,6 +186,33 @@ final class StartFailures {
       return true;
     }
     return stream != null && add(new Failure(at(stream, file.time(line), number), message));
+  }
+
+  /**
+   * Adds a start that failed without a line. etcd 3.4 writes to journald's socket, and journald
+   * cannot find the unit of a process that has already exited.
+   */
+  private boolean addSilentExit(LogRecord exit, long number) {
+    LogStream stream = streams.of(exit, ForeignLines.host(exit.message()));
+    return stream != null
+        && add(
+            new Failure(
+                at(stream, file.time(exit.message()), number),
+                "the next start failed, and left no line in the unit's log"));
+  }
+
+  /** Takes etcd's last line as the reason for an exit, if it is a known error. */
+  private boolean addLastError(LogRecord exit) {
+    Unleveled error = last;
+    last = null;
+    if (error == null || !MessageCatalog.contains(Writer.ANY, error.record.message())) {
+      return false;
+    }
+    LogStream stream = streams.of(error.record, "");
+    return stream != null
+        && add(
+            new Failure(
+                at(stream, file.time(exit.message()), error.number), error.record.message()));
   }
 
   private boolean script(LogLine line, String level, String message) {

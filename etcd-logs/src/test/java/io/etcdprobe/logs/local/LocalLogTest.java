@@ -403,4 +403,37 @@ class LocalLogTest {
     assertThat(exit(failed + started + full)).contains(Cause.DISK_FULL);
     assertThat(exit(started + full + BAD_FLAG)).contains(Cause.CONFIGURATION);
   }
+
+  @Test
+  void reportsAFailedStartWhoseLinesJournaldLeftOutOfTheUnit() throws Exception {
+    String stopped =
+        """
+        2027-01-04T15:50:20.159373+0000 m3 etcd[1777]: received terminated signal, shutting down...
+        2027-01-04T15:50:23.312692+0000 m3 systemd[1]: etcd.service: Deactivated successfully.
+        """;
+    String failed =
+        """
+        2027-01-04T15:50:23.355238+0000 m3 systemd[1]: etcd.service: Main process exited, code=exited, status=1/FAILURE
+        """;
+
+    assertThat(exit(stopped)).contains(Cause.STOPPED);
+    assertThat(exit(stopped + failed)).contains(Cause.MEMBER_DOWN);
+  }
+
+  @Test
+  void reportsTheFailedStartOfARestartInTheJournalOfEtcd34() throws Exception {
+    String started =
+        """
+        2027-01-04T15:41:56.065230+0000 m3 etcd[1035]: received terminated signal, shutting down...
+        2027-01-04T15:41:59.237920+0000 m3 etcd[1673]: etcd Version: 3.4.23
+        """;
+    String failed =
+        """
+        2027-01-04T15:41:59.238676+0000 m3 etcd[1673]: open /etc/etcd/pki/m.key: permission denied
+        2027-01-04T15:41:59.240281+0000 m3 systemd[1]: etcd.service: Main process exited, code=exited, status=1/FAILURE
+        """;
+
+    assertThat(exit(started)).isEmpty();
+    assertThat(exit(started + failed)).contains(Cause.CERTIFICATE_FILE);
+  }
 }

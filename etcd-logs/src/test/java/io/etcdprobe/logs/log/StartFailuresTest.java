@@ -39,6 +39,25 @@ class StartFailuresTest {
     assertThat(answer(HEALTHY + line + "\n")).isEqualTo(answer);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          EXPLAINED m2: certificate-file | open /etc/etcd/m.key: permission denied
+          EXPLAINED m2: certificate-file | open /etc/etcd/m.crt: no such file or directory
+          EXPLAINED m2: disk-full        | write /var/lib/etcd/member/wal.tmp/0.wal: no space left on device
+          UNKNOWN                        | a reason that nobody has seen yet
+          """)
+  void takesTheLastLineOfEtcd34InTheJournalAsTheReasonForAnExit(String answer, String error) {
+    String log = HEALTHY + "Dec  1 06:30:00 m2 etcd[7]: " + error + "\n";
+    String exit =
+        "Dec  1 06:30:00 m2 systemd[1]: etcd.service: Main process exited, code=exited,"
+            + " status=1/FAILURE\n";
+
+    assertThat(answer(log + exit)).isEqualTo(answer);
+  }
+
   @Test
   void ignoresAnErrorAfterWhichTheStartScriptGoesOn() {
     String script =
