@@ -18,9 +18,17 @@ groups:
               max by (job, namespace, cluster, instance) (timestamp(etcd_probe_build_info))
           )
 
-      # One series for each problem. The member's own sidecar is enough, and knows most. Otherwise half of all must agree
-      # on what a bad link of their own can look like. An outage is described by a sidecar that saw its last commit,
-      # because one that was cut off before it knows neither its start nor its cause.
+      # An outage as told by the sidecars that saw its last commit. One that was cut off before it knows neither its start
+      # nor its cause.
+      - record: instance:etcd_probe_outage:seconds
+        expr: |-
+          last_over_time(instance:etcd_probe_problem:seconds{kind="unavailable"}[1s])
+          < on (job, namespace, cluster, cluster_id) group_left () 5 + min by (job, namespace, cluster, cluster_id) (
+            etcd_probe_cluster_last_commit_age_seconds + time() - timestamp(etcd_probe_cluster_last_commit_age_seconds)
+          )
+
+      # One series for each problem. The member's own sidecar is enough, and knows most. In an outage, that is the sidecar
+      # of a member that does not respond. Otherwise half of all must agree on what a bad link of their own can look like.
       - record: member:etcd_probe_problem:seconds
         expr: |-
           topk by (job, namespace, cluster, cluster_id, kind, member, cause) (1,
@@ -28,10 +36,13 @@ groups:
               last_over_time(instance:etcd_probe_problem:seconds[1s])
               and on (job, namespace, cluster, instance, member) etcd_probe_local_member_info
             ) or on (job, namespace, cluster, cluster_id, kind, member) (
-              last_over_time(instance:etcd_probe_problem:seconds{kind="unavailable"}[1s])
-              < on (job, namespace, cluster, cluster_id) group_left () 5 + min by (job, namespace, cluster, cluster_id) (
-                etcd_probe_cluster_last_commit_age_seconds + time() - timestamp(etcd_probe_cluster_last_commit_age_seconds)
+              last_over_time(instance:etcd_probe_outage:seconds[1s])
+              and on (job, namespace, cluster, instance) (
+                etcd_probe_member_reachable == 0
+                and on (job, namespace, cluster, instance, member) etcd_probe_local_member_info
               )
+            ) or on (job, namespace, cluster, cluster_id, kind, member) (
+              last_over_time(instance:etcd_probe_outage:seconds[1s])
             ) or on (job, namespace, cluster, cluster_id, kind, member) (
               last_over_time(instance:etcd_probe_problem:seconds[1s])
               unless on (job, namespace, cluster, cluster_id, kind, member)

@@ -108,6 +108,28 @@ tests:
               status_url: http://n1/
               runbook_url: http://n1/runbook#entry
 
+  - name: an outage is described by the sidecar of the member that does not respond
+    interval: 15s
+    input_series:
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n2", cluster_id="a"}', values: '1 16+15x5'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n3", cluster_id="a"}', values: '1 15+15x5'}
+      - {series: 'etcd_probe_local_member_info{instance="n2", member="m2"}', values: '1x6'}
+      - {series: 'etcd_probe_local_member_info{instance="n3", member="m3"}', values: '1x6'}
+      - {series: 'etcd_probe_member_reachable{instance="n2", member="m3"}', values: '1 0x5'}
+      - {series: 'etcd_probe_member_reachable{instance="n3", member="m3"}', values: '1 0x5'}
+      - {series: 'etcd_probe_problem_duration_seconds{instance="n2", cluster_id="a", kind="unavailable", member="cluster", headline="m3 is not responding"}', values: '_ 16+15x5'}
+      - {series: 'etcd_probe_problem_duration_seconds{instance="n3", cluster_id="a", kind="unavailable", member="cluster", headline="m3 hit its CPU limit", impact="Impact.", next="Step.", runbook="entry"}', values: '_ 15+15x5'}
+    alert_rule_test:
+      - alertname: EtcdUnavailable
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {cluster_id: a, member: cluster, severity: critical}
+            exp_annotations:
+              summary: "etcd: m3 hit its CPU limit (for 1m 0s)"
+              description: "Impact.\nStep."
+              status_url: http://n3/
+              runbook_url: http://n3/runbook#entry
+
   - name: a healthy cluster with the same member names hides no outage, with or without a cluster label
     interval: 15s
     input_series:
