@@ -306,7 +306,8 @@ public final class WatchReports {
         .build();
   }
 
-  private static MemberReport down() {
+  /** Returns m3, which does not respond. */
+  public static MemberReport down() {
     return new MemberReport(
         "m3",
         "8e9e05c5216469" + Integer.toHexString("m3".hashCode()),

@@ -412,6 +412,20 @@ public record ClusterChecklist(WatchReport watch) {
     if (!unexplained.isEmpty()) {
       return new Item(Topic.CPU, null, "not ruled out for " + Headline.members(unexplained));
     }
+    // A node that is cut off has no finding about a silent peer.
+    List<String> silent =
+        watch.members().stream()
+            .filter(member -> !member.reachable())
+            .map(MemberReport::name)
+            .filter(name ->
+                watch.findings().stream()
+                    .noneMatch(
+                        found -> found.member().equals(name) && found.severity() != Severity.INFO))
+            .toList();
+    if (!silent.isEmpty()
+        && watch.findings().stream().anyMatch(found -> found.cause().ofOutage())) {
+      return new Item(Topic.CPU, null, "not ruled out for " + WordList.of(silent));
+    }
     MachineReading machine = watch.machine();
     Double steal = machine == null ? null : machine.stealRatio();
     return row(

@@ -258,6 +258,24 @@ class CheckTextTest {
   }
 
   @Test
+  void doesNotCallTheCpuOkInAnOutageWhileASilentMemberHasNoFinding() {
+    Finding outage =
+        new Finding(
+            Finding.CLUSTER,
+            Cause.NO_LEADER,
+            Severity.CRITICAL,
+            WatchReports.NOW,
+            "2 of 3 members are up, but none has a leader",
+            List.of(),
+            List.of());
+    List<MemberReport> members =
+        List.of(WatchReports.member("m1"), WatchReports.member("m2"), WatchReports.down());
+
+    assertThat(cluster(WatchReports.report("m1", members, List.of(outage))).items())
+        .contains(new Item(Topic.CPU, null, "not ruled out for m3"));
+  }
+
+  @Test
   void reportsUnknownForAMachineWhoseDiskWasNotMeasured() {
     assertThat(machine(Reports.empty(), true).status()).isEqualTo(Status.UNKNOWN);
   }
