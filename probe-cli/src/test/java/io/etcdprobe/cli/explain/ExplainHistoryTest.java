@@ -109,6 +109,23 @@ class ExplainHistoryTest {
   }
 
   @Test
+  void givesTheStepsForBothFaultsOfAnOutageWithTheLastSeenFirst() throws IOException {
+    incident(
+        "20261201T031000Z",
+        List.of(),
+        during("m1", Cause.NETWORK_PARTITION, "03:10:00", "03:12:10"),
+        during(Finding.CLUSTER, Cause.NO_LEADER, "03:11:00", "03:12:10"),
+        during("m3", Cause.MEMBER_DOWN, "03:11:00", "03:13:00"));
+
+    assertThat(explain()).containsSubsequence("Next", "(on m3)", "m1");
+  }
+
+  private static RecordedFinding during(String member, Cause cause, String from, String to) {
+    return new RecordedFinding(
+        lasting(member, cause, Severity.CRITICAL).finding(), at(from), at(to));
+  }
+
+  @Test
   void namesASecondMemberThatHadAFaultAtTheSameTime() throws IOException {
     incident(
         "20261201T031000Z",

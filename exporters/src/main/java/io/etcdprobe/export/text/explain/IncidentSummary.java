@@ -189,7 +189,7 @@ public final class IncidentSummary {
   }
 
   /** Returns the advice for the cause, without the steps that only help while it lasts. */
-  private static List<Step> general(Incident incident, Culprit culprit) {
+  public static List<Step> general(Incident incident, Culprit culprit) {
     String member = culprit.member();
     boolean over = incident.phase() == Phase.OVER || incident.phase() == Phase.JUST_ENDED;
     if (culprit.cause() == Cause.MEMBER_DOWN

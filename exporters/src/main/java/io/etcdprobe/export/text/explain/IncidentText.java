@@ -22,6 +22,7 @@ import io.etcdprobe.export.text.Page;
 import io.etcdprobe.export.text.StepText;
 import io.etcdprobe.export.text.explain.ScreenLayout.Priority;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -219,11 +220,7 @@ record IncidentText(
     incident
         .culprit()
         .ifPresentOrElse(
-            culprit ->
-                layout.next(
-                    Step.concat(
-                        restoreQuorum(), IncidentSummary.advice(incident, renamed(culprit)))),
-            this::missing);
+            culprit -> layout.next(Step.concat(restoreQuorum(), advice(culprit))), this::missing);
     String trace =
         Optional.ofNullable(incident.recorded()).stream()
             .flatMap(each -> each.records().stream())
@@ -235,6 +232,25 @@ record IncidentText(
           Step.run("See what the sidecar saw", "sudo etcd-probe watch --replay").reported(trace);
       layout.optional(Priority.DETAIL, page -> page.footer("Replay", List.of(replay)));
     }
+  }
+
+  /** Returns the steps for each fault. The one that was seen last comes first, as it may go on. */
+  private List<Step> advice(Culprit culprit) {
+    Stream<Culprit> others =
+        incident.successiveFaults().stream()
+            .filter(each -> !each.member().equals(culprit.member()))
+            .filter(each -> each.cause() != culprit.cause());
+    return Stream.concat(Stream.of(culprit), others)
+        .sorted(Comparator.comparingLong(IncidentText::lastSeenNanos).reversed())
+        .flatMap(each ->
+            each.equals(culprit)
+                ? IncidentSummary.advice(incident, renamed(each)).stream()
+                : IncidentSummary.general(incident, renamed(each)).stream())
+        .toList();
+  }
+
+  private static long lastSeenNanos(Culprit fault) {
+    return fault.evidence().stream().mapToLong(Event::toNanos).max().orElse(0);
   }
 
   /** If the quorum is still lost, returns advice to start the members that are down. */
