@@ -75,7 +75,8 @@ final class StartFailures {
   /** The last line of etcd if it has no level and no known message; otherwise null. */
   private @Nullable Unleveled last;
 
-  private boolean logsHere;
+  /** The host of etcd's last line, because a journal can have several; null before that line. */
+  private @Nullable String host;
 
   /** Whether etcd has logged nothing since its last clean exit. */
   private boolean silent;
@@ -109,7 +110,7 @@ final class StartFailures {
    */
   void ofEtcd(LogRecord record, long number, boolean unknown) {
     last = unknown ? new Unleveled(record, number) : null;
-    logsHere = true;
+    host = record.origin().member();
     silent = false;
   }
 
@@ -169,13 +170,15 @@ final class StartFailures {
 
   private boolean systemd(String message, LogRecord record, long number) {
     String line = record.message();
+    String named = record.origin().member();
+    boolean sameHost = (named.isEmpty() ? ForeignLines.host(line) : named).equals(host);
     if (EXITED.matcher(message).lookingAt() && file.inTimeRange(line)) {
-      if (!(silent ? addSilentExit(record, number) : addLastError(record))) {
+      if (!sameHost || !(silent ? addSilentExit(record, number) : addLastError(record))) {
         errors.exited(number, message);
       }
       return true;
     }
-    silent |= logsHere && STOPPED.matcher(message).lookingAt();
+    silent |= sameHost && STOPPED.matcher(message).lookingAt();
     boolean late = message.contains(TIMED_OUT);
     LogStream stream =
         late || NOT_RUN.matcher(message).lookingAt()

@@ -59,6 +59,17 @@ class StartFailuresTest {
   }
 
   @Test
+  void doesNotBlameAMemberForAnExitOnAnotherHost() {
+    String log =
+        """
+        Dec  1 06:30:00 m1 etcd[7]: open /etc/etcd/m.key: permission denied
+        Dec  1 06:30:05 m2 systemd[1]: etcd.service: Main process exited, code=exited, status=1/FAILURE
+        """;
+
+    assertThat(answer(HEALTHY + log)).isEqualTo("UNKNOWN");
+  }
+
+  @Test
   void ignoresAnErrorAfterWhichTheStartScriptGoesOn() {
     String script =
         """
