@@ -165,7 +165,7 @@ public final class LogReader {
           LogName.MANIFEST.matcher(file.source()).matches() && !file.head().contains("apiVersion");
       this.decoder = new LineDecoder(file.times());
       this.foreign = new ForeignLines(file, streams);
-      this.starts = new StartFailures(file, streams, errors);
+      this.starts = new StartFailures(file, streams);
     }
 
     /**
@@ -301,9 +301,8 @@ public final class LogReader {
       }
       Timestamp time = record.time();
       LogMessage message = record.known();
-      boolean unknown = format == Format.JOURNAL && message == null && !record.isRecognized();
-      starts.ofEtcd(record, number, unknown);
-      if (unknown) {
+      starts.ofEtcd(record, number);
+      if (format == Format.JOURNAL && message == null && !record.isRecognized()) {
         // The line does not extend the time range that the log covers, because journald may use a
         // different time zone than etcd.
         if (time == null || file.inTimeRange(time.nanos())) {

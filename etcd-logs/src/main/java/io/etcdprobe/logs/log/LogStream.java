@@ -262,6 +262,11 @@ final class LogStream {
     return lives.latest();
   }
 
+  /** Returns whether an exit with an error was logged since the last process start. */
+  boolean died() {
+    return died != Long.MIN_VALUE / 2;
+  }
+
   /** Returns whether the member has started but has no leader yet. */
   boolean starting() {
     return starting;

@@ -103,12 +103,6 @@ final class OtherWarnings {
         .toList();
   }
 
-  /** Records that etcd exited with an error status. An earlier error may be the reason. */
-  void exited(long number, String message) {
-    unexplained = true;
-    first = first == null ? new LoggedError(number, message) : first;
-  }
-
   /** Remembers the first line at level error, or else the first whose words report a failure. */
   void remember(LogRecord record, long number) {
     if (record.level().isError() && !severe && !unexplained) {

@@ -4,6 +4,7 @@ import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.LineOrder;
 import io.etcdprobe.logs.catalog.ErrorEntry.Writer;
 import io.etcdprobe.logs.catalog.MessageCatalog;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -54,16 +55,12 @@ final class StartFailures {
   private static final Pattern EXITED =
       Pattern.compile("Main process exited, code=exited, status=[12]/");
 
-  /** Matches a clean exit, since systemd 248 and before. */
-  private static final Pattern STOPPED = Pattern.compile("Deactivated successfully|Succeeded");
-
   private record Failure(LogLine line, String quote) {}
 
   private record Unleveled(LogRecord record, long number) {}
 
   private final LogFile file;
   private final LogStreams streams;
-  private final OtherWarnings errors;
   private final LinePrefix prefixes = new LinePrefix();
 
   /** The members whose start script is running. */
@@ -72,22 +69,15 @@ final class StartFailures {
   /** The latest error of each start script. It is fatal unless the script goes on. */
   private final Map<LogStream, Failure> pending = new LinkedHashMap<>();
 
-  /** The last line of etcd if it has no level and no known message; otherwise null. */
-  private @Nullable Unleveled last;
-
-  /** The host of etcd's last line, because a journal can have several; null before that line. */
-  private @Nullable String host;
-
-  /** Whether etcd has logged nothing since its last clean exit. */
-  private boolean silent;
+  /** The last line of etcd on each host, if it has no level and no line of systemd followed. */
+  private final Map<String, Unleveled> last = new HashMap<>();
 
   private final boolean usage;
   private boolean untimed;
 
-  StartFailures(LogFile file, LogStreams streams, OtherWarnings errors) {
+  StartFailures(LogFile file, LogStreams streams) {
     this.file = file;
     this.streams = streams;
-    this.errors = errors;
     this.usage = file.head().contains("etcd [flags]");
   }
 
@@ -105,13 +95,13 @@ final class StartFailures {
   /**
    * Notes a line of etcd. In the journal, the lines of etcd 3.4 have no level, so only the exit
    * that follows shows that an error was fatal.
-   *
-   * @param unknown whether the line has neither a level nor a known message
    */
-  void ofEtcd(LogRecord record, long number, boolean unknown) {
-    last = unknown ? new Unleveled(record, number) : null;
-    host = record.origin().member();
-    silent = false;
+  void ofEtcd(LogRecord record, long number) {
+    if (record.format() == LogRecord.Format.JOURNAL) {
+      last.put(record.origin().member(), new Unleveled(record, number));
+    } else {
+      last.remove(record.origin().member());
+    }
   }
 
   /** Reads a line, and returns whether it shows that etcd failed. */
@@ -171,14 +161,10 @@ final class StartFailures {
   private boolean systemd(String message, LogRecord record, long number) {
     String line = record.message();
     String named = record.origin().member();
-    boolean sameHost = (named.isEmpty() ? ForeignLines.host(line) : named).equals(host);
+    Unleveled error = last.remove(named.isEmpty() ? ForeignLines.host(line) : named);
     if (EXITED.matcher(message).lookingAt() && file.inTimeRange(line)) {
-      if (!sameHost || !(silent ? addSilentExit(record, number) : addLastError(record))) {
-        errors.exited(number, message);
-      }
-      return true;
+      return addExit(message, record, number, error);
     }
-    silent |= sameHost && STOPPED.matcher(message).lookingAt();
     boolean late = message.contains(TIMED_OUT);
     LogStream stream =
         late || NOT_RUN.matcher(message).lookingAt()
@@ -192,30 +178,19 @@ final class StartFailures {
   }
 
   /**
-   * Adds a start that failed without a line. etcd 3.4 writes to journald's socket, and journald
-   * cannot find the unit of a process that has already exited.
+   * Adds an exit with an error status, unless etcd has logged that exit. It quotes etcd's last line
+   * if that is a known error, or else systemd's message.
    */
-  private boolean addSilentExit(LogRecord exit, long number) {
+  private boolean addExit(String message, LogRecord exit, long number, @Nullable Unleveled error) {
     LogStream stream = streams.of(exit, ForeignLines.host(exit.message()));
-    return stream != null
-        && add(
-            new Failure(
-                at(stream, file.time(exit.message()), number),
-                "the next start failed, and left no line in the unit's log"));
-  }
-
-  /** Takes etcd's last line as the reason for an exit, if it is a known error. */
-  private boolean addLastError(LogRecord exit) {
-    Unleveled error = last;
-    last = null;
-    if (error == null || !MessageCatalog.contains(Writer.ANY, error.record.message())) {
+    if (stream == null) {
       return false;
     }
-    LogStream stream = streams.of(error.record, "");
-    return stream != null
-        && add(
-            new Failure(
-                at(stream, file.time(exit.message()), error.number), error.record.message()));
+    Timestamp time = file.time(exit.message());
+    if (error != null && MessageCatalog.contains(Writer.ANY, error.record.message())) {
+      return add(new Failure(at(stream, time, error.number), error.record.message()));
+    }
+    return stream.died() || add(new Failure(at(stream, time, number), message));
   }
 
   private boolean script(LogLine line, String level, String message) {

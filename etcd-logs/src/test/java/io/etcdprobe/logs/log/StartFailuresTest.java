@@ -15,6 +15,10 @@ class StartFailuresTest {
 
   private static final String HEALTHY = COMPACTED.formatted(25) + COMPACTED.formatted(35);
 
+  private static final String EXIT =
+      "Dec  1 06:30:00 m2 systemd[1]: etcd.service: Main process exited, code=exited,"
+          + " status=1/FAILURE\n";
+
   private static String answer(String log) {
     return Answer.of(log).replace('\n', ' ');
   }
@@ -30,7 +34,7 @@ class StartFailuresTest {
           EXPLAINED etcd-1: member-down   | [pod/etcd-1/etcd] etcd 06:30:00.12 ERROR ==> There was no snapshot to restore!
           EXPLAINED m2: configuration     | Dec  1 06:30:00 m2 systemd[812]: etcd.service: Failed at step EXEC spawning /bin/etcd: No such file or directory
           EXPLAINED m2: configuration     | Dec  1 06:30:00 m2 (etcd)[812]: etcd.service: Failed at step USER spawning /bin/etcd: No such process
-          UNKNOWN                         | Dec  1 06:30:00 m2 systemd[1]: etcd.service: Main process exited, code=exited, status=1/FAILURE
+          EXPLAINED m2: member-down       | Dec  1 06:30:00 m2 systemd[1]: etcd.service: Main process exited, code=exited, status=1/FAILURE
           QUIET                           | Dec  1 06:30:00 m2 systemd[1]: backup-etcd.service: Main process exited, code=exited, status=1/FAILURE
           QUIET                           | [pod/etcd-1/backup] panic: page 812 already freed
           QUIET                           | [pod/etcd-1/etcd] Error: context deadline exceeded
@@ -47,15 +51,12 @@ class StartFailuresTest {
           EXPLAINED m2: certificate-file | open /etc/etcd/m.key: permission denied
           EXPLAINED m2: certificate-file | open /etc/etcd/m.crt: no such file or directory
           EXPLAINED m2: disk-full        | write /var/lib/etcd/member/wal.tmp/0.wal: no space left on device
-          UNKNOWN                        | a reason that nobody has seen yet
+          EXPLAINED m2: member-down      | a reason that nobody has seen yet
           """)
   void takesTheLastLineOfEtcd34InTheJournalAsTheReasonForAnExit(String answer, String error) {
     String log = HEALTHY + "Dec  1 06:30:00 m2 etcd[7]: " + error + "\n";
-    String exit =
-        "Dec  1 06:30:00 m2 systemd[1]: etcd.service: Main process exited, code=exited,"
-            + " status=1/FAILURE\n";
 
-    assertThat(answer(log + exit)).isEqualTo(answer);
+    assertThat(answer(log + EXIT)).isEqualTo(answer);
   }
 
   @Test
@@ -66,7 +67,58 @@ class StartFailuresTest {
         Dec  1 06:30:05 m2 systemd[1]: etcd.service: Main process exited, code=exited, status=1/FAILURE
         """;
 
-    assertThat(answer(HEALTHY + log)).isEqualTo("UNKNOWN");
+    assertThat(answer(HEALTHY + log)).isEqualTo("EXPLAINED m2: member-down");
+  }
+
+  @Test
+  void findsTheReasonForAnExitBetweenTheLinesOfAnotherHost() {
+    String log =
+        """
+        Dec  1 06:30:00 m2 etcd[7]: open /etc/etcd/m.key: permission denied
+        Dec  1 06:30:00 m1 etcd[9]: a routine line that nobody has seen yet
+        """;
+
+    assertThat(answer(HEALTHY + log + EXIT)).isEqualTo("EXPLAINED m2: certificate-file");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          member-down      | etcd Version: 3.4.23
+          member-down      | a reason that nobody has seen yet
+          certificate-file | open /etc/etcd/m.key: permission denied
+          """)
+  void reportsAFailedStartInsteadOfTheStopBeforeIt(String cause, String lastLine) {
+    String log =
+        """
+        Dec  1 06:29:57 m2 etcd[6]: received terminated signal, shutting down...
+        Dec  1 06:29:59 m2 systemd[1]: etcd.service: Deactivated successfully.
+        Dec  1 06:30:00 m2 etcd[7]: %s
+        """;
+
+    assertThat(answer(HEALTHY + log.formatted(lastLine) + EXIT))
+        .isEqualTo("EXPLAINED m2: " + cause);
+  }
+
+  @Test
+  void doesNotTakeTheReasonForAnExitFromAProcessThatStoppedCleanly() {
+    String log =
+        """
+        Dec  1 06:29:59 m2 etcd[6]: open /etc/etcd/m.key: permission denied
+        Dec  1 06:29:59 m2 systemd[1]: etcd.service: Deactivated successfully.
+        """;
+
+    assertThat(answer(HEALTHY + log + EXIT)).isEqualTo("EXPLAINED m2: member-down");
+  }
+
+  @Test
+  void keepsAKnownErrorIfTheLaterStartsLeaveNoLine() {
+    String log = "Dec  1 06:30:00 m2 etcd[7]: open /etc/etcd/m.key: permission denied\n";
+
+    assertThat(answer(HEALTHY + log + EXIT + EXIT.replace("30:00", "30:10")))
+        .isEqualTo("EXPLAINED m2: certificate-file");
   }
 
   @Test
