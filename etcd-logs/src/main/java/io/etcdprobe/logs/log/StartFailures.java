@@ -51,9 +51,14 @@ final class StartFailures {
   private static final Pattern NOT_RUN =
       Pattern.compile("Failed at step |Failed to load environment files");
 
-  /** Matches an exit with an error. Statuses over 128 come from a signal or from systemd itself. */
+  /**
+   * Matches any exit but a clean one: status 0, or SIGHUP, SIGINT, SIGPIPE or SIGTERM (see
+   * SuccessExitStatus in systemd.service(5)). A wrapper reports SIGINT and SIGTERM as 130 and 143.
+   */
   private static final Pattern EXITED =
-      Pattern.compile("Main process exited, code=exited, status=[12]/");
+      Pattern.compile(
+          "Main process exited, code=(?!exited, status=(0|130|143)\\b|killed,"
+              + " status=(1|2|13|15)/)");
 
   private record Failure(LogLine line, String quote) {}
 
@@ -178,8 +183,8 @@ final class StartFailures {
   }
 
   /**
-   * Adds an exit with an error status, unless etcd has logged that exit. It quotes etcd's last line
-   * if that is a known error, or else systemd's message.
+   * Adds an exit that is not clean, unless etcd has logged that exit. It quotes etcd's last line if
+   * that is a known error, or else systemd's message.
    */
   private boolean addExit(String message, LogRecord exit, long number, @Nullable Unleveled error) {
     LogStream stream = streams.of(exit, ForeignLines.host(exit.message()));

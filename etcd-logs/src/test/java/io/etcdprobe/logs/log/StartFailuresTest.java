@@ -113,6 +113,24 @@ class StartFailuresTest {
     assertThat(answer(HEALTHY + log + EXIT)).isEqualTo("EXPLAINED m2: member-down");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          EXPLAINED m2: member-down | code=dumped, status=11/SEGV
+          EXPLAINED m2: member-down | code=killed, status=4/ILL
+          EXPLAINED m2: member-down | code=exited, status=127/n/a
+          EXPLAINED m2: member-down | code=exited, status=203/EXEC
+          QUIET                     | code=exited, status=0/SUCCESS
+          QUIET                     | code=exited, status=143/n/a
+          QUIET                     | code=killed, status=15/TERM
+          """)
+  void reportsEveryExitThatIsNotClean(String answer, String status) {
+    assertThat(answer(HEALTHY + EXIT.replace("code=exited, status=1/FAILURE", status)))
+        .isEqualTo(answer);
+  }
+
   @Test
   void keepsAKnownErrorIfTheLaterStartsLeaveNoLine() {
     String log = "Dec  1 06:30:00 m2 etcd[7]: open /etc/etcd/m.key: permission denied\n";
