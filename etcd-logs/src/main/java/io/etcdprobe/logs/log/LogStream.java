@@ -262,9 +262,9 @@ final class LogStream {
     return lives.latest();
   }
 
-  /** Returns whether an exit with an error was logged since the last process start. */
+  /** Returns whether an exit with an error was logged in the time range, since the last start. */
   boolean died() {
-    return died != Long.MIN_VALUE / 2;
+    return died != Long.MIN_VALUE / 2 && inTimeRange(died);
   }
 
   /** Returns whether the member has started but has no leader yet. */

@@ -1,7 +1,11 @@
 package io.etcdprobe.logs.log;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayInputStream;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -129,6 +133,24 @@ class StartFailuresTest {
   void reportsEveryExitThatIsNotClean(String answer, String status) {
     assertThat(answer(HEALTHY + EXIT.replace("code=exited, status=1/FAILURE", status)))
         .isEqualTo(answer);
+  }
+
+  @Test
+  void reportsARestartLoopThatBeganBeforeTheTimeRange() {
+    String log =
+        "Dec  1 06:30:00 m2 etcd[7]: 2026-12-01 06:30:00.000000 C | etcdmain: open /etc/etcd/m.key:"
+            + " permission denied\n"
+            + EXIT
+            + EXIT.replace("06:30", "06:34");
+    long since = Instant.parse("2026-12-01T06:32:00Z").getEpochSecond() * 1_000_000_000L;
+    EvidenceReader reader =
+        new EvidenceReader(new EvidenceReader.Given(ZoneOffset.UTC, since, Long.MAX_VALUE, null));
+
+    reader.read(new ByteArrayInputStream((HEALTHY + log).getBytes(UTF_8)), "m1.log");
+
+    assertThat(reader.explain("test").incidents())
+        .map(incident -> incident.culprit().orElseThrow().member())
+        .containsExactly("m2");
   }
 
   @Test
