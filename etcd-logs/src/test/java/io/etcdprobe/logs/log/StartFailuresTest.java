@@ -154,6 +154,18 @@ class StartFailuresTest {
   }
 
   @Test
+  void reportsAStopRightAfterTheFirstStart() {
+    String log =
+        """
+        Dec  1 06:30:00 m2 etcd[7]: starting server... [version: 3.4.23, cluster version: to_be_decided]
+        Dec  1 06:30:00 m2 etcd[7]: raft2026/12/01 06:30:00 INFO: raft.node: 13c14e0a6ed74f4 elected leader 13c14e0a6ed74f4 at term 2
+        Dec  1 06:30:01 m2 etcd[7]: received terminated signal, shutting down...
+        """;
+
+    assertThat(answer(log)).isEqualTo("EXPLAINED m2: stopped");
+  }
+
+  @Test
   void keepsAKnownErrorIfTheLaterStartsLeaveNoLine() {
     String log = "Dec  1 06:30:00 m2 etcd[7]: open /etc/etcd/m.key: permission denied\n";
 

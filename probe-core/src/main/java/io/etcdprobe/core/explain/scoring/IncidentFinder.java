@@ -533,7 +533,7 @@ public final class IncidentFinder {
                 .orElse(elected + SETTLED_NANOS);
         timeline.within(span.fromNanos() - SECOND, settled).stream()
             .filter(event -> event.toNanos() <= settled && !event.type().stated())
-            .filter(event -> !event.is(EventType.SLOW_FDATASYNC))
+            .filter(event -> !event.is(EventType.SLOW_FDATASYNC, EventType.STOPPED))
             .forEach(startupEvents::add);
       }
     }
