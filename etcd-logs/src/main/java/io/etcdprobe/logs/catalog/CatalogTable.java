@@ -5,24 +5,33 @@ import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.KnownError;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.logs.catalog.ErrorEntry.Writer;
+import io.etcdprobe.logs.catalog.LogMessage.Foreign;
 import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The rows of {@code messages.txt}, in their order. */
-record CatalogTable(List<LogMessage> messages, List<ErrorEntry> errors) {
+/**
+ * The rows of {@code messages.txt}, in their order.
+ *
+ * @param causes the causes that the error in an event of each type may state
+ */
+record CatalogTable(
+    List<LogMessage> messages, List<ErrorEntry> errors, Map<EventType, Set<Cause>> causes) {
 
   private static final int SHORTEST_BEGINNING = 5;
   private static final int LONGEST_BEGINNING = 16;
   private static final Set<String> KEYS =
       Set.of(
           "cause", "writer", "read", "fix", "run", "etcdctl", "kubectl", "action", "source",
-          "example");
+          "example", "fields", "foreign", "states");
 
   /**
    * Parses a table.
@@ -30,7 +39,8 @@ record CatalogTable(List<LogMessage> messages, List<ErrorEntry> errors) {
    * @throws IllegalArgumentException if a row is invalid
    */
   static CatalogTable parse(String text) {
-    CatalogTable table = new CatalogTable(new ArrayList<>(), new ArrayList<>());
+    CatalogTable table =
+        new CatalogTable(new ArrayList<>(), new ArrayList<>(), new EnumMap<>(EventType.class));
     for (String line : split(text.replace("\n  ", " "), "\n")) {
       if (!line.isBlank() && !line.startsWith("#")) {
         try {
@@ -70,17 +80,10 @@ record CatalogTable(List<LogMessage> messages, List<ErrorEntry> errors) {
     }
     Cause cause = values.containsKey("cause") ? constant(Cause.class, values.get("cause")) : null;
     Writer writer = constant(Writer.class, values.getOrDefault("writer", "any"));
-    if (!columns.getFirst().equals("error")) {
-      List<String> text = split(columns.get(1), " + ");
-      messages.add(
-          new LogMessage(
-              constant(LogMessage.Kind.class, columns.getFirst()),
-              split(text.getFirst().replace("{}", "*"), "*"),
-              text.size() > 1 ? text.get(1) : "",
-              columns.get(2),
-              cause,
-              rule(values.get("read"), text.getFirst()),
-              writer == Writer.ETCD));
+    if (columns.getFirst().equals("event")) {
+      causes.put(constant(EventType.class, columns.get(1)), causes(values.get("states")));
+    } else if (!columns.getFirst().equals("error")) {
+      messages.add(message(columns, values, cause, writer));
     } else if (cause == null || examples.isEmpty()) {
       throw new IllegalArgumentException("an error needs a cause and an example");
     } else {
@@ -92,6 +95,49 @@ record CatalogTable(List<LogMessage> messages, List<ErrorEntry> errors) {
               examples,
               examples.stream().map(CatalogTable::beginning).toList()));
     }
+  }
+
+  private static LogMessage message(
+      List<String> columns, Map<String, String> values, @Nullable Cause cause, Writer writer) {
+    LogMessage.Kind kind = constant(LogMessage.Kind.class, columns.getFirst());
+    List<String> text = split(columns.get(1), " + ");
+    LineRule rule = rule(values.get("read"), text.getFirst());
+    Foreign foreign =
+        constant(
+            Foreign.class,
+            values.getOrDefault("foreign", kind == LogMessage.Kind.CLIENT ? "all" : "none"));
+    List<String> fields = new ArrayList<>(LogMessage.COMMON_FIELDS);
+    // A row with a condition needs the error to be found, and then shows only its own words.
+    if (foreign == Foreign.ALL && text.size() == 1) {
+      fields.remove("error");
+    }
+    if (rule.field() != null) {
+      fields.add(rule.field());
+    }
+    if (values.containsKey("fields")) {
+      fields.addAll(split(values.get("fields"), ", "));
+    }
+    return new LogMessage(
+        kind,
+        split(text.getFirst().replace("{}", "*"), "*"),
+        text.size() > 1 ? text.get(1) : "",
+        columns.get(2),
+        cause,
+        rule,
+        writer == Writer.ETCD,
+        foreign,
+        fields);
+  }
+
+  private static Set<Cause> causes(@Nullable String list) {
+    if (list == null) {
+      throw new IllegalArgumentException("an event needs the causes that it states");
+    }
+    return list.equals("any")
+        ? EnumSet.allOf(Cause.class)
+        : split(list, ", ").stream()
+            .map(key -> constant(Cause.class, key))
+            .collect(Collectors.toSet());
   }
 
   /** Parses {@code READER [EVENT] [.FIELD]}. */

@@ -29,6 +29,8 @@ public record LineRule(
     TOOK,
     /** An event about a peer. */
     PEER,
+    /** A refused request on the peer port. It counts only if it has a member's or cluster's ID. */
+    SENDER,
     /** A failed health check or internal request, which rules out OK after the start. */
     FAILED_CHECK,
     /** Shows only that the log is from etcd, and possibly the member's ID. */
@@ -37,6 +39,7 @@ public record LineRule(
     REQUEST,
     REQUEST_STATS,
     TRACE,
+    STREAM_OPENED,
     STREAM_LOST,
     PEER_URL,
     REJECTED,

@@ -2,6 +2,7 @@ package io.etcdprobe.logs.catalog;
 
 import io.etcdprobe.core.finding.Cause;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param cause the cause that the message states; null if it states none
  * @param rule how to take an event or a member's name from the line
  * @param onlyEtcd whether no other program writes these words
+ * @param foreign the part of the line that a client wrote
+ * @param fields the zap fields that etcd wrote itself. No other field is matched or quoted
  */
 public record LogMessage(
     Kind kind,
@@ -21,7 +24,25 @@ public record LogMessage(
     String meaning,
     @Nullable Cause cause,
     LineRule rule,
-    boolean onlyEtcd) {
+    boolean onlyEtcd,
+    Foreign foreign,
+    List<String> fields) {
+
+  /** The fields that every row reads, unless a client can write its error. */
+  public static final List<String> COMMON_FIELDS =
+      List.of("error", "environment-variable", "local-member-id", "cluster-id", "logger");
+
+  /** A start of this many characters identifies a message. */
+  private static final int DISTINCT_START = 16;
+
+  /** The part of a line that a client wrote. */
+  public enum Foreign {
+    NONE,
+    /** What the message has in quotes, such as a request. */
+    QUOTED,
+    /** Every part of the message that varies, and the error. */
+    ALL
+  }
 
   /** What a message proves by itself. */
   public enum Kind {
@@ -45,12 +66,28 @@ public record LogMessage(
 
   public LogMessage {
     parts = List.copyOf(parts);
+    fields = List.copyOf(fields);
+  }
+
+  /** Returns a message of this row without the part that a client wrote. */
+  public String ownPart(String message) {
+    return switch (foreign) {
+      case NONE -> message;
+      case QUOTED -> ForeignText.withoutQuoted(message);
+      case ALL -> text();
+    };
   }
 
   /** Returns the message with {@code *} for each part that varies, so it has no user's data. */
   public String text() {
     return String.join("*", parts.getLast().isEmpty() ? parts.subList(0, parts.size() - 1) : parts)
         + (condition.isEmpty() ? "" : " (" + condition + ")");
+  }
+
+  /** Returns this general row for a line that also has a row of its own. */
+  LogMessage within(LogMessage own) {
+    return new LogMessage(
+        kind, parts, condition, meaning, cause, rule, onlyEtcd, own.foreign, own.fields);
   }
 
   /** Returns whether a line with this message needs more than its class to be understood. */
@@ -70,28 +107,32 @@ public record LogMessage(
 
   /** Returns whether this row describes a whole message, and not only its start. */
   public boolean describes(String message) {
-    return condition.isEmpty() && matches(message, "") && message.endsWith(parts.getLast());
+    return condition.isEmpty() && matches(message, _ -> "") && message.endsWith(parts.getLast());
   }
 
-  /** Returns whether a message starts like this one, and meets the condition. */
-  boolean matches(String message, String fields) {
-    if (!message.startsWith(parts.getFirst())) {
+  /**
+   * Returns whether a line starts like this message, and meets the condition.
+   *
+   * @param field returns the value of a zap field, or an empty string
+   */
+  boolean matches(String whole, UnaryOperator<String> field) {
+    if (!whole.startsWith(parts.getFirst())) {
       return false;
     }
+    String message = foreign == Foreign.QUOTED ? ownPart(whole) : whole;
+    // A client's text can be cut off or scrubbed, together with the words after it.
+    boolean byStart = foreign == Foreign.ALL && parts.getFirst().length() >= DISTINCT_START;
     int at = 0;
-    for (String part : parts) {
+    for (String part : byStart ? List.<String>of() : parts) {
       at = message.indexOf(part, at);
       if (at < 0) {
         return false;
       }
       at += part.length();
     }
-    // A request comes before its error, and its keys can contain any words.
     return condition.isEmpty()
-        || message.indexOf(condition, message.lastIndexOf(", err is ")) >= 0
-        || fields.indexOf(
-                condition, fields.contains("\"request\":") ? fields.lastIndexOf("\"error\":") : 0)
-            >= 0;
+        || message.contains(condition)
+        || fields.stream().anyMatch(name -> field.apply(name).contains(condition));
   }
 
   /** Returns the number of fixed characters. Of two rows that match, the longer one applies. */

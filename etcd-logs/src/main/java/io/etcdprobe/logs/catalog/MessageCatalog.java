@@ -3,17 +3,21 @@ package io.etcdprobe.logs.catalog;
 import io.etcdprobe.core.explain.event.EventStore;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.KnownError;
+import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.logs.catalog.ErrorEntry.Writer;
+import io.etcdprobe.logs.catalog.LogMessage.Foreign;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -23,21 +27,6 @@ import org.jspecify.annotations.Nullable;
  * runs regular expressions, so callers filter out ordinary lines first.
  */
 public final class MessageCatalog {
-
-  /**
-   * The event types that quote an error message from the log. That message may identify the cause
-   * of the event.
-   */
-  private static final Set<EventType> QUOTING =
-      Set.of(
-          EventType.DIED,
-          EventType.FAILED,
-          EventType.CERTIFICATE_REFUSED,
-          EventType.DISTRUSTED,
-          EventType.DATA_DAMAGED,
-          EventType.NAME_UNRESOLVED,
-          EventType.OTHER_CLUSTER,
-          EventType.STORAGE_ERROR);
 
   private static final Pattern NUMBER = Pattern.compile("\\d+");
 
@@ -52,6 +41,10 @@ public final class MessageCatalog {
   private static final Set<String> FATAL_STARTS =
       beginnings(Writer.ETCD).stream().map(MessageCatalog::key).collect(Collectors.toSet());
 
+  private static final Comparator<LogMessage> ORDER =
+      Comparator.comparing((LogMessage row) -> row.foreign() == Foreign.ALL)
+          .thenComparingInt(LogMessage::length);
+
   /** Stands for a message that is nothing but one of etcd's own fatal errors. */
   private static final LogMessage FATAL_ERROR =
       new LogMessage(
@@ -61,7 +54,9 @@ public final class MessageCatalog {
           "etcd exited.",
           null,
           new LineRule(LineRule.Reader.QUOTE, EventType.DIED, null, null),
-          false);
+          false,
+          Foreign.NONE,
+          LogMessage.COMMON_FIELDS);
 
   private MessageCatalog() {}
 
@@ -73,27 +68,49 @@ public final class MessageCatalog {
   /**
    * Returns the row for a line of etcd, or null if there is none.
    *
-   * @param fields zap's fields as JSON; empty in other formats
+   * @param field returns the value of a zap field, or an empty string
    * @param warning false if the line is known to be below level warn. Only a message with a reader
-   *     counts then
+   *     or with a client's text counts then
    */
-  public static @Nullable LogMessage find(String message, String fields, boolean warning) {
+  public static @Nullable LogMessage find(
+      String message, UnaryOperator<String> field, boolean warning) {
     String key = key(message);
-    LogMessage found = longest(key, message, fields);
-    if (found != null && found.hasReader()) {
+    LogMessage found = longest(key, message, field);
+    if (found != null && (found.hasReader() || found.foreign() == Foreign.ALL)) {
       return found;
     }
     if (!warning) {
       return null;
     }
-    if (FATAL_STARTS.contains(key) && isMessageOf(Writer.ETCD, message)) {
+    if (found == null) {
+      // Nobody has checked an unknown message, so what it quotes may be a client's.
+      LogMessage general = longest("", unquoted(message), name -> unquoted(field.apply(name)));
+      boolean ofClient = general != null && general.foreign() == Foreign.ALL;
+      return !ofClient && isFatal(message) ? FATAL_ERROR : general;
+    }
+    String own = found.ownPart(message);
+    if (isFatal(own)) {
       return FATAL_ERROR;
     }
-    if (found != null && (found.kind().serious() || found.kind() == LogMessage.Kind.HARMLESS)) {
+    if (found.kind().serious() || found.kind() == LogMessage.Kind.HARMLESS) {
       return found;
     }
-    LogMessage general = longest("", message, fields);
-    return general == null ? found : general;
+    LogMessage general =
+        longest("", own, name -> String.join("\n", found.fields().stream().map(field).toList()));
+    return general == null ? found : general.within(found);
+  }
+
+  /** Returns the row for a message without fields, at level warn. */
+  public static @Nullable LogMessage find(String message) {
+    return find(message, _ -> "", true);
+  }
+
+  private static String unquoted(String text) {
+    return ForeignText.withoutQuoted(text.replace("\\\"", "\""));
+  }
+
+  private static boolean isFatal(String message) {
+    return FATAL_STARTS.contains(key(message)) && isMessageOf(Writer.ETCD, message);
   }
 
   /**
@@ -101,14 +118,19 @@ public final class MessageCatalog {
    * etcd}.
    */
   public static boolean identifiesEtcd(String message) {
-    LogMessage found = find(message, "", true);
+    LogMessage found = find(message);
     return found != null && found.identifiesEtcd();
   }
 
-  private static @Nullable LogMessage longest(String key, String message, String fields) {
+  /**
+   * Returns the longest row that matches. A row whose variable parts are a client's comes first,
+   * because a longer row may have matched only the client's text.
+   */
+  private static @Nullable LogMessage longest(
+      String key, String message, UnaryOperator<String> field) {
     LogMessage longest = null;
     for (LogMessage each : BY_START.getOrDefault(key, List.of())) {
-      if (each.matches(message, fields) && (longest == null || each.length() > longest.length())) {
+      if (each.matches(message, field) && (longest == null || ORDER.compare(each, longest) > 0)) {
         longest = each;
       }
     }
@@ -153,32 +175,28 @@ public final class MessageCatalog {
   }
 
   /**
-   * Looks up the error text of each event in the table of known errors, and attaches the match to
-   * the event. It replaces the cause of the message, which is less specific. Returns the given
-   * store.
+   * Looks up the error text of each event in the table of known errors, and attaches the first
+   * match whose cause the event may state. It replaces the cause of the message, which is less
+   * specific. Returns the given store.
    */
   public static EventStore classify(EventStore events) {
     // Cache the lookups, because a crash loop repeats one error with different times and ports.
     Map<String, Optional<KnownError>> seen = new HashMap<>();
-    return events.replaceAll(event -> {
-      if (!QUOTING.contains(event.type())) {
-        return event;
-      }
-      boolean kernel = event.is(EventType.STORAGE_ERROR);
-      return seen.computeIfAbsent(
-              kernel + NUMBER.matcher(event.quote()).replaceAll("0"),
-              _ -> error(event.quote(), kernel))
-          // The patterns for damaged data are broad, because they were made for fatal errors.
-          .filter(error -> !event.is(EventType.FAILED) || !error.cause().needsRecovery())
-          .map(event::withError)
-          .orElse(event);
-    });
+    return events.replaceAll(event ->
+        TABLE.causes().containsKey(event.type())
+            ? seen.computeIfAbsent(
+                    event.type() + NUMBER.matcher(event.quote()).replaceAll("0"),
+                    _ -> error(event.quote(), event.type()))
+                .map(event::withError)
+                .orElse(event)
+            : event);
   }
 
-  private static Optional<KnownError> error(String text, boolean kernel) {
+  private static Optional<KnownError> error(String text, EventType type) {
+    Set<Cause> allowed = TABLE.causes().getOrDefault(type, Set.of());
     return ENTRIES.stream()
-        .filter(entry -> (entry.writer() == Writer.KERNEL) == kernel)
-        .filter(entry -> entry.matches(text))
+        .filter(entry -> (entry.writer() == Writer.KERNEL) == (type == EventType.STORAGE_ERROR))
+        .filter(entry -> allowed.contains(entry.error().cause()) && entry.matches(text))
         .findFirst()
         .map(ErrorEntry::error);
   }

@@ -251,7 +251,9 @@ final class ForeignLines {
   private static int panic(String line) {
     int at = line.startsWith("fatal error: ") ? 0 : near(line, "panic: ");
     // A panic that quotes an etcd error response comes from an etcd client, not from the server.
-    return (at == 0 || line.startsWith(" ", at - 1)) && line.indexOf(SERVER_ERROR, at) < 0
+    return (at == 0 || line.startsWith(" ", at - 1))
+            && line.indexOf(SERVER_ERROR, at) < 0
+            && !LineDecoder.hasClientHeader(line.substring(0, at))
         ? at
         : -1;
   }
@@ -262,9 +264,10 @@ final class ForeignLines {
       return EventType.DESCRIPTORS_EXHAUSTED;
     }
     int process = line.indexOf("(etcd)");
-    boolean service = line.contains(SERVICE);
-    if ((process >= 0 && killsProcess(line))
-        || line.contains("task=etcd,")
+    // Only the kernel and systemd report a kill. Kubernetes logs names that anyone can choose.
+    boolean ofHost = !LineDecoder.hasClientHeader(line);
+    boolean service = ofHost && line.contains(SERVICE);
+    if ((ofHost && ((process >= 0 && killsProcess(line)) || line.contains("task=etcd,")))
         || (service
             && (line.contains("OOM killer") || line.contains("Failed with result 'oom-kill'")))) {
       return EventType.OUT_OF_MEMORY;

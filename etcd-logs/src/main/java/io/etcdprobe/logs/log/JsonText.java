@@ -1,5 +1,8 @@
 package io.etcdprobe.logs.log;
 
+import java.util.ArrayList;
+import java.util.List;
+
 /**
  * Finds the fields in zap's JSON. Unlike a JSON parser, it also works for a line that was cut off
  * or edited, as many lines in tickets are. Escape sequences are kept.
@@ -14,6 +17,20 @@ final class JsonText {
    */
   static String field(String json, String name) {
     return value(json, indexOf(json, name));
+  }
+
+  /** Returns the strings in an array field, or none if there is no such field. */
+  static List<String> strings(String json, String name) {
+    List<String> all = new ArrayList<>();
+    int at = indexOf(json, name);
+    while (at >= 0 && at < json.length() && "[, \"".indexOf(json.charAt(at)) >= 0) {
+      if (json.charAt(at) == '"') {
+        all.add(string(json, at + 1));
+        at += all.getLast().length() + 1;
+      }
+      at++;
+    }
+    return all;
   }
 
   /** Returns the index of a field's value, or -1 if there is no such field. */

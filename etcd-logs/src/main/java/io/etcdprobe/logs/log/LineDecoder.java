@@ -1,5 +1,7 @@
 package io.etcdprobe.logs.log;
 
+import io.etcdprobe.logs.catalog.LogMessage;
+import io.etcdprobe.logs.catalog.MessageCatalog;
 import io.etcdprobe.logs.log.LogRecord.Format;
 import io.etcdprobe.logs.log.LogRecord.Level;
 import io.etcdprobe.logs.log.LogRecord.Origin;
@@ -57,11 +59,14 @@ final class LineDecoder {
     this.times = times;
   }
 
-  /** Decodes a line. The result has several records only if a wrapper holds several lines. */
+  /** Decodes a line. The result has several records only if the line holds several entries. */
   List<LogRecord> decode(String line) {
     LogRecord plain = etcd(line, "");
     if (plain != null) {
-      return List.of(plain);
+      // Logs that were joined can lack a line break. A value cannot have this text unescaped.
+      int next = plain.fields().startsWith(ZAP) ? line.indexOf("}" + ZAP) + 1 : 0;
+      LogRecord second = next == 0 ? null : zap(line.substring(next), plain.origin(), "");
+      return second == null ? List.of(plain) : List.of(plain, second);
     }
     int spaced = near(line, "{ \"");
     int brace = near(spaced < 0 ? line : line.substring(0, spaced), "{\"");
@@ -109,26 +114,54 @@ final class LineDecoder {
    */
   private @Nullable LogRecord etcd(String line, String member) {
     int at = near(line, ZAP);
-    if (at >= 0) {
-      String json = line.substring(at);
-      if (at == 0 && (labeled == null || labeled)) {
-        String label = JsonWrapper.of(json).member();
-        labeled = labeled != null || !label.isEmpty();
-        return zap(json, origin("", member.isEmpty() ? label : member), "");
-      }
-      // A line that starts with an object is a wrapper, even if it has zap's object inside.
-      boolean nested = at > 0 && line.startsWith("{\"");
-      String prefix = line.substring(0, at);
-      return nested || hasClientHeader(prefix) ? null : zap(json, origin(prefix, member), "");
+    if (at == 0 && (labeled == null || labeled)) {
+      String label = JsonWrapper.of(line).member();
+      labeled = labeled != null || !label.isEmpty();
+      return zap(line, origin("", member.isEmpty() ? label : member), "");
     }
-    LogRecord text = line.startsWith("{") ? null : text(line, member);
-    if (text != null) {
-      return hasClientHeader(text.origin().prefix()) ? null : text;
+    // A line that starts with an object is a wrapper, even if it has zap's object inside.
+    if (at > 0 && line.startsWith("{\"")) {
+      return null;
+    }
+    // A client can put a whole log line into a key or a server name, so the outermost line counts.
+    LogRecord text = null;
+    int start = at < 0 ? PREFIX_LENGTH : at;
+    while (start > 0 && !line.startsWith("{")) {
+      LogRecord outer = text(line, member, start);
+      if (outer == null) {
+        break;
+      }
+      text = outer;
+      start = outer.origin().prefix().length();
+    }
+    if (text != null || at >= 0) {
+      String prefix = line.substring(0, start);
+      if (isInJournalMessage(prefix, line)) {
+        return journal(line, member, true);
+      }
+      if (hasClientHeader(prefix)) {
+        return null;
+      }
+      return text == null ? zap(line.substring(at), origin(prefix, member), "") : text;
     }
     at = near(line, PROBE);
-    return at < 0
+    return at < 0 || isInJournalMessage(line.substring(0, at), line)
         ? journal(line, member, true)
         : LogRecord.of(Format.PROBE, member, line.substring(at));
+  }
+
+  /** Returns whether a prefix ends inside a message that etcd 3.4 sent to journald. */
+  private static boolean isInJournalMessage(String prefix, String line) {
+    if (prefix.isEmpty()
+        || (prefix.endsWith(": ") && prefix.indexOf(": ") == prefix.length() - 2)) {
+      return false;
+    }
+    String header = SyslogHeader.of(prefix, PREFIX_LENGTH);
+    if (header.isEmpty() || prefix.substring(header.length()).isBlank()) {
+      return false;
+    }
+    LogMessage row = MessageCatalog.find(line.substring(header.length()));
+    return row != null && row.foreign() != LogMessage.Foreign.NONE;
   }
 
   /**
@@ -174,10 +207,15 @@ final class LineDecoder {
         json);
   }
 
-  /** Decodes the capnslog, Raft and console formats, or returns null. */
-  private @Nullable LogRecord text(String line, String member) {
-    int at = near(line, "| ") < 0 ? -1 : line.indexOf('-');
-    for (; at >= 0 && at < PREFIX_LENGTH; at = line.indexOf('-', at + 1)) {
+  /**
+   * Decodes the capnslog, Raft and console formats, or returns null.
+   *
+   * @param limit the index before which the record must start
+   */
+  private @Nullable LogRecord text(String line, String member, int limit) {
+    String head = line.substring(0, Math.min(line.length(), limit));
+    int at = head.contains("| ") ? head.indexOf('-') : -1;
+    for (; at >= 0; at = head.indexOf('-', at + 1)) {
       int time = at - "2026".length();
       Matcher capnslog = capnslog(line, time);
       if (capnslog != null) {
@@ -191,7 +229,7 @@ final class LineDecoder {
             "");
       }
     }
-    Matcher raft = matchAt(RAFT, line, near(line, "raft2"));
+    Matcher raft = matchAt(RAFT, line, head.indexOf("raft2"));
     if (raft != null) {
       return new LogRecord(
           Format.CAPNSLOG,
@@ -215,7 +253,7 @@ final class LineDecoder {
           line.substring(GO_TIME.length()),
           "");
     }
-    Matcher console = matchAt(CONSOLE, line, near(line, "\t"));
+    Matcher console = matchAt(CONSOLE, line, head.indexOf('\t'));
     if (console == null) {
       return null;
     }
@@ -293,13 +331,14 @@ final class LineDecoder {
   /**
    * Returns whether the text has a klog or logrus header. Kubernetes and its operators use these
    * loggers. If an etcd message follows such a header, one of those programs is only quoting the
-   * message.
+   * message. The same goes for the error of any Go server's TLS handshake.
    */
   static boolean hasClientHeader(String text) {
     int file = text.indexOf(".go:");
     int level = text.indexOf(" level=");
     // If the value of "level" is in quotes, it is a label from logcli and not a logrus header.
     return (file >= 0 && text.startsWith("]", TimestampParser.skipDigits(text, file + 4)))
+        || text.contains("TLS handshake error from ")
         || (level >= 0 && !text.startsWith(" level=\"", level));
   }
 

@@ -6,6 +6,7 @@ import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.explain.evidence.ClientCounter;
 import io.etcdprobe.core.explain.evidence.PeerNames;
 import io.etcdprobe.core.explain.evidence.SourceFacts;
+import io.etcdprobe.logs.catalog.ForeignText;
 import io.etcdprobe.logs.catalog.LineRule.Reader;
 import io.etcdprobe.logs.catalog.LogMessage;
 import io.etcdprobe.logs.log.LogRecord.Format;
@@ -46,7 +47,7 @@ public final class LogReader {
   private final ClientCounter clients = new ClientCounter();
   private final VoteRequests votes = new VoteRequests();
   private final ControlPlaneLines controlPlane;
-  private final ProbeRecords own;
+  private final ProbeRecords probe;
 
   /**
    * Creates a reader for a time range. Lines outside the range are used only to identify members.
@@ -62,7 +63,7 @@ public final class LogReader {
     this.zone = zone;
     this.range = new TimeRange(fromNanos, toNanos);
     this.streams = new LogStreams(events, fromNanos, toNanos);
-    this.own = new ProbeRecords(fromNanos, toNanos);
+    this.probe = new ProbeRecords(fromNanos, toNanos);
     this.controlPlane =
         new ControlPlaneLines(new LogFile("", "", new TimestampParser(zone), range));
   }
@@ -77,7 +78,7 @@ public final class LogReader {
   Reading start(String head, String source, String path) {
     LogFile file = new LogFile(source, head, new TimestampParser(zone), range);
     streams.file(path);
-    own.file();
+    probe.file();
     controlPlane.file(file);
     return new Reading(file);
   }
@@ -105,7 +106,7 @@ public final class LogReader {
 
   /** Returns the records that etcd-probe itself wrote. */
   ProbeRecords watched() {
-    return own;
+    return probe;
   }
 
   /** See {@link VoteRequests#clockDifference}. */
@@ -130,7 +131,7 @@ public final class LogReader {
 
   /** Returns whether elections would be visible in the logs, which requires lines at level info. */
   boolean showElections() {
-    return streams.showElections() || own.showsElections();
+    return streams.showElections() || probe.showsElections();
   }
 
   /** The reading of one file. */
@@ -158,6 +159,9 @@ public final class LogReader {
     private long etcdFormatLines;
 
     private boolean fromMember;
+
+    /** Whether the previous line was split, so that the next one may start in a client's text. */
+    private boolean split;
 
     private Reading(LogFile file) {
       this.file = file;
@@ -254,6 +258,11 @@ public final class LogReader {
 
     private void line(String line) {
       number++;
+      boolean rest = split;
+      split = ForeignText.continues(line);
+      if (rest) {
+        return;
+      }
       int read = 0;
       for (LogRecord record : decoder.decode(line)) {
         if (take(record)) {
@@ -293,20 +302,21 @@ public final class LogReader {
         return false;
       }
       if (format == Format.OTHER || (format == Format.JOURNAL && !streams.program().mayBeEtcd())) {
-        controlPlane.read(record.message(), streams.program(), number);
-        return count(foreign.read(record, number) || starts.read(record, number));
+        LogRecord other = record.withoutCaller();
+        controlPlane.read(other.message(), streams.program(), number);
+        return count(foreign.read(other, number) || starts.read(other, number));
       }
       if (format == Format.PROBE) {
-        return count(own.line(record.message(), file.source(), number));
+        return count(probe.line(record.message(), file.source(), number));
       }
       Timestamp time = record.time();
       LogMessage message = record.known();
-      starts.ofEtcd(record, number);
+      starts.ofEtcd(record, message, number);
       if (format == Format.JOURNAL && message == null && !record.isRecognized()) {
         // The line does not extend the time range that the log covers, because journald may use a
         // different time zone than etcd.
         if (time == null || file.inTimeRange(time.nanos())) {
-          errors.remember(record, number);
+          errors.remember(new OwnText(record, null), number);
         }
         return count(true);
       }
@@ -344,8 +354,9 @@ public final class LogReader {
         // Raft and numbers its members from 1.
         raftId = "";
       }
+      OwnText own = new OwnText(record, message);
       LogStream writer =
-          reader == Reader.NONE ? streams.withId(log, raftId) : streams.named(log, reader, record);
+          reader == Reader.NONE ? streams.withId(log, raftId) : streams.named(log, reader, own);
       long at = time.nanos();
       streams.at(writer, at, message);
       peers.writer(writer.key());
@@ -355,22 +366,33 @@ public final class LogReader {
         writer.measurePrefixOffset(at, record.origin().prefix(), file.times());
       }
       addEvents(
-          record, message, raftId, new LogLine(writer, at, time.latest(), file.source(), number));
+          record,
+          own,
+          message,
+          raftId,
+          new LogLine(writer, at, time.latest(), file.source(), number));
     }
 
     private void addEvents(
-        LogRecord record, @Nullable LogMessage message, String raftId, LogLine line) {
+        LogRecord record, OwnText own, @Nullable LogMessage message, String raftId, LogLine line) {
       LogStream writer = line.writer();
       long before = writer.added();
-      MessageEvents converter = new MessageEvents(record, peers, clients);
-      if (message != null && message.identifiesEtcd()) {
+      MessageEvents converter = new MessageEvents(own, peers, clients);
+      if (message != null && message.rule().reader() == Reader.REJECTED) {
+        writer.known();
+        Handshake handshake = Handshake.of(record);
+        converter.handshake(handshake, line);
+        if (writer.added() == before && writer.inTimeRange(line.at())) {
+          errors.note(record, handshake, line);
+        }
+      } else if (message != null && message.identifiesEtcd()) {
         writer.known();
         if (writer.cluster().isEmpty() && WITH_CLUSTER.contains(message.rule().reader())) {
-          writer.cluster(record.word("cluster-id", " cluster "));
+          writer.cluster(own.word("cluster-id", " cluster "));
         }
         converter.read(message, line);
       } else if (!raftId.isEmpty()) {
-        new RaftEvents(record, peers, votes).read(line, raftId);
+        new RaftEvents(own, peers, votes).read(line, raftId);
       }
       if (record.level() == Level.INFO || record.level() == Level.UNKNOWN) {
         writer.informed();
@@ -388,7 +410,7 @@ public final class LogReader {
           converter.classify(message, line);
         }
         if (writer.added() == before && writer.inTimeRange(line.at())) {
-          errors.take(record, message, line);
+          errors.take(record, own, message, line);
         }
       }
     }

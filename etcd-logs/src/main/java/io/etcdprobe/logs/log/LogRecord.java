@@ -2,6 +2,7 @@ package io.etcdprobe.logs.log;
 
 import io.etcdprobe.core.attribution.keys.SlowRequest;
 import io.etcdprobe.core.attribution.keys.SlowRequestGroup;
+import io.etcdprobe.logs.catalog.ForeignText;
 import io.etcdprobe.logs.catalog.LogMessage;
 import io.etcdprobe.logs.catalog.MessageCatalog;
 import java.util.List;
@@ -10,8 +11,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One decoded log line. It holds only what the line says. {@link LogStreams} decides which member
- * wrote it.
+ * One decoded log line, including any text that a client wrote. Conclusions must come from its
+ * {@link OwnText}. {@link LogStreams} decides which member wrote it.
  *
  * @param origin what the prefix or the JSON wrapper says about the writer
  * @param time the line's time; null if it is invalid or the format is not etcd's
@@ -99,9 +100,10 @@ record LogRecord(
     return new LogRecord(format, new Origin(member, "", ""), null, Level.UNKNOWN, "", line, "");
   }
 
-  /** Returns whether the message or the fields contain the text. */
-  boolean contains(String text) {
-    return message.contains(text) || fields.contains(text);
+  /** Returns this line of another program without the text that its caller wrote. */
+  LogRecord withoutCaller() {
+    return new LogRecord(
+        format, origin, time, level, goPackage, ForeignText.withoutCaller(message), fields);
   }
 
   /** Returns the value of a zap field, or an empty string if the field is missing. */
@@ -109,70 +111,9 @@ record LogRecord(
     return JsonText.field(fields, name);
   }
 
-  /**
-   * Returns a duration in seconds, or NaN if there is none.
-   *
-   * @param field the name of the zap field
-   * @param before the text that precedes the value in a capnslog message; null if capnslog does not
-   *     log it
-   */
-  double seconds(@Nullable String field, @Nullable String before) {
-    return GoDuration.seconds(value(field, before));
-  }
-
-  /**
-   * Returns a name, address or ID from the line, or an empty string if there is none.
-   *
-   * @param field the name of the zap field; null if the value is in the message
-   * @param before the text that precedes the value in the message; null if the message does not
-   *     contain it
-   */
-  String word(@Nullable String field, @Nullable String before) {
-    return firstWord(value(field, before));
-  }
-
-  /**
-   * Returns the word that follows the last occurrence of {@code before} in the message, or an empty
-   * string if there is none.
-   */
-  String lastWord(String before) {
-    int at = message.lastIndexOf(before);
-    return at < 0 ? "" : firstWord(message.substring(at + before.length()).replace(':', ' '));
-  }
-
-  private String value(@Nullable String field, @Nullable String before) {
-    if (format == Format.ZAP && field != null) {
-      return field(field);
-    }
-    return before == null ? "" : after(before);
-  }
-
-  /** Returns what follows a text in the message or the fields, or an empty string. */
-  String after(String before) {
-    String text = message.contains(before) ? message : fields;
-    int at = text.indexOf(before);
-    return at < 0 ? "" : text.substring(at + before.length());
-  }
-
-  private static String firstWord(String text) {
-    // Keep the brackets of an IPv6 address such as [::1]:2380.
-    boolean bracket = false;
-    for (int at = 0; at < text.length(); at++) {
-      char one = text.charAt(at);
-      if (one <= ' ' || one > '~' || "\",)\\".indexOf(one) >= 0 || (one == ']' && !bracket)) {
-        return text.substring(0, at);
-      }
-      bracket = one == '[' || (bracket && one != ']');
-    }
-    return text;
-  }
-
-  /** Returns the value of a numeric zap field, or 0 if it is missing or negative. */
-  long size(String field) {
-    String digits = field(field);
-    return digits.isEmpty() || digits.length() > 10 || !digits.chars().allMatch(Character::isDigit)
-        ? 0
-        : Long.parseLong(digits);
+  /** Removes the JSON escapes of quotation marks from the message or a field. */
+  String unescaped(String text) {
+    return format == Format.ZAP ? text.replace("\\\"", "\"") : text;
   }
 
   /** Returns the member ID that starts a Raft message, or an empty string for any other message. */
@@ -191,33 +132,29 @@ record LogRecord(
 
   /** Returns the catalog's row for the message, or null if there is none. */
   @Nullable LogMessage known() {
-    return MessageCatalog.find(message, fields, level != Level.INFO && level != Level.NOTICE);
+    return MessageCatalog.find(message, this::field, level != Level.INFO && level != Level.NOTICE);
   }
 
-  /** Returns the line's message and its error field, shortened for quoting. */
-  String quote() {
-    String error = field("error") + field("environment-variable");
+  /**
+   * Returns the whole line for display, in printable ASCII. It can have any text that a client
+   * chose.
+   */
+  String sample() {
+    String name = field("server-name");
+    String text = quote(message, field("error") + (name.isEmpty() ? "" : ", server name " + name));
+    return withoutTokens(text).replaceAll("[^ -~]", "?");
+  }
+
+  /** Joins a message and its error, and shortens them for quoting. */
+  static String quote(String message, String error) {
     if (error.isEmpty()) {
       return plain(message);
     }
     return plain(message.equals(AT_STARTUP) ? error : message + ": " + error);
   }
 
-  /**
-   * Returns the error in the line. etcd 3.4 may print a long request before the error, and that
-   * request is skipped.
-   */
-  String failure() {
-    String reason = format == Format.ZAP ? "" : after(", err is ");
-    return TOKEN.matcher(reason.isEmpty() ? quote() : plain(reason)).replaceAll("$1*");
-  }
-
-  /** Returns only the error part of the line, or the whole message if it has no error part. */
-  String error() {
-    String error = value("error", "(error ");
-    int names = error.indexOf(", ServerName");
-    String all = names < 0 ? error : error.substring(0, names);
-    return all.isEmpty() ? quote() : plain(all);
+  static String withoutTokens(String text) {
+    return TOKEN.matcher(text).replaceAll("$1*");
   }
 
   /**
@@ -231,10 +168,10 @@ record LogRecord(
         format == Format.ZAP || result < 0
             ? List.of(field("request"), field("response"))
             : List.of(message.substring(0, result), message.substring(result));
-    return SlowRequest.parse(unescaped(parts.getFirst()), unescaped(parts.getLast()), seconds);
+    return SlowRequest.parse(request(parts.getFirst()), request(parts.getLast()), seconds);
   }
 
-  private static String unescaped(String text) {
+  private static String request(String text) {
     return text.contains(":\\\"") ? text.replace("\\\"", "\"").replace("\\\\", "\\") : text;
   }
 

@@ -11,7 +11,6 @@ import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.explain.evidence.SourceSummary;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
@@ -89,6 +88,7 @@ final class LogStream {
   private final EventStore events;
   private final long fromNanos;
   private final long toNanos;
+  private final PeerStreams peers = new PeerStreams();
   private final ProcessLifetimes lives = new ProcessLifetimes();
   private final NavigableSet<Long> starts = new TreeSet<>();
   private String writer;
@@ -171,6 +171,18 @@ final class LogStream {
 
   LogLabel label() {
     return label;
+  }
+
+  PeerStreams peers() {
+    return peers;
+  }
+
+  /**
+   * Returns whether another member may be trying to connect to this one. Only a log with lines at
+   * level info shows that a stream has opened.
+   */
+  boolean awaits(String peer) {
+    return informed && !peer.equals(id) && peers.mayBeConnecting(peer);
   }
 
   /** Records that the log has a line at level info, the level at which elections are logged. */
@@ -416,7 +428,7 @@ final class LogStream {
 
   /** Records a word as the cluster ID if it looks like one. */
   void cluster(String word) {
-    if (word.length() >= LogStreams.ID_DIGITS && word.chars().allMatch(HexFormat::isHexDigit)) {
+    if (LogStreams.isId(word)) {
       cluster = word;
     }
   }
@@ -483,6 +495,7 @@ final class LogStream {
     long at = line.at();
     long before = lives.began(at);
     starting = true;
+    peers.started();
     if (starts.size() < MAX_STARTS) {
       starts.add(at);
     }

@@ -7,6 +7,7 @@ import io.etcdprobe.logs.catalog.LineRule;
 import io.etcdprobe.logs.catalog.LogMessage;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -94,6 +95,13 @@ final class LogStreams {
     this.fromNanos = fromNanos;
     this.toNanos = toNanos;
     this.cluster = new LogStream(Finding.CLUSTER, LogLabel.NONE, events, fromNanos, toNanos);
+  }
+
+  /** Returns whether a word is the ID of a member or a cluster. */
+  static boolean isId(String word) {
+    return word.length() >= ID_DIGITS
+        && word.length() <= 16
+        && word.chars().allMatch(HexFormat::isHexDigit);
   }
 
   /**
@@ -207,16 +215,15 @@ final class LogStreams {
    * Returns the {@link LogStream} of the member that a message names as its writer. Returns {@code
    * stream} if the message names no member.
    */
-  LogStream named(LogStream stream, LineRule.Reader reader, LogRecord record) {
+  LogStream named(LogStream stream, LineRule.Reader reader, OwnText own) {
     return switch (reader) {
-      case STARTED -> withName(stream, record.word("name", null));
-      case NAME -> withName(stream, record.word(null, "name = "));
-      case MEMBER -> begun(stream, record.word("local-member-id", "starting member "));
-      case STREAM_LOST, ROUTINE -> withId(stream, record.word("local-member-id", null));
+      case STARTED -> withName(stream, own.word("name", null));
+      case NAME -> withName(stream, own.word(null, "name = "));
+      case MEMBER -> begun(stream, own.word("local-member-id", "starting member "));
+      case STREAM_OPENED, STREAM_LOST, ROUTINE -> withId(stream, own.word("local-member-id", null));
       case SERVES, NOT_PUBLISHED ->
-          withName(
-              withId(stream, record.word("local-member-id", null)), record.word(null, "{Name:"));
-      case LEADER -> withId(stream, record.word(null, "raft.node: "));
+          withName(withId(stream, own.word("local-member-id", null)), own.word(null, "{Name:"));
+      case LEADER -> withId(stream, own.word(null, "raft.node: "));
       default -> stream;
     };
   }

@@ -59,7 +59,6 @@ final class MessageEvents {
   /** etcd traces the requests that take this long (traceThreshold in v3_server.go). */
   private static final double TRACED_SECONDS = 0.1;
 
-  private static final String STEP_DURATION = "(duration: ";
   private static final String NO_SPACE = "no space left on device";
   private static final String NO_DESCRIPTOR = "too many open files";
 
@@ -67,7 +66,13 @@ final class MessageEvents {
   private static final List<String> WITHOUT_TLS =
       List.of("HTTP response to HTTPS client", "malformed HTTP response");
 
-  private final LogRecord record;
+  private static final KnownError NO_OWN_CERTIFICATE =
+      new KnownError(
+          Cause.CERTIFICATE_FILE,
+          "New connections fail because the member cannot load its own certificate.",
+          List.of());
+
+  private final OwnText own;
   private final PeerNames peers;
   private final ClientCounter clients;
 
@@ -77,8 +82,8 @@ final class MessageEvents {
    * @param peers receives the names and addresses of other members
    * @param clients receives the clients of slow requests
    */
-  MessageEvents(LogRecord record, PeerNames peers, ClientCounter clients) {
-    this.record = record;
+  MessageEvents(OwnText own, PeerNames peers, ClientCounter clients) {
+    this.own = own;
     this.peers = peers;
     this.clients = clients;
   }
@@ -88,25 +93,30 @@ final class MessageEvents {
     LogStream writer = line.writer();
     LineRule how = message.rule();
     switch (how.reader()) {
-      case NONE, FAILED_CHECK -> {}
+      case NONE, FAILED_CHECK, REJECTED -> {}
       case EVENT -> line.add(event(how));
       case QUOTE -> quote(line, event(how), message);
-      case ERROR -> line.quoted(event(how), "", record.error());
+      case ERROR -> line.quoted(event(how), "", own.error());
       case TOOK -> line.took(event(how), "", seconds(how));
       case PEER -> about(line, event(how), peer(how));
+      case SENDER -> sender(line, message);
       case REQUEST -> request(line);
       case REQUEST_STATS -> requestStats(line);
       case TRACE -> trace(line);
+      case STREAM_OPENED -> {
+        writer.id(own.word("local-member-id", null));
+        stream(writer, peer(how), true);
+      }
       case STREAM_LOST -> {
-        writer.id(record.word("local-member-id", null));
+        stream(writer, peer(how), false);
+        writer.id(own.word("local-member-id", null));
         lost(line, peer(how));
       }
       case PEER_URL -> {
-        String peer = record.word("remote-member-id", "of member ");
-        peers.address(peer, record.word("address", "peerURL("));
+        String peer = own.word("remote-member-id", "of member ");
+        peers.address(peer, own.word("address", "peerURL("));
         about(line, EventType.UNREACHABLE, peer);
       }
-      case REJECTED -> rejected(line);
       case NOT_PUBLISHED -> {
         published(writer);
         addIf(line, EventType.NOT_PUBLISHED, "timed out", "deadline exceeded");
@@ -120,7 +130,7 @@ final class MessageEvents {
       case QUEUE_FULL -> about(line, dropped(), peer(how));
       case COMPACTED -> {
         writer.worked(line.at());
-        line.took(EventType.COMPACTION, "", record.seconds("took", "(took "));
+        line.took(EventType.COMPACTION, "", own.seconds("took", "(took "));
       }
       case SERVES -> {
         published(writer);
@@ -128,40 +138,40 @@ final class MessageEvents {
       }
       case PEER_ADDED -> added(line);
       case PEER_REMOVED -> {
-        String id = record.word("removed-remote-peer-id", "removed member ");
+        String id = own.word("removed-remote-peer-id", "removed member ");
         peers.remove(id);
         line.about(EventType.MEMBER_REMOVED, id);
       }
       case STARTED -> {
-        names(record.field("initial-cluster"));
-        writer.name(record.word("name", null));
+        names(own.field("initial-cluster"));
+        writer.name(own.word("name", null));
         writer.timing(
-            record.seconds("heartbeat-interval", null), record.seconds("election-timeout", null));
-        writer.preVotes(!record.contains("\"pre-vote\":false"));
+            own.seconds("heartbeat-interval", null), own.seconds("election-timeout", null));
+        writer.preVotes(!own.field("pre-vote").equals("false"));
         writer.started(line);
       }
       case REVISION -> {
-        String revision = record.field("current-rev");
+        String revision = own.field("current-rev");
         if (writer.opensRestored(revision)) {
           line.quoted(EventType.RESTORED, "", "revision " + revision);
         }
       }
       case COMPACTION_RESUMED -> {
-        if (writer.restoredAt(record.field("scheduled-compact-revision"))) {
+        if (writer.restoredAt(own.field("scheduled-compact-revision"))) {
           line.add(EventType.REVISION_BUMPED);
         }
       }
       case MEMBER -> {
-        writer.id(record.word("local-member-id", "starting member "));
-        if (!record.contains("restarting ")) {
+        writer.id(own.word("local-member-id", "starting member "));
+        if (!own.contains("restarting ")) {
           line.add(EventType.STARTED_EMPTY);
         }
       }
       case NAME -> {
-        writer.name(record.word(null, "name = "));
+        writer.name(own.word(null, "name = "));
         writer.opened(line.at());
       }
-      case ROUTINE -> writer.id(record.word("local-member-id", null));
+      case ROUTINE -> writer.id(own.word("local-member-id", null));
       case LEADER -> node(line);
     }
   }
@@ -171,11 +181,11 @@ final class MessageEvents {
   }
 
   private String peer(LineRule how) {
-    return record.word(how.field(), how.before());
+    return own.word(how.field(), how.before());
   }
 
   private double seconds(LineRule how) {
-    return record.seconds(how.field(), how.before());
+    return own.seconds(how.field(), how.before());
   }
 
   /** Adds an event that quotes the line, with the cause and the meaning of its message. */
@@ -184,7 +194,7 @@ final class MessageEvents {
     cause = cause == null && type == EventType.FAILED ? Cause.OPERATION_FAILED : cause;
     line.explained(
         type,
-        record.failure(),
+        own.failure(),
         message == null || cause == null
             ? null
             : new KnownError(cause, message.meaning(), List.of()));
@@ -192,14 +202,14 @@ final class MessageEvents {
 
   /** Records the ID and name that a member publishes after it starts. */
   private void published(LogStream writer) {
-    writer.id(record.word("local-member-id", null));
-    writer.name(record.word(null, "{Name:"));
+    writer.id(own.word("local-member-id", null));
+    writer.name(own.word(null, "{Name:"));
   }
 
   /** Adds an event if the line contains any of these texts. */
   private void addIf(LogLine line, EventType type, String... texts) {
     for (String text : texts) {
-      if (record.contains(text)) {
+      if (own.contains(text)) {
         line.add(type);
         return;
       }
@@ -211,38 +221,38 @@ final class MessageEvents {
    * for the leader. Any other request counts as a slow apply, because it was already committed.
    */
   private void request(LogLine line) {
-    double took = record.seconds("took", "took too long (");
-    took = Double.isNaN(took) ? record.seconds("took", "took too long [") : took;
+    double took = own.seconds("took", "took too long (");
+    took = Double.isNaN(took) ? own.seconds("took", "took too long [") : took;
     if (!Double.isNaN(took)) {
       line.writer().warnedOfRequest(line.at());
       // A read or a login changes no data.
-      boolean reads = record.contains("read-only ") || record.contains("authenticate:");
+      boolean reads = own.contains("read-only ") || own.isLogin();
       line.request(
           reads ? EventType.SLOW_REQUEST : EventType.SLOW_APPLY,
           took,
-          line.writer().needsKeys(line.at(), took) ? record.slowRequest(took) : Optional.empty());
+          line.writer().needsKeys(line.at(), took) ? own.slowRequest(took) : Optional.empty());
     }
   }
 
   /** Adds what a slow request waited for. */
   private void trace(LogLine line) {
-    double took = record.seconds("duration", null);
+    double took = own.seconds("duration", null);
     if (!(took >= TRACED_SECONDS)) {
       return;
     }
-    boolean read = record.message().endsWith("] range");
+    boolean read = own.message().endsWith("] range");
     // With a high --warning-apply-duration, the trace is all that a slow read leaves.
     if (read && took >= HARMFUL_SECONDS && !line.writer().warnsOfRequests(line.at())) {
       line.took(EventType.SLOW_REQUEST, "", took);
     }
     if (read) {
-      if (record.contains("range_end:;") && step("in-memory index tree'") > took / 2) {
+      if (own.tracesOneKey() && own.step("in-memory index tree") > took / 2) {
         line.took(EventType.LOCK_WAIT, "", took);
       }
       return;
     }
-    boolean loop = record.message().endsWith("] linearizableReadLoop");
-    double raft = step(loop ? "'read index received'" : "'process raft request'");
+    boolean loop = own.message().endsWith("] linearizableReadLoop");
+    double raft = own.step(loop ? "'read index received" : "'process raft request");
     if (raft > took / 2) {
       line.took(EventType.RAFT_WAIT, "", took);
     }
@@ -251,25 +261,18 @@ final class MessageEvents {
     }
   }
 
-  /** Returns the seconds of a step of a trace, or NaN if there is no such step. */
-  private double step(String name) {
-    String rest = record.after(name);
-    int at = rest.indexOf(STEP_DURATION);
-    return at < 0 ? Double.NaN : GoDuration.seconds(rest.substring(at + STEP_DURATION.length()));
-  }
-
   private void requestStats(LogLine line) {
-    double took = record.seconds("time spent", null);
-    if (took >= HARMFUL_SECONDS && WRITES.stream().anyMatch(record::contains)) {
+    double took = own.seconds("time spent", null);
+    if (took >= HARMFUL_SECONDS && WRITES.stream().anyMatch(own::contains)) {
       line.took(EventType.SLOW_REQUEST, "", took);
     }
     if (took >= SLOW_SECONDS
         && line.writer().inTimeRange(line.at())
-        && (record.contains("/etcdserverpb.KV/") || record.contains("/etcdserverpb.Lease/"))) {
-      String remote = record.word("remote", null);
+        && (own.contains("/etcdserverpb.KV/") || own.contains("/etcdserverpb.Lease/"))) {
+      String remote = own.word("remote", null);
       int port = remote.lastIndexOf(':');
       if (port > 0 && port <= LONGEST_ADDRESS) {
-        long bytes = record.size("request size") + record.size("response size");
+        long bytes = own.size("request size") + own.size("response size");
         clients.add(
             line.at(),
             new ClientRequests(remote.substring(0, port), line.writer().lineKey(), 1, bytes));
@@ -279,45 +282,47 @@ final class MessageEvents {
 
   private void about(
       LogLine line, EventType type, @Nullable String field, @Nullable String before) {
-    about(line, type, record.word(field, before));
+    about(line, type, own.word(field, before));
   }
 
   private void about(LogLine line, EventType type, String peer) {
     peers.peer(peer);
-    if (record.contains(NO_DESCRIPTOR)) {
+    if (type == EventType.UNREACHABLE || type == EventType.PEER_INACTIVE) {
+      line.writer().peers().outbound(peer, own.contains("connection refused"));
+    }
+    if (own.contains(NO_DESCRIPTOR)) {
       // Skip lines at level error or above, because classify adds the event for them.
-      if (!record.level().isError()) {
+      if (!own.level().isError()) {
         line.add(EventType.DESCRIPTORS_EXHAUSTED);
       }
       return;
     }
     // "tls: internal error" means that the peer has no certificate of its own. It does not mean
     // that the peer rejected this member's certificate.
-    boolean refused =
-        record.contains("remote error: tls: ") && !record.contains("tls: internal error");
+    boolean refused = own.contains("remote error: tls: ") && !own.contains("tls: internal error");
     // etcd loads its certificate again for each connection to a peer.
     boolean unreadable =
-        type == EventType.UNREACHABLE && ErrorSign.OWN_CERTIFICATE_UNREADABLE.isIn(record.error());
+        type == EventType.UNREACHABLE && ErrorSign.OWN_CERTIFICATE_UNREADABLE.isIn(own.error());
     if (refused
         || unreadable
-        || record.contains("x509: ")
-        || WITHOUT_TLS.stream().anyMatch(record::contains)) {
+        || own.contains("x509: ")
+        || WITHOUT_TLS.stream().anyMatch(own::contains)) {
       // The error names the address that was dialed: "certificate is valid for A, B, not ADDRESS".
-      if (record.contains("certificate is valid for ")) {
-        peers.host(peer, record.word(null, ", not "));
+      if (own.contains("certificate is valid for ")) {
+        peers.host(peer, own.word(null, ", not "));
       }
-      line.quoted(EventType.CERTIFICATE_REFUSED, peer, record.error());
+      line.quoted(EventType.CERTIFICATE_REFUSED, peer, own.error());
       return;
     }
     if (showsShutdown(line, peer)) {
       line.quoted(EventType.CONNECTION_CLOSED, peer, "EOF");
     }
     line.quoted(type, peer, reason(type));
-    if (record.contains("connection refused")) {
+    if (own.contains("connection refused")) {
       line.about(EventType.REFUSED, peer);
     }
-    if (record.contains("dial tcp ")) {
-      peers.address(peer, record.word(null, "dial tcp "));
+    if (own.contains("dial tcp ")) {
+      peers.address(peer, own.word(null, "dial tcp "));
     }
   }
 
@@ -329,8 +334,8 @@ final class MessageEvents {
    * stream ended that way.
    */
   private boolean showsShutdown(LogLine line, String peer) {
-    return record.contains(" failed to find local node ")
-        || (record.contains("failed to dial ") && line.writer().justEndedStream(peer, line.at()));
+    return own.contains(" failed to find local node ")
+        || (own.contains("failed to dial ") && line.writer().justEndedStream(peer, line.at()));
   }
 
   /**
@@ -338,17 +343,17 @@ final class MessageEvents {
    * the peer is inactive, a full buffer does not indicate a slow link.
    */
   private EventType dropped() {
-    if (!record.contains("\"remote-peer-active\":false")) {
+    if (!own.field("remote-peer-active").equals("false")) {
       return EventType.QUEUE_FULL;
     }
-    return record.contains("\"MsgHeartbeat\"")
+    return own.field("message-type").equals("MsgHeartbeat")
         ? EventType.HEARTBEAT_DROPPED
         : EventType.UNREACHABLE;
   }
 
   private String reason(EventType type) {
     return switch (type) {
-      case UNREACHABLE -> REASONS.stream().filter(record::contains).findFirst().orElse("");
+      case UNREACHABLE -> REASONS.stream().filter(own::contains).findFirst().orElse("");
       case OTHER_CLUSTER -> "cluster ID mismatch";
       default -> "";
     };
@@ -359,10 +364,10 @@ final class MessageEvents {
    * an average, in which that response has a weight of 1/8 (xiang90/probing, status.go).
    */
   private void clock(LogLine line) {
-    double drift = record.seconds("clock-drift", "too high [");
-    boolean late = 8 * record.seconds("rtt", null) >= drift;
+    double drift = own.seconds("clock-drift", "too high [");
+    boolean late = 8 * own.seconds("rtt", null) >= drift;
     if (!late) {
-      line.took(EventType.CLOCK_DIFFERENCE, record.word("remote-peer-id", "against peer "), drift);
+      line.took(EventType.CLOCK_DIFFERENCE, own.word("remote-peer-id", "against peer "), drift);
     }
   }
 
@@ -371,43 +376,60 @@ final class MessageEvents {
    * itself while shutting down.
    */
   private void lost(LogLine line, String peer) {
-    if (!record.contains(" writer)")) {
-      line.writer().streamEnded(record.contains(" reader)") ? peer : "", line.at());
+    if (!own.contains(" writer)")) {
+      line.writer().streamEnded(own.contains(" reader)") ? peer : "", line.at());
     }
-    if (record.contains("EOF")) {
+    if (own.contains("EOF")) {
       peers.peer(peer);
       line.quoted(
           EventType.CONNECTION_CLOSED,
           peer,
-          record.contains("unexpected EOF") ? "unexpected EOF" : "EOF");
-    } else if (!record.contains("context canceled")) {
+          own.contains("unexpected EOF") ? "unexpected EOF" : "EOF");
+    } else if (!own.contains("context canceled")) {
       about(line, EventType.STREAM_LOST, peer);
     }
   }
 
+  /** Notes a stream that opened or ended. A stream that this member writes is the peer's call. */
+  private void stream(LogStream writer, String peer, boolean open) {
+    if (own.contains(" writer)") || !own.field("stream-writer-type").isEmpty()) {
+      writer.peers().inbound(peer, open);
+    } else if (open) {
+      writer.peers().outbound(peer, false);
+    }
+  }
+
   /**
-   * Handles a rejected connection on a TLS port. Port probes and clients without a certificate are
-   * ignored, because they are common and are not a cluster problem.
+   * Handles a request that the peer port refused for its headers. Only a member sends an ID in
+   * them, so a request without one is from a port scanner or a misdirected client.
    */
-  private void rejected(LogLine line) {
-    boolean remote = record.contains("remote error: tls: ");
-    boolean ofMembers =
-        record.contains("x509: ")
-            || record.contains("does not match any of DNSNames")
-            || (remote && record.contains("peer endpoint"));
-    boolean plain = record.contains("first record does not look like a TLS handshake");
-    if (!ofMembers && !plain && !(remote && record.contains("certificate"))) {
+  private void sender(LogLine line, LogMessage message) {
+    String id = own.sender();
+    EventType type = event(message.rule());
+    if (id.isEmpty()) {
       return;
     }
-    String from = record.word("remote-addr", "from \"");
-    int port = from.lastIndexOf(':');
-    String host = port < 0 ? from : from.substring(0, port);
-    if (ofMembers) {
-      line.quoted(EventType.CERTIFICATE_REFUSED, host, record.error());
-    } else if (!host.startsWith("127.") && !host.equals("[::1]")) {
-      // Connections from loopback are ignored, because some etcd versions reject their own
-      // gateway's connection at every start.
-      line.quoted(EventType.DISTRUSTED, host, record.error());
+    if (type == EventType.FAILED) {
+      quote(line, type, message);
+    } else {
+      // A text log has the ID of the sender's cluster instead.
+      about(line, type, own.isZap() ? id : "");
+    }
+  }
+
+  /**
+   * Adds the event for a failed inbound handshake, unless the caller may be a stranger. It must be
+   * a peer, or the fault must be the member's own.
+   */
+  void handshake(Handshake handshake, LogLine line) {
+    LogStream writer = line.writer();
+    if (handshake.reason() == Handshake.Reason.OWN_CERTIFICATE) {
+      line.explained(EventType.FAILED, handshake.text(), NO_OWN_CERTIFICATE);
+    } else if (handshake.reason() == Handshake.Reason.ADDRESS_NOT_LISTED
+        || (handshake.reason() == Handshake.Reason.REJECTED
+            && !handshake.clientPort()
+            && peers.on(handshake.host()).filter(writer::awaits).isPresent())) {
+      line.quoted(EventType.CERTIFICATE_REFUSED, handshake.host(), handshake.error());
     }
   }
 
@@ -417,14 +439,13 @@ final class MessageEvents {
    * again for every member that joined earlier.
    */
   private void added(LogLine line) {
-    String id = record.word("added-peer-id", "added member ");
+    String id = own.word("added-peer-id", "added member ");
     if (id.isEmpty()) {
       peers.address(
-          record.word("recovered-remote-peer-id", null),
-          record.word("recovered-remote-peer-urls", null));
+          own.word("recovered-remote-peer-id", null), own.word("recovered-remote-peer-urls", null));
       return;
     }
-    peers.address(id, record.word("added-peer-peer-urls", "["));
+    peers.address(id, own.word("added-peer-peer-urls", "["));
     if (!line.writer().starting()) {
       line.about(EventType.MEMBER_ADDED, id);
     }
@@ -445,15 +466,15 @@ final class MessageEvents {
    * lost leader.
    */
   private void node(LogLine line) {
-    line.writer().id(record.word(null, "raft.node: "));
+    line.writer().id(own.word(null, "raft.node: "));
     line.writer().elected();
-    if (record.contains(" elected leader ")) {
+    if (own.contains(" elected leader ")) {
       line.writer().worked(line.at());
       about(line, EventType.LEADER_FOUND, null, "elected leader ");
-    } else if (record.contains(" changed leader ")) {
+    } else if (own.contains(" changed leader ")) {
       about(line, EventType.LEADER_LOST, null, "changed leader from ");
       about(line, EventType.LEADER_FOUND, null, " to ");
-    } else if (record.contains(" lost leader ")) {
+    } else if (own.contains(" lost leader ")) {
       line.writer().preVote(line.at());
       about(line, EventType.LEADER_LOST, null, "lost leader ");
     }
@@ -461,7 +482,7 @@ final class MessageEvents {
 
   /** Adds the events that follow from the level of a line and from the class of its message. */
   void classify(@Nullable LogMessage message, LogLine line) {
-    Level level = record.level();
+    Level level = own.level();
     if (level.isError() && (message == null || message.rule().event() != EventType.NO_SEGMENT)) {
       addIf(line, EventType.VOLUME_FULL, NO_SPACE);
       addIf(line, EventType.DESCRIPTORS_EXHAUSTED, NO_DESCRIPTOR);
@@ -470,7 +491,7 @@ final class MessageEvents {
         message == null || message.hasReader() ? LogMessage.Kind.HARMLESS : message.kind();
     // The fatal line that follows a warning may no longer say that the volume is full.
     boolean exits =
-        kind == LogMessage.Kind.EXIT && (level == Level.UNKNOWN || record.contains(NO_SPACE));
+        kind == LogMessage.Kind.EXIT && (level == Level.UNKNOWN || own.contains(NO_SPACE));
     if (level == Level.FATAL || exits) {
       quote(line, EventType.DIED, message);
     } else if (message != null && kind == LogMessage.Kind.REFUSED) {

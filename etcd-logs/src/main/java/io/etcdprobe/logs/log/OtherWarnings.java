@@ -7,6 +7,7 @@ import io.etcdprobe.core.explain.evidence.LoggedError;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.logs.catalog.LineRule;
 import io.etcdprobe.logs.catalog.LogMessage;
+import io.etcdprobe.logs.catalog.LogMessage.Foreign;
 import io.etcdprobe.logs.log.LogRecord.Level;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -49,6 +50,9 @@ final class OtherWarnings {
   private static final class Series {
     private final LoggedError first;
     private final @Nullable LogMessage message;
+    private @Nullable String meaning;
+    private boolean harmless;
+    private @Nullable String sample;
     private long count;
     private int seconds;
     private long from;
@@ -57,6 +61,8 @@ final class OtherWarnings {
     private Series(LoggedError first, @Nullable LogMessage message) {
       this.first = first;
       this.message = message;
+      this.meaning = message == null ? null : message.meaning();
+      this.harmless = message != null && message.kind() == LogMessage.Kind.HARMLESS;
     }
 
     private void add(long at) {
@@ -93,23 +99,19 @@ final class OtherWarnings {
   List<CountedWarning> counted() {
     return series.values().stream()
         .map(each ->
-            new CountedWarning(
-                each.first,
-                each.count,
-                each.message == null ? null : each.message.meaning(),
-                each.message != null && each.message.kind() == LogMessage.Kind.HARMLESS))
+            new CountedWarning(each.first, each.count, each.meaning, each.harmless, each.sample))
         .sorted(CountedWarning.MOST_RELEVANT_FIRST)
         .limit(MAX_SHOWN)
         .toList();
   }
 
   /** Remembers the first line at level error, or else the first whose words report a failure. */
-  void remember(LogRecord record, long number) {
-    if (record.level().isError() && !severe && !unexplained) {
+  void remember(OwnText own, long number) {
+    if (own.level().isError() && !severe && !unexplained) {
       severe = true;
-      first = new LoggedError(number, record.failure());
-    } else if (first == null && (record.contains("fail") || record.contains("error"))) {
-      first = new LoggedError(number, record.failure());
+      first = new LoggedError(number, own.failure());
+    } else if (first == null && (own.contains("fail") || own.contains("error"))) {
+      first = new LoggedError(number, own.failure());
     }
   }
 
@@ -118,43 +120,63 @@ final class OtherWarnings {
    *
    * @param message its row in the catalog; null if there is none
    */
-  void take(LogRecord record, @Nullable LogMessage message, LogLine line) {
+  void take(LogRecord record, OwnText own, @Nullable LogMessage message, LogLine line) {
     Level level = record.level();
     LogStream writer = line.writer();
     if (level == Level.INFO || level == Level.NOTICE) {
       return;
     }
     if (message == null || message.kind() != LogMessage.Kind.HARMLESS) {
-      remember(record, line.number());
+      remember(own, line.number());
     }
     if (message == null) {
       if (level != Level.UNKNOWN) {
-        Series same = count(fixedStart(record.message()), record::failure, null, line);
+        Series same = count(fixedStart(own.message()), own::failure, null, line);
         if (!unexplained && (level.isError() || same.keepsComing())) {
-          first = level.isError() ? new LoggedError(line.number(), record.failure()) : same.first;
+          first = level.isError() ? new LoggedError(line.number(), own.failure()) : same.first;
           unexplained = true;
         }
       }
     } else if (!writer.starting()) {
-      takeKnown(record, message, line);
+      takeKnown(record, own, message, line);
     }
   }
 
-  private void takeKnown(LogRecord record, LogMessage message, LogLine line) {
+  private void takeKnown(LogRecord record, OwnText own, LogMessage message, LogLine line) {
     boolean check = message.rule().reader() == LineRule.Reader.FAILED_CHECK;
     if (check) {
-      ruleOutOk(record, line);
+      ruleOutOk(own, line);
     }
     // Near an event, the event decides whether this was planned work.
-    if ((check || !message.hasReader()) && !line.writer().troubled(line.at())) {
+    boolean stranger = message.rule().reader() == LineRule.Reader.SENDER;
+    if ((check || stranger || !message.hasReader()) && !line.writer().troubled(line.at())) {
       Series same = count(message.text(), message::text, message, line);
-      if (message.kind() == LogMessage.Kind.SYMPTOM && same.keepsComing()) {
+      if (same.count == 1 && message.foreign() != Foreign.NONE) {
+        same.sample = record.sample();
+      }
+      if (stranger) {
+        same.meaning = "A caller that is no etcd member used the peer port.";
+      } else if (message.kind() == LogMessage.Kind.SYMPTOM && same.keepsComing()) {
         line.explained(
             EventType.FAILED,
-            record.failure(),
+            own.failure(),
             new KnownError(
                 Cause.OPERATION_FAILED, message.meaning() + " This keeps happening.", List.of()));
       }
+    }
+  }
+
+  /** Counts a failed handshake that is no event. It never rules out OK. */
+  void note(LogRecord record, Handshake handshake, LogLine line) {
+    Series same =
+        series.computeIfAbsent(
+            "handshake " + handshake.reason() + handshake.error().split(": current time", 2)[0],
+            _ -> new Series(new LoggedError(line.number(), handshake.text()), null));
+    same.add(line.at());
+    if (same.count == 1) {
+      same.meaning = handshake.meaning();
+      same.harmless = handshake.harmless();
+      same.sample = record.sample();
     }
   }
 
@@ -173,16 +195,14 @@ final class OtherWarnings {
     return words.lookingAt() ? words.group(1) : "";
   }
 
-  private void ruleOutOk(LogRecord record, LogLine line) {
+  private void ruleOutOk(OwnText own, LogLine line) {
     if (!unexplained) {
       // A health check has its reason in one of these fields.
-      String reason = record.field("output") + record.field("reason");
+      String reason = own.field("output") + own.field("reason");
       first =
           new LoggedError(
               line.number(),
-              reason.isEmpty()
-                  ? record.failure()
-                  : LogRecord.plain(record.quote() + ": " + reason));
+              reason.isEmpty() ? own.failure() : LogRecord.plain(own.quote() + ": " + reason));
       unexplained = true;
     }
   }

@@ -3,6 +3,7 @@ package io.etcdprobe.logs.log;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.LineOrder;
 import io.etcdprobe.logs.catalog.ErrorEntry.Writer;
+import io.etcdprobe.logs.catalog.LogMessage;
 import io.etcdprobe.logs.catalog.MessageCatalog;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -62,7 +63,7 @@ final class StartFailures {
 
   private record Failure(LogLine line, String quote) {}
 
-  private record Unleveled(LogRecord record, long number) {}
+  private record Unleveled(String message, long number) {}
 
   private final LogFile file;
   private final LogStreams streams;
@@ -101,9 +102,10 @@ final class StartFailures {
    * Notes a line of etcd. In the journal, the lines of etcd 3.4 have no level, so only the exit
    * that follows shows that an error was fatal.
    */
-  void ofEtcd(LogRecord record, long number) {
+  void ofEtcd(LogRecord record, @Nullable LogMessage row, long number) {
     if (record.format() == LogRecord.Format.JOURNAL) {
-      last.put(record.origin().member(), new Unleveled(record, number));
+      String own = row == null ? record.message() : row.ownPart(record.message());
+      last.put(record.origin().member(), new Unleveled(own, number));
     } else {
       last.remove(record.origin().member());
     }
@@ -192,8 +194,8 @@ final class StartFailures {
       return false;
     }
     Timestamp time = file.time(exit.message());
-    if (error != null && MessageCatalog.contains(Writer.ANY, error.record.message())) {
-      return add(new Failure(at(stream, time, error.number), error.record.message()));
+    if (error != null && MessageCatalog.contains(Writer.ANY, error.message)) {
+      return add(new Failure(at(stream, time, error.number), error.message));
     }
     return stream.died() || add(new Failure(at(stream, time, number), message));
   }

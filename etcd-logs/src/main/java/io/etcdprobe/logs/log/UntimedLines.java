@@ -132,7 +132,7 @@ final class UntimedLines {
     Matcher writer = PACKAGE.matcher(text);
     boolean hasPackage = writer.lookingAt() && EtcdPackages.contains(writer.group(1));
     String words = hasPackage ? text.substring(writer.end()) : text;
-    if (MessageCatalog.contains(Writer.ETCD, text)
+    if ((isOwn(words) && MessageCatalog.contains(Writer.ETCD, text))
         || (hasPackage && hasLevel && level.group(1).equals("C"))
         || (alone && isTypicalOfEtcd(text))
         || (etcdStack && text.startsWith("panic: "))) {
@@ -149,6 +149,12 @@ final class UntimedLines {
         onlyEtcdWrites(text)
             || (MessageCatalog.identifiesEtcd(text) && OWN_WORDS.matcher(text).find());
     return ofEtcd ? place + " etcd: " + text : "";
+  }
+
+  /** Returns false if a message is known to have text that a client wrote. */
+  private static boolean isOwn(String message) {
+    LogMessage row = MessageCatalog.find(message);
+    return row == null || row.foreign() == LogMessage.Foreign.NONE;
   }
 
   /**
@@ -170,7 +176,7 @@ final class UntimedLines {
   private static String completed(String before, String rest, String place) {
     Matcher time = CUT_TIME.matcher(before);
     String at = time.find() ? '"' + time.group(1) + '"' : place;
-    if (MessageCatalog.contains(Writer.ETCD, rest)
+    if ((isOwn(rest.substring(MESSAGE.length())) && MessageCatalog.contains(Writer.ETCD, rest))
         || rest.contains("\"stacktrace\":\"go.etcd.io/etcd/server/v3/etcdmain.")) {
       return zap("fatal", at, "etcdmain") + rest;
     }
@@ -188,7 +194,7 @@ final class UntimedLines {
   }
 
   private static boolean onlyEtcdWrites(String message) {
-    LogMessage known = MessageCatalog.find(message, "", true);
+    LogMessage known = MessageCatalog.find(message);
     return known != null && known.onlyEtcd();
   }
 }

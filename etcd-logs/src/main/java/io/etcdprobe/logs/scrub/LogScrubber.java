@@ -8,6 +8,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.etcdprobe.core.common.json.Json;
 import io.etcdprobe.logs.catalog.ErrorEntry.Writer;
+import io.etcdprobe.logs.catalog.ForeignText;
 import io.etcdprobe.logs.catalog.LogMessage;
 import io.etcdprobe.logs.catalog.MessageCatalog;
 import java.io.IOException;
@@ -91,9 +92,6 @@ public final class LogScrubber {
   private static final Pattern STEP =
       Pattern.compile("(trace\\[\\d+] '[a-z -]+' ).*(\\(duration: [\\w.µ]+\\))");
 
-  /** The part of a trace that shows that the request was for a single key. */
-  private static final String ONE_KEY = "range_end:;";
-
   private static final Pattern SCRIPT = Pattern.compile("etcd [\\d:.]+ +[A-Z]+ *==> ");
   private static final Pattern COLOR = Pattern.compile("\u001b\\[[0-9;]*m");
   private static final Pattern KLOG =
@@ -118,7 +116,7 @@ public final class LogScrubber {
 
   private final RequestScrubber requests = new RequestScrubber();
 
-  /** Whether the container runtime split the previous line, so that this one is its rest. */
+  /** Whether the previous line was split, so that this one is its rest. */
   private boolean continued;
 
   /** Returns the safe part of the next line, which has no line break. */
@@ -127,7 +125,7 @@ public final class LogScrubber {
     Matcher matcher = PREFIX.matcher(whole);
     String prefix = matcher.lookingAt() ? matcher.group() : "";
     boolean rest = continued;
-    continued = prefix.endsWith(" P ");
+    continued = prefix.endsWith(" P ") || ForeignText.continues(line);
     return prefix + (rest ? REMOVED : body(whole.substring(prefix.length()).stripTrailing()));
   }
 
@@ -181,7 +179,7 @@ public final class LogScrubber {
             && MessageCatalog.contains(Writer.K3S, message))) {
       return SafeText.text(message);
     }
-    LogMessage known = MessageCatalog.find(message, "", true);
+    LogMessage known = MessageCatalog.find(message);
     if (known != null && !known.parts().getFirst().isEmpty()) {
       Matcher error = SYSTEM_ERROR.matcher(message);
       return known.kind() == LogMessage.Kind.EXIT && error.find()
@@ -193,7 +191,7 @@ public final class LogScrubber {
     return (script.lookingAt() ? script.group() : klog.lookingAt() ? klog.group() : "")
         + REMOVED
         + IMPACT
-            .matcher(message)
+            .matcher(ForeignText.withoutCaller(message))
             .results()
             .map(found -> " " + found.group())
             .collect(Collectors.joining());
@@ -225,7 +223,8 @@ public final class LogScrubber {
   private void field(String name, JsonParser in, JsonGenerator out) throws IOException {
     JsonToken token = in.nextToken();
     if (token == JsonToken.VALUE_STRING && name.equals("detail")) {
-      out.writeStringField(name, in.getText().contains(ONE_KEY) ? ONE_KEY : SafeText.HIDDEN);
+      out.writeStringField(
+          name, ForeignText.isOneKey(in.getText()) ? ForeignText.ONE_KEY : SafeText.HIDDEN);
     } else if (token == JsonToken.START_ARRAY && name.equals("steps")) {
       JsonNode steps = in.readValueAsTree();
       out.writeArrayFieldStart(name);

@@ -19,7 +19,7 @@ public final class SafeText {
           "level|ts|logger|caller|msg|error|errors|output|reason|stacktrace|prefix|method|signal"
               + "|status|suffix|traffic|response type|round-tripper-name|alarm|from|to|start|end"
               // Members and their addresses.
-              + "|name|initial-cluster(-state)?|local-member-attributes|server-name|dns-names|remote"
+              + "|name|initial-cluster(-state)?|local-member-attributes|(remote-peer-)?server-name|dns-names|remote"
               + "|host|url|endpoint|(.*-)?(urls|addr|address|addresses)"
               + "|(.*-)?(member|peer|cluster|leader|server)-id(-.*)?"
               // Files, versions and modes.

@@ -59,7 +59,7 @@ final class Answer {
     return reader.explain("test");
   }
 
-  private static String text(Explanation explanation) {
+  static String text(Explanation explanation) {
     StringJoiner lines = new StringJoiner("\n");
     lines.add(explanation.status().key().toUpperCase(Locale.ROOT));
     explanation.incidents().forEach(incident -> lines.add(text(incident)));

@@ -285,9 +285,11 @@ class BundlesTest {
             + " [https://192.0.2.1:2380] to cluster ef37ad9dc622a7c4\n");
     files.put(
         "m2.log",
-        ("2026-12-01 06:30:00.123456 I | embed: rejected connection from \"192.0.2.1:51012\" (error"
-                + " \"x509: certificate signed by unknown authority\", ServerName \"\")\n")
-            .repeat(3));
+        "2026-12-01 06:29:59.123456 I | etcdserver: starting server... [version: 3.4.23]\n"
+            + ("2026-12-01 06:30:00.123456 I | embed: rejected connection from \"192.0.2.1:51012\""
+                    + " (error \"tls: failed to verify client certificate: x509: certificate signed"
+                    + " by unknown authority\", ServerName \"\")\n")
+                .repeat(3));
 
     assertThat(events(assertMembers("m1", "m2"), EventType.CERTIFICATE_REFUSED))
         .map(Event::peer)
@@ -414,7 +416,10 @@ class BundlesTest {
     files.put(
         "m1.log",
         member("00:00", "ef37ad9dc622a7c4", FIRST, SECOND)
-            + zap("30:00", "rafthttp/http", "\"request cluster ID mismatch\""));
+            + zap(
+                "30:00",
+                "rafthttp/http",
+                "\"request cluster ID mismatch\",\"remote-peer-server-name\":\"" + SECOND + "\""));
     files.put("m2.log", member("00:00", "cdf818194e3a8c32", SECOND, FIRST));
 
     assertThat(problems(assertMembers("m1", "m2"))).isEmpty();

@@ -107,7 +107,7 @@ class MessagesTest {
               .as("the index needs four characters")
               .matches("|.{4,}");
           assertThat(row.rule().event() != null)
-              .isEqualTo(row.rule().reader().name().matches("EVENT|QUOTE|ERROR|TOOK|PEER"));
+              .isEqualTo(row.rule().reader().name().matches("EVENT|QUOTE|ERROR|TOOK|PEER|SENDER"));
         });
   }
 

@@ -5,27 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.testing.Steps;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class NextStepTest {
-
-  @ParameterizedTest
-  @CsvSource({
-    "tls: first record does not look like a TLS handshake, change its endpoint",
-    "tls: failed to verify client certificate: x509: certificate has expired, its client"
-        + " certificate"
-  })
-  void advisesThatARejectedConnectionMayComeFromAClient(String error, String advice) {
-    Explanation explanation =
-        Answer.explained(
-            "2026-12-01 06:30:00.000000 I | embed: rejected connection from \"192.0.2.9:4000\" (error \"%s\", ServerName \"\")\n"
-                .formatted(error));
-
-    assertThat(Steps.flat(explanation.incidents().getFirst().culprit().orElseThrow().advice()))
-        .startsWith("192.0.2.9 is a client or a peer")
-        .contains(advice);
-  }
 
   @Test
   void skipsSavedEtcdProbeOutput() {

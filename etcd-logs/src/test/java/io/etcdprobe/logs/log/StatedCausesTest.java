@@ -40,7 +40,6 @@ class StatedCausesTest {
           m1: configuration      | E | auth: problem loading JWT options: open /etc/etcd/token.pem: permission denied
           m1: open-files         | W | rafthttp: health check for peer 8e9e05c52164694d could not connect: dial tcp 10.0.0.2:2380: socket: too many open files
           8e9e05c5: one-sided-tls | W | rafthttp: health check for peer 8e9e05c52164694d could not connect: http: server gave HTTP response to HTTPS client
-          10.0.0.7: one-sided-tls | I | embed: rejected connection from "10.0.0.7:51012" (error "tls: first record does not look like a TLS handshake", ServerName "")
           m1: overload or disk-stall     | I | mvcc: finished scheduled compaction at 4711 (took 21.4s)
           m1: name-lookup        | W | pkg/netutil: failed resolving host m1.etcd:2380 (lookup m1.etcd on 10.0.0.10:53: no such host); retrying in 1s
           m1: database-locked     | W | etcdserver: another etcd process is using "/data/member/snap/db" and holds the file lock, or loading backend file is taking >10 seconds
@@ -48,14 +47,11 @@ class StatedCausesTest {
           m1: crashed            | C | etcdserver: something that nobody has seen before
           m1: member-removed     | E | etcdserver: the member has been permanently removed from the cluster
           cluster: quota         | W | etcdserver: alarm NOSPACE raised by peer 8e9e05c52164694d
-          10.0.0.7: certificate  | I | embed: rejected connection from "10.0.0.7:51012" (error "tls: failed to verify client's certificate: x509: certificate signed by unknown authority", ServerName "")
           252.0.21.1: certificate | I | embed: rejected connection from "252.0.21.1:51012" (error "tls: \\"252.0.21.1\\" does not match any of DNSNames [\\"m2\\"] (lookup 1.21.0.252.in-addr.arpa. on 10.0.0.10:53: no such host)", ServerName "")
           10.0.0.7: name-lookup  | I | embed: rejected connection from "10.0.0.7:51012" (error "tls: \\"10.0.0.7\\" does not match any of DNSNames [\\"m2.example\\"] (lookup m2.example on 10.0.0.10:53: server misbehaving)", ServerName "")
           10.0.0.7: name-lookup  | I | embed: rejected connection from "10.0.0.7:51012" (error "tls: \\"10.0.0.7\\" does not match any of DNSNames [\\"m2.example\\"] (lookup m2.example on 10.0.0.10:53: read udp 10.0.0.1:40012->10.0.0.10:53: i/o timeout)", ServerName "")
           10.0.0.7: name-lookup  | I | embed: rejected connection from "10.0.0.7:51012" (error "tls: \\"10.0.0.7\\" does not match any of DNSNames [\\"*.etcd-headless.db.svc\\"] (lookup 7.0.0.10.in-addr.arpa. on 10.0.0.10:53: no such host)", ServerName "")
           10.0.0.7: certificate  | I | embed: rejected connection from "10.0.0.7:51012" (error "tls: \\"10.0.0.7\\" does not match any of DNSNames [\\"*.etcd-headless.db.svc\\"]", ServerName "")
-          m1: certificate        | I | embed: rejected connection from "[::1]:51012" (error "tls: failed to verify client's certificate: x509: certificate signed by unknown authority", ServerName "")
-          cluster: clock         | I | embed: rejected connection from "127.0.0.1:51012" (error "tls: failed to verify client certificate: x509: certificate has expired or is not yet valid: current time 2026-12-01T06:30:00Z is before 2026-12-01T06:41:00Z", ServerName "m1")
           """)
   void reportsCauseStatedInCapnslogLine(String answer, String level, String text) {
     assertThat(Answer.of("2026-12-01 06:30:00.123456 " + level + " | " + text + "\n"))
@@ -213,6 +209,10 @@ class StatedCausesTest {
           UNKNOWN | I | embed: rejected connection from "10.0.0.9:40012" (error "tls: client didn't provide a certificate", ServerName "")
           UNKNOWN | I | embed: rejected connection from "127.0.0.1:42300" (error "remote error: tls: bad certificate", ServerName "")
           UNKNOWN | I | embed: rejected connection from "[::1]:42300" (error "remote error: tls: bad certificate", ServerName "")
+          UNKNOWN | I | embed: rejected connection from "10.0.0.7:51012" (error "tls: first record does not look like a TLS handshake", ServerName "")
+          UNKNOWN | I | embed: rejected connection from "10.0.0.7:51012" (error "tls: failed to verify client's certificate: x509: certificate signed by unknown authority", ServerName "")
+          UNKNOWN | I | embed: rejected connection from "[::1]:51012" (error "tls: failed to verify client's certificate: x509: certificate signed by unknown authority", ServerName "")
+          UNKNOWN | I | embed: rejected connection from "127.0.0.1:51012" (error "tls: failed to verify client certificate: x509: certificate has expired or is not yet valid: current time 2026-12-01T06:30:00Z is before 2026-12-01T06:41:00Z", ServerName "m1")
           UNKNOWN | W | etcdserver: apply entries took too long [14.1ms for 1 entries]
           UNKNOWN | W | etcdserver: something that nobody has seen before
           QUIET   | I | mvcc: finished scheduled compaction at 4711 (took 1.2ms)

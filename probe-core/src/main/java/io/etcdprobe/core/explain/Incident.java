@@ -584,33 +584,9 @@ public record Incident(
                       .stream())
               .findFirst()
               .orElse(cause.advice(member));
-      if (mayBeClient()) {
-        String client =
-            "%s is a client or a peer; the log does not say which. If it is a client, %s. If it is a peer:"
-                .formatted(
-                    Step.name(member),
-                    cause == Cause.ONE_SIDED_TLS
-                        ? "change its endpoint to https://, and leave etcd as it is"
-                        : "replace its client certificate, not etcd's");
-        return Step.concat(List.of(Step.of(client)), first);
-      }
       return alternative == null || alternative.advice(member).equals(first)
           ? first
           : Step.concat(first, alternative.advice(member));
-    }
-
-    /**
-     * Returns whether the culprit may be a client rather than a member. That is the case if it is
-     * known only by its IP address, and the only evidence is that etcd rejected its connections.
-     */
-    private boolean mayBeClient() {
-      return member.matches("[0-9.]+|\\[.*]")
-          && (cause == Cause.ONE_SIDED_TLS || cause == Cause.CERTIFICATE)
-          && evidence.stream()
-              .allMatch(event ->
-                  event.peer().equals(member)
-                      && (event.is(EventType.DISTRUSTED)
-                          || event.says(ErrorSign.CLIENT_UNVERIFIED)));
     }
 
     /**

@@ -13,6 +13,11 @@ import java.util.List;
  */
 public record PeerCertificate(Instant notBefore, Instant notAfter, boolean verified) {
 
+  /**
+   * The TLS server name that etcd-probe sends to a peer port, so that etcd's log shows who called.
+   */
+  public static final String PROBE_SERVER_NAME = "etcd-probe.invalid";
+
   /** Returns the validity period of a certificate and its CAs. The list must not be empty. */
   public static PeerCertificate of(List<Certificate> chain) {
     // With --peer-auto-tls, etcd signs its own certificate (transport/listener.go, SelfCert).

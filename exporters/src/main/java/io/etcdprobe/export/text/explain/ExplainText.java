@@ -312,7 +312,9 @@ public final class ExplainText {
   private void addWarnings(Priority priority) {
     warnings().stream()
         .limit(layout.verbose() ? Long.MAX_VALUE : WARNINGS)
-        .forEach(text -> layout.optional(priority, layout.limited(text, 4, row("logged"))));
+        .forEach(text ->
+            layout.optional(
+                priority, layout.limited(text, layout.verbose() ? 12 : 5, row("logged"))));
   }
 
   /**
@@ -331,8 +333,8 @@ public final class ExplainText {
         .toList();
   }
 
-  private static String warning(CountedWarning warning, String log) {
-    return "%s: %s (%s:%d). %s"
+  private String warning(CountedWarning warning, String log) {
+    return "%s: %s (%s:%d). %s%s"
         .formatted(
             warning.count() == 1 ? "once" : warning.count() + " times",
             warning.first().text(),
@@ -340,6 +342,11 @@ public final class ExplainText {
             warning.first().line(),
             (warning.harmless() ? "Harmless. " : "")
                 + Objects.requireNonNullElse(
-                    warning.meaning(), "etcd-probe does not know this message."));
+                    warning.meaning(), "etcd-probe does not know this message."),
+            layout.verbose() && warning.sample() != null
+                ? " The first line, with text that the caller chose: \""
+                    + warning.sample().replace('"', '\'')
+                    + "\""
+                : "");
   }
 }

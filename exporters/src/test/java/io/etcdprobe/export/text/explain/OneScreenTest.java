@@ -199,7 +199,7 @@ class OneScreenTest {
             error,
             null,
             new LoggedError(1, error),
-            List.of(new CountedWarning(new LoggedError(1, error), 9, null, false)));
+            List.of(new CountedWarning(new LoggedError(1, error), 9, null, false, null)));
     return new Explanation(
         Tool.version("0.1.0"),
         List.of(source, source),

@@ -25,8 +25,6 @@ public enum ErrorSign {
       "\\.(pem|crt|key): (no such file|permission denied)|failed to find any PEM data"),
   /** The other side ended the TLS handshake. */
   REJECTED_BY_PEER("remote error"),
-  /** The certificate of the connecting side was rejected. */
-  CLIENT_UNVERIFIED("verify client"),
   /** The host accepted a connection, but its process did not respond. */
   HANDSHAKE_TIMEOUT("^TLS handshake timeout$"),
   /** The other side closed the connection in an orderly way. */

@@ -91,10 +91,8 @@ public enum EventType implements Keyed {
   UNREACHABLE(Weight.FREQUENT, "could not reach{peer}{times}"),
   /** A peer's host refused the connection because no process listens on the port. */
   REFUSED(Weight.ANCHOR, "found the peer port of{peer} closed{times}"),
-  /** The TLS handshake with a peer or an address failed. */
+  /** The TLS handshake with a peer failed. */
   CERTIFICATE_REFUSED(Weight.ANCHOR, "failed the TLS handshake with{peer}{times}"),
-  /** Clients rejected the member's certificate or did not use TLS. */
-  DISTRUSTED(Weight.HINT, "failed the TLS handshake with the client{name}{times}"),
   /** A peer belongs to another cluster. */
   OTHER_CLUSTER(Weight.ANCHOR, "found{peer} in another cluster{times}"),
   /**

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.explain.evidence;
 
+import io.etcdprobe.core.common.text.SecretNames;
 import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
@@ -10,9 +11,20 @@ import org.jspecify.annotations.Nullable;
  * @param count the number of such lines
  * @param meaning what the message means; null if it is unknown
  * @param harmless whether the message is known to need no action
+ * @param sample the first line with the text that a client chose, in printable ASCII; null if the
+ *     message has no such text. It is not evidence of anything
  */
 public record CountedWarning(
-    LoggedError first, long count, @Nullable String meaning, boolean harmless) {
+    LoggedError first,
+    long count,
+    @Nullable String meaning,
+    boolean harmless,
+    @Nullable String sample) {
+
+  /** Hides the names of Secrets in the sample. */
+  public CountedWarning {
+    sample = sample == null ? null : SecretNames.hideInText(sample);
+  }
 
   /** Puts unknown messages first and harmless ones last, and sorts them by their count. */
   public static final Comparator<CountedWarning> MOST_RELEVANT_FIRST =

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -134,6 +135,14 @@ public final class PeerNames {
     long members =
         addresses.values().stream().filter(each -> withoutPort(each).equals(node)).count();
     return members > 1 || node.equals("localhost") || node.startsWith("127.") ? "" : node;
+  }
+
+  /** Returns the ID of the only member on a host, or empty if there are none or several. */
+  public Optional<String> on(String host) {
+    return addresses.keySet().stream()
+        .filter(id -> !host.isEmpty() && withoutPort(addresses.getOrDefault(id, "")).equals(host))
+        .filter(id -> !node(id).isEmpty())
+        .findFirst();
   }
 
   /** Returns whether any log line shows a member with this node name or address. */

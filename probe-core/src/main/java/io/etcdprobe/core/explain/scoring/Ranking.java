@@ -121,7 +121,6 @@ record Ranking(List<Candidate> candidates) {
       case CHANGE_REFUSED -> cause == Cause.CHANGE_REFUSED;
       case NO_FIRST_QUORUM -> cause == Cause.JOIN_FAILED;
       case SNAPSHOT_FAILED -> cause == Cause.SNAPSHOT_FAILED;
-      case DISTRUSTED -> cause == Cause.CERTIFICATE || cause == Cause.ONE_SIDED_TLS;
       // CRASHED means that the error was not recognized, so the event does not state a cause.
       default -> event.type().stated() && cause != Cause.CRASHED;
     };

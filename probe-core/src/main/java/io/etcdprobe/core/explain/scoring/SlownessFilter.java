@@ -138,8 +138,6 @@ final class SlownessFilter {
       // that delay.
       case DEFRAGMENTATION -> event.atLeastSeconds() >= LONG_DEFRAGMENTATION_SECONDS;
       case COMPACTION -> event.atLeastSeconds() >= LONG_COMPACTION_SECONDS;
-      // Some clients never get TLS right.
-      case DISTRUSTED -> excerpt;
       // If etcd is working, the storage errors are probably about another disk.
       case STORAGE_ERROR -> excerpt || onlyKernel;
       default -> event.trouble() || often.contains(event);

@@ -78,7 +78,6 @@ record StatedCauses(IncidentEvidence incident, EvidenceSink taker) {
     }
     causes.damaged();
     causes.certificates();
-    causes.distrusted();
     causes.changes();
     causes.pairs(incident.course(EventType.OTHER_CLUSTER), Cause.OTHER_CLUSTER, DECISIVE);
     if (incident.kind() == Kind.SLOW) {
@@ -274,33 +273,6 @@ record StatedCauses(IncidentEvidence incident, EvidenceSink taker) {
           Cause cause = stated(events).orElse(Cause.CERTIFICATE);
           taker.add(cause == Cause.CLOCK ? Finding.CLUSTER : holder, cause, STRONG, events);
         });
-  }
-
-  /**
-   * Scores TLS failures with clients. They do not slow the cluster, so they count only if there are
-   * no other events.
-   */
-  private void distrusted() {
-    if (incident.course().stream().allMatch(event -> event.is(EventType.DISTRUSTED))) {
-      for (String member : incident.members()) {
-        taker.add(
-            member,
-            Cause.CERTIFICATE,
-            STRONG,
-            IncidentEvents.where(
-                incident.of(member, EventType.DISTRUSTED), event -> !withoutTls(event)));
-        taker.add(
-            member,
-            Cause.ONE_SIDED_TLS,
-            STRONG,
-            IncidentEvents.where(
-                incident.about(member, EventType.DISTRUSTED), StatedCauses::withoutTls));
-      }
-    }
-  }
-
-  private static boolean withoutTls(Event event) {
-    return stated(List.of(event)).filter(Cause.ONE_SIDED_TLS::equals).isPresent();
   }
 
   /**
