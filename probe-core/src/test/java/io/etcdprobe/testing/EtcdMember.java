@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
 
@@ -146,6 +147,12 @@ public final class EtcdMember implements AutoCloseable {
   public static EtcdMember launchTls(EtcdBuild build, Path directory, String... flags)
       throws IOException {
     return launch(build, directory, "https", 1, flags).getFirst();
+  }
+
+  /** Like {@link #launchTls}, but starts three members. */
+  public static List<EtcdMember> launchThreeTls(EtcdBuild build, Path directory, String... flags)
+      throws IOException {
+    return launch(build, directory, "https", 3, flags);
   }
 
   /**
@@ -344,6 +351,16 @@ public final class EtcdMember implements AutoCloseable {
                 encoder.encodeToString(key.getBytes(StandardCharsets.UTF_8)),
                 encoder.encodeToString(value));
     post("/v3/kv/put", body);
+  }
+
+  /** Puts up to 128 empty keys in one transaction. */
+  public void putAll(List<String> keys) throws IOException {
+    post(
+        "/v3/kv/txn",
+        keys.stream()
+            .map(key -> Base64.getEncoder().encodeToString(key.getBytes(StandardCharsets.UTF_8)))
+            .map("{\"request_put\":{\"key\":\"%s\"}}"::formatted)
+            .collect(Collectors.joining(",", "{\"success\":[", "]}")));
   }
 
   /** Raises the NOSPACE or CORRUPT alarm for the whole cluster. */

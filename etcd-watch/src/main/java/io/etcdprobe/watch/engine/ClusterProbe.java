@@ -13,10 +13,12 @@ import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.ReadResult;
+import io.etcdprobe.core.watch.fact.RaisedAlarms;
 import io.etcdprobe.core.watch.judge.Evaluation;
 import io.etcdprobe.core.watch.pod.PodFindings;
 import io.etcdprobe.core.watch.space.StoredData;
 import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.IndexWalk;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.client.access.Access;
@@ -399,7 +401,8 @@ public final class ClusterProbe implements AutoCloseable {
   /**
    * Adds what fills the database to the latest report, if that has a finding about the database's
    * space and keys may be {@linkplain Builder#nameKeys named}. The steps are then chosen from it.
-   * This reads keys from one member for a few seconds, so do not call it regularly.
+   * This reads keys from one member for a few seconds, so do not call it regularly. If there are
+   * {@linkplain IndexWalk many keys}, it reads them only while an alarm blocks writes anyway.
    *
    * @param stop ends the reading early when it returns true
    */
@@ -407,7 +410,8 @@ public final class ClusterProbe implements AutoCloseable {
     if (!setup.readsKeys
         || setup.sources == null
         || stop.getAsBoolean()
-        || judged.findings().stream().noneMatch(KeyEvidence::aboutSpace)) {
+        || judged.findings().stream().noneMatch(KeyEvidence::aboutSpace)
+        || !mayCountKeys()) {
       return latest;
     }
     try (StoredKeys keys = setup.sources.storedKeys(watch.follower())) {
@@ -420,6 +424,11 @@ public final class ClusterProbe implements AutoCloseable {
                   .map(found -> KeyEvidence.addStored(found, counted))
                   .toList()));
     }
+  }
+
+  private boolean mayCountKeys() {
+    ClusterWindow window = Objects.requireNonNull(watch.evaluation()).facts().window();
+    return !RaisedAlarms.of(window).isEmpty() || IndexWalk.isShort(window.members());
   }
 
   /** Changes the latest report, to add what another source has found. */
@@ -483,14 +492,10 @@ public final class ClusterProbe implements AutoCloseable {
             Installation.Trait.SINGLE_MEMBER, report.known() == 1 && report.cluster().size() == 1);
   }
 
-  /**
-   * Evaluates the cluster with all that is needed to decide whether a member can be stopped. This
-   * compares hashes of the data, which delays writes, so never call it for a remote client.
-   */
+  /** Evaluates the cluster with all that is needed to decide whether a member can be stopped. */
   public WatchReport evaluateForStop() throws InterruptedException {
     watch.startSurvey();
     watch.inspect();
-    watch.compareHashes();
     inputs.unlessReplayed(() -> {
       long start = setup.clock.nanoTime();
       boolean due = false;

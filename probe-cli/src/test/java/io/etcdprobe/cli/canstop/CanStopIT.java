@@ -43,8 +43,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -254,7 +252,6 @@ class CanStopIT {
       Result released = ask(cluster, "--release", "--user=etcd-probe", login);
 
       assertThat(held.status()).as(held.out()).isZero();
-      assertThat(held.text()).contains("keys and values were not compared");
       assertThat(narrow.status()).isEqualTo(3);
       assertThat(narrow.text()).contains("etcd-probe/hold could not be read: permission denied");
       assertThat(notReleased.status()).isEqualTo(3);
@@ -520,35 +517,6 @@ class CanStopIT {
     }
   }
 
-  @Nightly
-  @Test
-  void doesNotHashManyKeysAndSaysSo() throws Exception {
-    try (EtcdCluster cluster = new EtcdCluster(data, 3, "--max-txn-ops=1000");
-        HttpClient http = HttpClient.newHttpClient()) {
-      assertThat(ask(cluster, "m2", "--wait=30s").text())
-          .startsWith("yes")
-          .doesNotContain("not compared");
-      List<Integer> before = hashes(cluster);
-      for (int first = 0; first < 51_000; first += 1000) {
-        // Eight digits are valid Base64.
-        String puts =
-            IntStream.range(first, first + 1000)
-                .mapToObj("{\"request_put\":{\"key\":\"%08d\"}}"::formatted)
-                .collect(Collectors.joining(",", "{\"success\":[", "]}"));
-        http.send(
-            HttpRequest.newBuilder(URI.create(cluster.url(0) + "/v3/kv/txn"))
-                .POST(HttpRequest.BodyPublishers.ofString(puts))
-                .build(),
-            HttpResponse.BodyHandlers.discarding());
-      }
-
-      assertThat(ask(cluster, "m2", "--wait=30s").text())
-          .startsWith("yes")
-          .contains("not compared, because hashing a database of this size would delay writes");
-      assertThat(hashes(cluster)).isEqualTo(before).doesNotContain(0);
-    }
-  }
-
   /** Returns how many hashes each member has computed. */
   private static List<Integer> hashes(EtcdCluster cluster) throws Exception {
     List<Integer> counts = new ArrayList<>();
@@ -652,7 +620,6 @@ class CanStopIT {
     Result own = sidecar(port, "--wait=20s");
     assertThat(own.status()).as(own.err()).isZero();
     assertThat(own.out()).matches("(?s)yes: m2: .*");
-    assertThat(own.text()).contains("keys and values were not compared");
     assertThat(sidecar(port, "m7").err()).contains("'m7' is not a member. Use one of m1, m2, m3");
     sidecar.signal("TERM");
     sidecar.await();

@@ -273,7 +273,8 @@ class StopTruthIT {
 
   /**
    * Member m3 has different data from the other members. The test runs twice. The first time, m3
-   * also has a different revision. The second time, all members have the same revision.
+   * also has a different revision. The second time, all members have the same revision, and etcd's
+   * corruption check has raised an alarm.
    */
   @Concurrent
   @ParameterizedTest(name = "{0}")
@@ -290,10 +291,14 @@ class StopTruthIT {
       for (Path other : List.of(empty, snapshot(members, "evil"))) {
         members.restore(good, good, other);
         assertThat(members.member(2).ctl("get", "key")).doesNotContain("good");
+        if (!other.equals(empty)) {
+          members.member(2).raiseAlarm("CORRUPT");
+        }
         Map<String, StopAnswer> answers = answers(cluster, List.of("m2", "m3"));
 
         assertThat(StopText.line(Objects.requireNonNull(answers.get("m2"))))
-            .startsWith("no: m2: the data of m3 differs from that of the majority");
+            .startsWith("no: m2: ")
+            .contains("the data of m3 differs from that of the majority");
         assertThat(StopText.line(Objects.requireNonNull(answers.get("m3")))).startsWith("yes");
       }
     }

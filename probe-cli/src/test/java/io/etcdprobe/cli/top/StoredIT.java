@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.etcdprobe.cli.ProbeProcess;
 import io.etcdprobe.cli.ProbeProcess.Result;
 import io.etcdprobe.testing.AllVersions;
+import io.etcdprobe.testing.Concurrent;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdMember;
 import io.etcdprobe.testing.FailureRecordings;
@@ -21,6 +22,7 @@ import java.nio.file.Path;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -173,6 +175,23 @@ class StoredIT {
 
       assertThat(top.get().status()).as(top.get().text()).isZero();
       assertThat(top.get().out()).containsPattern(" 60 MB +6[01]  /blobs/\\*");
+    }
+  }
+
+  /** etcd applies no write while it counts the keys of a range. */
+  @Concurrent
+  @Test
+  void checkLeavesManyKeysToTopUnlessAnAlarmBlocksWrites() throws Exception {
+    try (EtcdMember member = start(EtcdBuild.onPath(), 10)) {
+      for (int first = 0; first < 10_240; first += 128) {
+        member.putAll(IntStream.range(first, first + 128).mapToObj(i -> "/db/" + i).toList());
+      }
+      fill(member, i -> "/blobs/" + i);
+      assertThat(finding(member, "alarm")).contains("of live data");
+
+      member.ctl("alarm", "disarm");
+
+      assertThat(finding(member, "quota")).contains("\"top\"").doesNotContain("of live data");
     }
   }
 

@@ -23,8 +23,6 @@ import org.jspecify.annotations.Nullable;
  * @param version the cluster version, which is the minor version that the members agreed on, such
  *     as 3.5; null if unknown
  * @param comparing whether a hash comparison of the members' data is in progress
- * @param notCompared the reason why the hashes of the serving voters were not all compared; null if
- *     they were
  * @param hold the result of reading the hold key in etcd. With this key, can-stop --hold reserves
  *     the exclusive permission to stop one member. The result is present only if a can-stop command
  *     has just requested it; otherwise null
@@ -40,7 +38,6 @@ public record ClusterAvailability(
     List<Alarm> alarms,
     @Nullable String version,
     boolean comparing,
-    @Nullable String notCompared,
     @Nullable HoldReading hold,
     @Nullable KubernetesState kubernetes,
     @Nullable String doubt,
@@ -111,17 +108,7 @@ public record ClusterAvailability(
 
   private ClusterAvailability withMembers(List<MemberAvailability> all) {
     return new ClusterAvailability(
-        listError,
-        all,
-        alarmsSeen,
-        alarms,
-        version,
-        comparing,
-        notCompared,
-        hold,
-        kubernetes,
-        doubt,
-        watched);
+        listError, all, alarmsSeen, alarms, version, comparing, hold, kubernetes, doubt, watched);
   }
 
   /** Returns the voting members, including those that are not serving. */

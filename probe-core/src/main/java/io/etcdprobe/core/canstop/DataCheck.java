@@ -40,15 +40,9 @@ final class DataCheck {
               "the members hold different data, and no majority agrees",
               cluster.etcdctl("Compare the members", "endpoint hashkv --cluster")));
     }
-    if (cluster.comparing()) {
-      return List.of(StopReason.unknown("the members' data is still being compared"));
-    }
-    return cluster.notCompared() == null
-        ? List.of()
-        : List.of(
-            StopReason.note(
-                "the members' keys and values were not compared, because "
-                    + cluster.notCompared()));
+    return cluster.comparing()
+        ? List.of(StopReason.unknown("the members' data is still being compared"))
+        : List.of();
   }
 
   /**

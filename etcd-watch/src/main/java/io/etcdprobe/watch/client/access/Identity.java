@@ -24,6 +24,7 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
+import javax.net.ssl.X509KeyManager;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +40,7 @@ public final class Identity {
 
   private final @Nullable String serverName;
   private final boolean verifiesServer;
-  private final @Nullable KeyManager own;
+  private final @Nullable X509KeyManager own;
   private final @Nullable Instant expiry;
   private final List<X509Certificate> authorities;
   private final List<Certificate> ownPath;
@@ -126,11 +127,15 @@ public final class Identity {
   }
 
   private SSLContext makeHttp() {
-    return context(trustManager());
+    return context(own, trustManager());
   }
 
-  /** Returns a TLS context that presents the client certificate and uses this trust manager. */
-  public SSLContext context(TrustManager trust) {
+  /** Returns what presents the client certificate, or null if there is none. */
+  @Nullable X509KeyManager keyManager() {
+    return own;
+  }
+
+  static SSLContext context(@Nullable KeyManager own, TrustManager trust) {
     try {
       SSLContext context = SSLContext.getInstance("TLS");
       context.init(own == null ? null : new KeyManager[] {own}, new TrustManager[] {trust}, null);
@@ -155,7 +160,7 @@ public final class Identity {
     }
   }
 
-  private TrustManager trustManager() {
+  X509ExtendedTrustManager trustManager() {
     return verifiesServer
         ? new NamedTrustManager(trusted(), serverName)
         : new InsecureTrustManager();

@@ -49,6 +49,11 @@ final class EtcdError {
     return has(status, "request timed out");
   }
 
+  /** Returns whether the member refused a request that requires a leader. */
+  static boolean noLeader(Status status) {
+    return text(status).equals("etcdserver: no leader");
+  }
+
   static boolean overloaded(Status status) {
     return has(status, "too many requests");
   }

@@ -51,7 +51,8 @@ import java.util.function.Function;
 /**
  * Sends gRPC requests to one member over a single connection. A call is not retried and finishes
  * within the timeout, which includes the time to connect and authenticate. Errors are returned in
- * the result. After a failure, the next call reconnects if necessary.
+ * the result. After a failure, the next call reconnects if necessary. While the member has no
+ * leader, a call that needs one {@linkplain LeaderWait waits here}.
  *
  * <p>This class is thread-safe, and a call that hangs does not delay other calls.
  */
@@ -183,8 +184,8 @@ public final class MemberGrpc implements AutoCloseable {
   }
 
   /**
-   * Requests the hash of all keys and values up to a revision. This makes the member read its whole
-   * database. It requires the root role if authentication is enabled.
+   * Requests the hash of all keys and values up to a revision. The member reads its whole database,
+   * and applies no write meanwhile. It requires the root role if authentication is enabled.
    */
   public ReadResult<DataHash> hash(long revision) {
     return call(
@@ -290,10 +291,20 @@ public final class MemberGrpc implements AutoCloseable {
     Deadline deadline = Deadline.after(timeoutNanos, TimeUnit.NANOSECONDS);
     KeptChannel.Line line = kept.line();
     try {
-      UnaryCall<A> call = answer(line.channel(), method, message, deadline, options);
-      line.answered();
-      return ReadResult.answered(
-          call.startNanos(), call.endNanos(), reading.apply(call.response()));
+      for (boolean waited = false; ; waited = true) {
+        try {
+          UnaryCall<A> call = answer(line.channel(), method, message, deadline, options);
+          line.answered();
+          return ReadResult.answered(
+              waited ? start : call.startNanos(), call.endNanos(), reading.apply(call.response()));
+        } catch (StatusRuntimeException failure) {
+          if (!EtcdError.noLeader(failure.getStatus())) {
+            throw failure;
+          }
+        }
+        line.answered();
+        LeaderWait.await(AuthToken.withToken(line.channel(), login.token()), deadline);
+      }
     } catch (StatusRuntimeException failure) {
       long end = System.nanoTime();
       note(line, failure.getStatus());
@@ -313,12 +324,13 @@ public final class MemberGrpc implements AutoCloseable {
   }
 
   private <Q, A> UnaryCall<A> answer(
-      Channel channel,
+      Channel plain,
       MethodDescriptor<Q, A> method,
       Q message,
       Deadline deadline,
       CallOptions given) {
     CallOptions options = given.withDeadline(deadline);
+    Channel channel = LeaderWait.needsLeader(message) ? LeaderWait.requiringLeader(plain) : plain;
     String token = login.token();
     try {
       return UnaryCall.call(loop, AuthToken.withToken(channel, token), method, options, message);
@@ -327,7 +339,7 @@ public final class MemberGrpc implements AutoCloseable {
         throw failure;
       }
     }
-    String renewed = login.renew(channel, token, deadline);
+    String renewed = login.renew(LeaderWait.requiringLeader(plain), token, deadline);
     return UnaryCall.call(loop, AuthToken.withToken(channel, renewed), method, options, message);
   }
 

@@ -8,26 +8,22 @@ import io.etcdprobe.watch.client.access.ClientUrl;
 import io.etcdprobe.watch.client.access.Credentials;
 import io.etcdprobe.watch.client.access.HostResolver;
 import io.etcdprobe.watch.client.access.NameService;
+import io.etcdprobe.watch.client.access.PeerHandshake;
 import io.etcdprobe.watch.client.parse.SourceException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.UnknownHostException;
-import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
-import javax.net.ssl.SSLSocket;
-import javax.net.ssl.X509TrustManager;
 
 /**
  * Reads the server certificate from a member's client URL or peer URL. It performs a TLS handshake
  * and sends nothing afterward.
  *
  * <p>The certificate is not verified, because it may have expired, and peers may have their own CA.
- * The probe presents its client certificate. If the peer port rejects the client certificate, etcd
- * logs one rejected connection. The probe has already received the server certificate by then.
  */
 public final class CertificateReader {
 
@@ -61,17 +57,16 @@ public final class CertificateReader {
     if (refusal != null) {
       throw new SourceException(refusal.kind(), location + ": " + refusal.reason());
     }
-    Recorder recorder = new Recorder();
     String failure = "it sent no certificate";
     try {
       for (InetSocketAddress address : new HostResolver(url, names).addresses(timeout.toNanos())) {
         try {
-          handshake(url, address, recorder);
+          List<X509Certificate> chain = handshake(url, address);
+          if (!chain.isEmpty()) {
+            return credentials.identity().path(chain);
+          }
         } catch (IOException failed) {
           failure = OneLine.brief(String.valueOf(failed.getMessage()));
-        }
-        if (!recorder.chain.isEmpty()) {
-          return credentials.identity().path(recorder.chain);
         }
       }
     } catch (UnknownHostException | TimeoutException unresolved) {
@@ -80,43 +75,21 @@ public final class CertificateReader {
     throw new SourceException(Kind.TLS, location + ": " + failure);
   }
 
-  private void handshake(ClientUrl url, InetSocketAddress address, Recorder recorder)
+  private List<X509Certificate> handshake(ClientUrl url, InetSocketAddress address)
       throws IOException {
     try (Socket socket = new Socket()) {
       int millis = Math.clamp(timeout.toMillis(), 1, Integer.MAX_VALUE);
       socket.connect(address, millis);
       socket.setSoTimeout(millis);
-      try (SSLSocket tls =
-          (SSLSocket)
-              credentials
-                  .identity()
-                  .context(recorder)
-                  .getSocketFactory()
-                  .createSocket(socket, url.host(), url.port(), true)) {
-        tls.startHandshake();
+      PeerHandshake tls = new PeerHandshake(credentials, socket, timeout);
+      try {
+        tls.handshake(url, false).close();
+      } catch (IOException failed) {
+        if (tls.presented().isEmpty()) {
+          throw failed;
+        }
       }
-    }
-  }
-
-  /** Accepts any server and records its certificate chain. */
-  private static final class Recorder implements X509TrustManager {
-
-    List<X509Certificate> chain = List.of();
-
-    @Override
-    public void checkServerTrusted(X509Certificate[] presented, String authType) {
-      chain = List.of(presented);
-    }
-
-    @Override
-    public void checkClientTrusted(X509Certificate[] presented, String authType)
-        throws CertificateException {
-      throw new CertificateException("not a server");
-    }
-
-    @Override
-    public X509Certificate[] getAcceptedIssuers() {
-      return new X509Certificate[0];
+      return tls.presented();
     }
   }
 }

@@ -1,5 +1,8 @@
 package io.etcdprobe.watch.client.http;
 
+import io.etcdprobe.watch.client.access.ClientUrl;
+import io.etcdprobe.watch.client.access.Credentials;
+import io.etcdprobe.watch.client.access.PeerHandshake;
 import java.io.EOFException;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -14,6 +17,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -160,6 +164,14 @@ final class Connection implements AutoCloseable {
     }
     in = socket.getInputStream();
     out = socket.getOutputStream();
+  }
+
+  /** Like {@link #handshake}, but for a peer port with TLS. */
+  void handshakeWithPeer(Credentials credentials, ClientUrl url, Duration timeout)
+      throws IOException {
+    Socket secured = new PeerHandshake(credentials, channel.socket(), timeout).handshake(url, true);
+    in = secured.getInputStream();
+    out = secured.getOutputStream();
   }
 
   /**

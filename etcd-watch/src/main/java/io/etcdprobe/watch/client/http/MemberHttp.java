@@ -8,6 +8,7 @@ import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.ReadError.Kind;
 import io.etcdprobe.core.member.V2Store;
 import io.etcdprobe.watch.client.access.ClientUrl;
+import io.etcdprobe.watch.client.access.Credentials;
 import io.etcdprobe.watch.client.access.HostResolver;
 import io.etcdprobe.watch.client.access.NameService;
 import io.etcdprobe.watch.client.http.Connection.Stage;
@@ -80,6 +81,9 @@ public final class MemberHttp implements AutoCloseable {
   /** Whether the port serves only gRPC. Guarded by {@code grpcCheckLock}. */
   private boolean grpcOnly;
 
+  /** The credentials for a peer port; null for a client port. */
+  private final @Nullable Credentials ofPeer;
+
   /** Parses an HTTP response. */
   @FunctionalInterface
   interface Reading<T> {
@@ -112,10 +116,21 @@ public final class MemberHttp implements AutoCloseable {
 
   MemberHttp(
       Supplier<SSLContext> tls, URI endpoint, Duration timeout, NameService names, String headers) {
+    this(tls, endpoint, timeout, names, headers, null);
+  }
+
+  private MemberHttp(
+      Supplier<SSLContext> tls,
+      URI endpoint,
+      Duration timeout,
+      NameService names,
+      String headers,
+      @Nullable Credentials ofPeer) {
     if (timeout.isNegative() || timeout.isZero()) {
       throw new IllegalArgumentException("the timeout must be longer than 0");
     }
     this.tls = tls;
+    this.ofPeer = ofPeer;
     this.endpoint = ClientUrl.of(endpoint);
     this.host = new HostResolver(this.endpoint, names);
     this.names = names;
@@ -198,14 +213,19 @@ public final class MemberHttp implements AutoCloseable {
         });
   }
 
-  /** Reads {@code /members}, which etcd serves only on its peer URLs. */
-  public List<MemberInfo> members() throws SourceException, InterruptedException {
-    return get(
-        "/members",
-        answer -> {
-          requireOk(answer);
-          return MemberParser.members(answer.body());
-        });
+  /** Reads {@code /members} on a new connection. etcd serves it only on its peer URLs. */
+  public static List<MemberInfo> members(Credentials credentials, URI peer, Duration timeout)
+      throws SourceException, InterruptedException {
+    NameService names = credentials.access().names();
+    try (MemberHttp http =
+        new MemberHttp(credentials::sslContext, peer, timeout, names, "", credentials)) {
+      return http.get(
+          "/members",
+          answer -> {
+            requireOk(answer);
+            return MemberParser.members(answer.body());
+          });
+    }
   }
 
   /** Reads the start of {@code /v2/keys}, which lists the top directory of the v2 store. */
@@ -279,7 +299,7 @@ public final class MemberHttp implements AutoCloseable {
     try {
       return exchange(fresh, true, path, reading, deadline);
     } catch (SourceException failed) {
-      if (fresh.refusesIdentity() && servesOnlyGrpc(identity, deadline)) {
+      if (ofPeer == null && fresh.refusesIdentity() && servesOnlyGrpc(identity, deadline)) {
         throw TransportFault.of(endpoint, new Connection.Http2OnlyException());
       }
       throw failed;
@@ -401,7 +421,9 @@ public final class MemberHttp implements AutoCloseable {
       throws SourceException, InterruptedException, ClosedMeanwhileException {
     try (CallTimeout limit = new CallTimeout(connection, deadline - System.nanoTime())) {
       try {
-        if (fresh) {
+        if (fresh && ofPeer != null && endpoint.secure()) {
+          connection.handshakeWithPeer(ofPeer, endpoint, timeout);
+        } else if (fresh) {
           connection.handshake(endpoint.host(), endpoint.port());
         }
         return reading.read(connection.send(request(path)));

@@ -2,11 +2,8 @@ package io.etcdprobe.watch.live.loop;
 
 import io.etcdprobe.core.member.Alarm;
 import io.etcdprobe.core.member.DataHash;
-import io.etcdprobe.core.member.EtcdMetric;
-import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.member.RevisionRead;
-import io.etcdprobe.core.member.StatusReading;
 import io.etcdprobe.core.watch.fact.Divergence;
 import io.etcdprobe.core.watch.fact.RaisedAlarms;
 import io.etcdprobe.core.watch.window.ClusterWindow;
@@ -23,7 +20,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the members' revisions and data hashes for a {@link DataComparison}. This class is not
@@ -31,31 +27,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Normal polling reads the members at different times, seconds apart. On a busy cluster, it
  * therefore misses a small difference in revisions. This class detects such a difference by reading
- * one member immediately after the other. Hashes are expensive, so they are requested only during a
- * CORRUPT alarm, after a difference was found, or if {@link #requireHashes} was called. The members
- * hash one after another, so that a quorum keeps serving.
+ * one member immediately after the other. A member applies no write while it hashes its data, so
+ * hashes are requested only during a CORRUPT alarm, when it refuses all writes anyway.
  */
 final class DataSampler implements AutoCloseable {
 
   private static final long ROUTINE_NANOS = 600 * Lookback.SECOND;
   private static final long ON_DEMAND_NANOS = 60 * Lookback.SECOND;
-
-  /**
-   * The maximum database size for which a hash is requested. The limit exists because a member
-   * cannot commit to its database while it computes a hash. Hashing takes about 40ms per 100 MB of
-   * large values. The limit does not apply during a CORRUPT alarm, because that alarm already
-   * blocks writes.
-   */
-  private static final long LARGEST_HASHED_BYTES = 128_000_000;
-
-  /**
-   * The maximum number of keys plus uncompacted revisions for which a hash is requested. With small
-   * values, this number determines the time that a hash takes.
-   */
-  private static final long MOST_HASHED_ENTRIES = 50_000;
-
-  /** The size of a small entry, to estimate their number if no metrics can be read. */
-  private static final long SMALL_ENTRY_BYTES = 200;
 
   private final SleepClock clock;
   private final String key;
@@ -68,13 +46,9 @@ final class DataSampler implements AutoCloseable {
   private final BackgroundRequest<Map<String, ReadResult<DataHash>>> round;
 
   private boolean pending;
-  private boolean required;
 
   /** Whether a member has stopped responding since the latest round began. */
   private boolean missed;
-
-  private @Nullable String skipped;
-  private @Nullable String failure;
 
   private final Map<String, DataHash> hashes = new HashMap<>();
 
@@ -98,21 +72,10 @@ final class DataSampler implements AutoCloseable {
     this.round = new BackgroundRequest<>(clock);
   }
 
-  /** Requests hashes from now on, even if nothing suggests that the members' data differs. */
-  void requireHashes() {
-    required = true;
-  }
-
-  /** Returns why hashes were not requested or why one failed, or null if neither happened. */
-  @Nullable String hashError() {
-    return skipped != null ? skipped : failure;
-  }
-
   /** Returns the latest revisions and hashes. */
   DataComparison latest() {
     if (pending && !round.running()) {
       hashes.clear();
-      failure = null;
       Stream.ofNullable(round.answer()).forEach(results -> results.forEach(this::store));
       pending = false;
     }
@@ -123,11 +86,9 @@ final class DataSampler implements AutoCloseable {
   }
 
   private void store(String id, ReadResult<DataHash> result) {
-    ReadError error = result.error();
-    if (error == null) {
-      hashes.put(id, Objects.requireNonNull(result.answer()));
-    } else {
-      failure = error.refusal() ? "hashing needs the root role" : "a hash request failed";
+    DataHash hash = result.answer();
+    if (hash != null) {
+      hashes.put(id, hash);
     }
   }
 
@@ -150,8 +111,7 @@ final class DataSampler implements AutoCloseable {
    * @param sources maps a member ID to the client for that member. A member is included only if it
    *     responded to its latest linearizable read.
    * @param suspected whether the responses so far show that the members' data differs
-   * @param onDemand whether a {@code can-stop} check is in progress. Any client of a sidecar can
-   *     cause this, so it has no effect on hashes.
+   * @param onDemand whether a {@code can-stop} check is in progress
    */
   void refresh(
       ClusterWindow window,
@@ -182,15 +142,7 @@ final class DataSampler implements AutoCloseable {
     boolean due =
         !hashed.containsAll(sources.keySet())
             || clock.nanoTime() - hashedAt >= (complete ? ROUTINE_NANOS : ON_DEMAND_NANOS);
-    if (corrupt(window)) {
-      skipped = null;
-    } else {
-      skipped =
-          suspected || required
-              ? tooCostly(window)
-              : "only can-stop without --sidecar requests hashes";
-    }
-    if (due && skipped == null) {
+    if (due && corrupt(window)) {
       hash(window, sources);
     }
   }
@@ -261,35 +213,6 @@ final class DataSampler implements AutoCloseable {
   private static boolean corrupt(ClusterWindow window) {
     return RaisedAlarms.of(window).keySet().stream()
         .anyMatch(alarm -> alarm.type().equals(Alarm.CORRUPT));
-  }
-
-  /** Returns why a hash could delay writes noticeably, or null if it is cheap. */
-  private static @Nullable String tooCostly(ClusterWindow window) {
-    long bytes =
-        window.members().stream()
-            .flatMap(member -> Stream.ofNullable(Lookback.last(member.status())))
-            .mapToLong(StatusReading::dbInUseBytes)
-            .max()
-            .orElse(-1);
-    if (bytes < 0) {
-      return "the size of the database could not be read";
-    }
-    if (window.members().stream().allMatch(member -> member.metrics().isEmpty())) {
-      return "the number of keys has not been read yet";
-    }
-    double entries =
-        window.members().stream()
-            .flatMap(member -> Stream.ofNullable(Lookback.last(member.metrics())))
-            .mapToDouble(page ->
-                page.value(EtcdMetric.KEYS)
-                    + page.value(EtcdMetric.REVISION)
-                    - page.value(EtcdMetric.COMPACT_REVISION))
-            .filter(Double::isFinite)
-            .max()
-            .orElse((double) bytes / SMALL_ENTRY_BYTES);
-    return bytes > LARGEST_HASHED_BYTES || entries > MOST_HASHED_ENTRIES
-        ? "hashing a database of this size would delay writes"
-        : null;
   }
 
   @Override

@@ -64,7 +64,6 @@ final class Inspector implements AutoCloseable {
         latest(v2Stores),
         onDemand ? latest(options) : Map.of(),
         data.hashing(),
-        data.hashError(),
         onDemand ? hold.latest() : null);
   }
 

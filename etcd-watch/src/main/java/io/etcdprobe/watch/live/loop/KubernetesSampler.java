@@ -61,6 +61,8 @@ final class KubernetesSampler implements AutoCloseable {
    */
   private final Map<String, Lookup> lookups = new HashMap<>();
 
+  private boolean hadFewKeys;
+
   private record Lookup(long nanos, List<InetAddress> addresses) {}
 
   KubernetesSampler(SleepClock clock, NameService names) {
@@ -74,11 +76,13 @@ final class KubernetesSampler implements AutoCloseable {
    *
    * @param source the member to read from, or null if no member responds
    * @param onDemand whether a {@code can-stop} check is in progress
+   * @param fewKeys whether Patroni's keys may be looked for, which takes a range of unknown size
    */
   @Nullable KubernetesReadings update(
-      List<MemberInfo> listed, @Nullable MemberSource source, boolean onDemand) {
-    if (!running && source != null && due(source, onDemand)) {
+      List<MemberInfo> listed, @Nullable MemberSource source, boolean onDemand, boolean fewKeys) {
+    if (!running && source != null && due(source, onDemand, fewKeys)) {
       running = true;
+      hadFewKeys = fewKeys;
       lastSource = source;
       startedAt = clock.nanoTime();
       thread =
@@ -86,7 +90,7 @@ final class KubernetesSampler implements AutoCloseable {
               Thread.ofVirtual().name("kubernetes"),
               () -> {
                 try {
-                  read(listed, source);
+                  read(listed, source, fewKeys);
                 } catch (InterruptedException closed) {
                   // The watch was closed.
                 } finally {
@@ -97,11 +101,15 @@ final class KubernetesSampler implements AutoCloseable {
     return readings;
   }
 
-  private boolean due(MemberSource source, boolean onDemand) {
+  private boolean due(MemberSource source, boolean onDemand, boolean fewKeys) {
     KubernetesReadings last = readings;
     // The source changes when its member turns out to hang. Its keys are then out of date, or the
     // read timed out.
     if (last == null || !source.equals(lastSource)) {
+      return true;
+    }
+    // The first read usually comes before the number of keys is known.
+    if (fewKeys && !hadFewKeys && !last.served()) {
       return true;
     }
     ReadError error = last.error();
@@ -110,7 +118,8 @@ final class KubernetesSampler implements AutoCloseable {
     return clock.nanoTime() - startedAt >= interval;
   }
 
-  private void read(List<MemberInfo> listed, MemberSource source) throws InterruptedException {
+  private void read(List<MemberInfo> listed, MemberSource source, boolean fewKeys)
+      throws InterruptedException {
     ReadResult<ApiServerKeys> result = MemberSampler.guarded(clock, source::apiServers);
     KubernetesReadings before =
         Objects.requireNonNullElse(readings, new KubernetesReadings(false, null, null, Map.of()));
@@ -127,6 +136,7 @@ final class KubernetesSampler implements AutoCloseable {
     boolean patroni =
         before.patroni()
             || (!served
+                && fewKeys
                 && Boolean.TRUE.equals(MemberSampler.guarded(clock, source::patroni).answer()));
     readings = new KubernetesReadings(served, result, null, nodes(addresses, listed), patroni);
   }

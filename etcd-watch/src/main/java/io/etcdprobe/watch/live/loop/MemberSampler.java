@@ -1,6 +1,7 @@
 package io.etcdprobe.watch.live.loop;
 
 import io.etcdprobe.core.common.timing.NanoClock;
+import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.member.RaftReading;
 import io.etcdprobe.core.member.ReadError;
@@ -272,12 +273,19 @@ final class MemberSampler implements AutoCloseable {
 
   /**
    * Polls the health endpoint and reads the member's startup flags. Both steps may be slow, but
-   * they do not delay other requests.
+   * they do not delay other requests. A member without a leader is not asked for its health,
+   * because it would log a warning, and its metrics already show the reason.
    */
   private void pollHealth() throws InterruptedException {
     member.start = source.start();
     member.triedStart = true;
-    poll(member.health, source::health);
+    while (!WriteGate.tried(member.metrics, clock.nanoTime()) && !threads.closed()) {
+      clock.sleep(member.heartbeatNanos() / 4);
+    }
+    MetricsReading page = member.metrics.last();
+    if (page == null || page.value(EtcdMetric.HAS_LEADER) != 0) {
+      poll(member.health, source::health);
+    }
   }
 
   /**

@@ -158,8 +158,9 @@ public final class MemberSources implements AutoCloseable {
   /** Requests the member list at a peer URL, on a new connection. */
   public ReadResult<List<MemberInfo>> peerMembers(String url) throws InterruptedException {
     long start = System.nanoTime();
-    try (MemberHttp peer = http(URI.create(url))) {
-      List<MemberInfo> members = peer.members();
+    try {
+      credentials.refresh();
+      List<MemberInfo> members = MemberHttp.members(credentials, URI.create(url), timeout);
       return ReadResult.answered(start, System.nanoTime(), members);
     } catch (SourceException failed) {
       return ReadResult.failed(start, System.nanoTime(), failed.error());

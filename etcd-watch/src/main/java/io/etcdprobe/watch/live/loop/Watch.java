@@ -20,6 +20,7 @@ import io.etcdprobe.core.watch.judge.Evaluation;
 import io.etcdprobe.core.watch.judge.Probation;
 import io.etcdprobe.core.watch.judge.SettledVerdict;
 import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.IndexWalk;
 import io.etcdprobe.core.watch.window.Inspection;
 import io.etcdprobe.core.watch.window.KubernetesReadings;
 import io.etcdprobe.core.watch.window.Lookback;
@@ -460,15 +461,6 @@ public final class Watch implements AutoCloseable {
   }
 
   /**
-   * Makes reports compare hashes of the members' data, if the database is small enough. A hash
-   * delays the member's writes, so never call this for a remote client. Call it from the thread
-   * that calls {@link #judge}.
-   */
-  public void compareHashes() {
-    data.requireHashes();
-  }
-
-  /**
    * Registers a task that runs when something unusual happens. A caller may evaluate less often
    * while nothing is unusual (see {@link #quiet}). The task is meant to wake that caller.
    *
@@ -680,7 +672,8 @@ public final class Watch implements AutoCloseable {
     Membership membership = members.membership(windows, machine != null, now);
     List<Alarm> alarms = members.alarms(now);
     KubernetesReadings apiServers =
-        kubernetes.update(members.listed(), members.anySource(), inspecting(now));
+        kubernetes.update(
+            members.listed(), members.anySource(), inspecting(now), IndexWalk.isShort(windows));
     return new ClusterWindow(
         now,
         wall,

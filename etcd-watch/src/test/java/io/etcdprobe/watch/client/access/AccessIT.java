@@ -3,7 +3,7 @@ package io.etcdprobe.watch.client.access;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.etcdprobe.watch.client.grpc.Pki;
+import io.etcdprobe.testing.Pki;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

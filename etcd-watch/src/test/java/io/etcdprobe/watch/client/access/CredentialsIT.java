@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.ReadError.Kind;
+import io.etcdprobe.testing.Pki;
 import io.etcdprobe.testing.Programs;
-import io.etcdprobe.watch.client.grpc.Pki;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -10,6 +10,7 @@ import io.etcdprobe.core.member.ReadError.Kind;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdMember;
 import io.etcdprobe.testing.Nightly;
+import io.etcdprobe.testing.Pki;
 import io.etcdprobe.testing.Require;
 import io.etcdprobe.watch.client.access.Access;
 import io.etcdprobe.watch.client.access.AccessException;

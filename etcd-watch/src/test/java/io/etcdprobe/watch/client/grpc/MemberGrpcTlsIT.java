@@ -9,6 +9,7 @@ import io.etcdprobe.core.member.ReadError.Kind;
 import io.etcdprobe.testing.AllVersions;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdMember;
+import io.etcdprobe.testing.Pki;
 import io.etcdprobe.watch.client.access.Access;
 import io.etcdprobe.watch.client.access.AccessException;
 import io.etcdprobe.watch.client.access.Credentials;

@@ -2,16 +2,17 @@ package io.etcdprobe.watch.live.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.member.Alarm;
 import io.etcdprobe.watch.timer.ScriptedClock;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests when the members are asked for hashes, which delay their writes. */
 @Timeout(ScriptedClock.TEST_SECONDS)
@@ -28,26 +29,26 @@ class HashRequestsTest {
     }
   }
 
-  /** Runs can-stop's watch, and returns why the hashes were not compared. */
-  private @Nullable String watch(int seconds) {
+  /** Runs can-stop's watch. */
+  private void watch(int seconds) {
     List<URI> urls = Stream.of(1, 2, 3).map(id -> URI.create("http://m" + id + ":2379")).toList();
     try (Watch watch =
         SingleClusterWatch.start(clock, urls, url -> members.get(urls.indexOf(url)))) {
-      watch.compareHashes();
       for (int i = 0; i < seconds; i++) {
         watch.inspect();
         clock.run(SECOND);
         watch.judge();
       }
-      return Objects.requireNonNull(watch.judge().availability()).notCompared();
     } finally {
       clock.run(0);
     }
   }
 
   @Test
-  void hashesOneMemberAtATimeAndOnlyOnceWhileWaiting() {
-    assertThat(watch(80)).isNull();
+  void hashesOneMemberAtATimeAndOnlyOnceDuringACorruptAlarm() {
+    members.forEach(member -> member.alarms = List.of(new Alarm("3", Alarm.CORRUPT)));
+
+    watch(80);
 
     assertThat(members).allSatisfy(member -> assertThat(member.hashes).hasSize(1));
     for (int i = 1; i < members.size(); i++) {
@@ -56,10 +57,13 @@ class HashRequestsTest {
     }
   }
 
-  @Test
-  void saysSoIfACompactionCameBetweenTwoHashes() {
-    members.getLast().compacted = 1;
+  @ParameterizedTest
+  @ValueSource(longs = {1, 7})
+  void requestsNoHashWhileClientsCanWrite(long revisionOfM3) {
+    members.getLast().revision = revisionOfM3;
 
-    assertThat(watch(10)).contains("compaction");
+    watch(80);
+
+    assertThat(members).allSatisfy(member -> assertThat(member.hashes).isEmpty());
   }
 }

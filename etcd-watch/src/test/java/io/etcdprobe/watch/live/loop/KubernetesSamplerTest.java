@@ -8,6 +8,7 @@ import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.watch.window.KubernetesReadings;
 import io.etcdprobe.watch.timer.ScriptedClock;
 import java.net.InetAddress;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -50,12 +51,26 @@ class KubernetesSamplerTest {
         Stream.of(addresses).map(address -> new ApiServerKeys.Key(address, 1, 1, 1)).toList());
   }
 
+  @Test
+  void looksForPatroniOnlyOnceTheKeysAreKnownToBeFew() {
+    member.apiServers = keys();
+    member.patroni = true;
+    List<Boolean> found = new ArrayList<>();
+    for (boolean few : List.of(false, false, true)) {
+      sampler.update(listed, member, false, few);
+      clock.run(SECOND);
+      found.add(Objects.requireNonNull(sampler.update(listed, null, false, few)).patroni());
+    }
+
+    assertThat(found).containsExactly(false, false, true);
+  }
+
   private KubernetesReadings seconds(int number, boolean onDemand) {
     for (int i = 0; i < number; i++) {
-      sampler.update(listed, member, onDemand);
+      sampler.update(listed, member, onDemand, true);
       clock.run(SECOND);
     }
-    return Objects.requireNonNull(sampler.update(listed, null, onDemand));
+    return Objects.requireNonNull(sampler.update(listed, null, onDemand, true));
   }
 
   @Test
@@ -91,7 +106,7 @@ class KubernetesSamplerTest {
     ScriptedMember current = new ScriptedMember(clock, "2", _ -> member);
     current.apiServers = keys("10.0.0.2", "10.0.0.3");
 
-    sampler.update(listed, current, false);
+    sampler.update(listed, current, false, true);
     clock.run(SECOND);
 
     assertThat(seconds(0, false).keys()).hasSize(2);
@@ -104,7 +119,7 @@ class KubernetesSamplerTest {
     ScriptedMember working = new ScriptedMember(clock, "2", _ -> member);
     working.apiServers = keys("10.0.0.2", "10.0.0.3");
 
-    sampler.update(listed, working, false);
+    sampler.update(listed, working, false, true);
     clock.run(SECOND);
 
     assertThat(seconds(0, false).keys()).hasSize(2);

@@ -107,8 +107,8 @@ public final class ScriptedMember implements PollingOnlySource {
   /** The revision that linearizable reads return. */
   volatile long revision = 1;
 
-  /** The revision of the last compaction. */
-  volatile long compacted;
+  volatile List<Alarm> alarms = List.of();
+  volatile boolean patroni;
 
   /** Replaces the metrics page if it is set. */
   volatile @Nullable MetricsReading page;
@@ -373,7 +373,7 @@ public final class ScriptedMember implements PollingOnlySource {
 
   @Override
   public ReadResult<List<Alarm>> alarms() {
-    return answered(List.of());
+    return answered(alarms);
   }
 
   @Override
@@ -415,8 +415,13 @@ public final class ScriptedMember implements PollingOnlySource {
   }
 
   @Override
+  public ReadResult<Boolean> patroni() {
+    return patroni ? answered(true) : PollingOnlySource.super.patroni();
+  }
+
+  @Override
   public ReadResult<DataHash> hash(long at) {
-    ReadResult<DataHash> result = answered(new DataHash(at, compacted, 7), SECOND);
+    ReadResult<DataHash> result = answered(new DataHash(at, 0, 7), SECOND);
     hashes.add(result);
     return result;
   }

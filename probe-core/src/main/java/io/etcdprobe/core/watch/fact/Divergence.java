@@ -8,7 +8,6 @@ import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -94,29 +93,18 @@ public final class Divergence {
     return Objects.requireNonNull(read.answer());
   }
 
-  /** Returns whether two members have different hashes for the same revisions. */
-  private static boolean byHash(MemberWindow member, MemberWindow other, ClusterWindow cluster) {
-    Map<String, DataHash> hashes = cluster.comparison().hashes();
-    return incomparable(member, other, cluster) == null
-        && !Objects.equals(hashes.get(member.id()), hashes.get(other.id()));
-  }
-
   /**
-   * Returns why the hashes of two members cannot be compared, or null if they can. Different minor
-   * versions may keep different revisions during compaction.
+   * Returns whether two members have different hashes for the same revisions. Different minor
+   * versions may keep different revisions during compaction, so their hashes prove nothing.
    */
-  public static @Nullable String incomparable(
-      MemberWindow member, MemberWindow other, ClusterWindow cluster) {
+  private static boolean byHash(MemberWindow member, MemberWindow other, ClusterWindow cluster) {
     DataHash own = cluster.comparison().hashes().get(member.id());
     DataHash theirs = cluster.comparison().hashes().get(other.id());
-    if (own == null || theirs == null) {
-      return "not every member returned a hash";
-    }
-    if (own.revision() != theirs.revision() || own.compactRevision() != theirs.compactRevision()) {
-      return "the hashes cover different revisions after a compaction";
-    }
-    return EtcdVersion.seriesOf(member.version()).equals(EtcdVersion.seriesOf(other.version()))
-        ? null
-        : "the members run different minor versions";
+    return own != null
+        && theirs != null
+        && own.revision() == theirs.revision()
+        && own.compactRevision() == theirs.compactRevision()
+        && own.hash() != theirs.hash()
+        && EtcdVersion.seriesOf(member.version()).equals(EtcdVersion.seriesOf(other.version()));
   }
 }

@@ -37,7 +37,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -102,7 +101,6 @@ public final class AvailabilityFacts {
         List.copyOf(RaisedAlarms.of(facts.window()).keySet()),
         builder.clusterVersion(),
         inspection.hashing(),
-        builder.notCompared(),
         builder.hold(),
         builder.kubernetes(),
         probation.doubt(
@@ -164,28 +162,6 @@ public final class AvailabilityFacts {
     return page != null
         ? page.clusterVersion()
         : status != null ? EtcdVersion.seriesOf(status.downgradeTo()) : "";
-  }
-
-  /** Returns why the hashes of the serving voters were not all compared, or null if they were. */
-  private @Nullable String notCompared() {
-    List<MemberInfo> voters =
-        services.entrySet().stream()
-            .filter(
-                each -> !each.getKey().learner() && each.getValue().state() == ServingState.SERVING)
-            .map(Map.Entry::getKey)
-            .toList();
-    for (int i = 1; i < voters.size(); i++) {
-      MemberWindow one = watched(voters.get(i - 1));
-      MemberWindow other = watched(voters.get(i));
-      String reason =
-          one == null || other == null
-              ? "not every member can be reached from here"
-              : Divergence.incomparable(one, other, window);
-      if (reason != null) {
-        return Objects.requireNonNullElse(inspection.hashError(), reason);
-      }
-    }
-    return null;
   }
 
   private @Nullable HoldReading hold() {

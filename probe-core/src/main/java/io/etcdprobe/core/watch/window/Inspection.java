@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  * @param v2Stores the state of each watched member's v2 store
  * @param options each member's options that not all etcd versions have, read only on demand
  * @param hashing whether hashes of the members' data are being computed
- * @param hashError why hashes were not requested or why one failed; null if neither happened
  * @param hold the result of reading the key that {@code can-stop --hold} sets. This key is read
  *     only on demand. The value is null if it was not read recently
  */
@@ -27,12 +26,10 @@ public record Inspection(
     Map<String, ReadResult<V2Store>> v2Stores,
     Map<String, ReadResult<VersionedOptions>> options,
     boolean hashing,
-    @Nullable String hashError,
     @Nullable ReadResult<Optional<StopHold>> hold) {
 
   /** An inspection in which nothing was read yet. */
-  public static final Inspection NONE =
-      new Inspection(Map.of(), Map.of(), Map.of(), false, null, null);
+  public static final Inspection NONE = new Inspection(Map.of(), Map.of(), Map.of(), false, null);
 
   public Inspection {
     certificates = Map.copyOf(certificates);

@@ -62,7 +62,12 @@ public final class DivergenceRule implements Rule {
         .advice(
             ClusterSteps.etcdctl(
                 "Save its data in case it is the right copy", member, "snapshot save diverged.db"),
-            Step.of("Then follow \"Replace a member\" in docs/runbook.md."));
+            Step.of(
+                cluster.comparison().hashes().isEmpty()
+                    // Members with the same revision can still have different values.
+                    ? "Then compare the others' hashes, and replace it: \"data-diverged\" in"
+                        + " docs/runbook.md."
+                    : "Then follow \"Replace a member\" in docs/runbook.md."));
   }
 
   private static Suspicion withoutMajority(List<MemberWindow> members, ClusterWindow cluster) {

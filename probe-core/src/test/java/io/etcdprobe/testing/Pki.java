@@ -1,7 +1,5 @@
-package io.etcdprobe.watch.client.grpc;
+package io.etcdprobe.testing;
 
-import io.etcdprobe.testing.Programs;
-import io.etcdprobe.testing.Require;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
