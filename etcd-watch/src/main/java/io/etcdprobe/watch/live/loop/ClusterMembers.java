@@ -3,6 +3,7 @@ package io.etcdprobe.watch.live.loop;
 import io.etcdprobe.core.finding.UnwatchedMember;
 import io.etcdprobe.core.member.Alarm;
 import io.etcdprobe.core.member.MemberInfo;
+import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.window.MemberWindow;
@@ -294,11 +295,15 @@ final class ClusterMembers {
             .filter(info -> met ? info.id().equals(id) : Discovery.serves(info, member.endpoint))
             .findFirst()
             .orElse(null);
+    MetricsReading page = member.metrics.last();
     if (found != null) {
       member.id = found.id();
       member.name = found.name().isEmpty() ? member.name : found.name();
     } else if (!id.isEmpty()) {
       member.id = id;
+    } else if (page != null && member.id.isEmpty()) {
+      // Without credentials for the client port, only the metrics have the ID.
+      member.id = page.memberId();
     }
   }
 

@@ -146,11 +146,13 @@ public record LinkHeartbeats(int atLeast, int atMost, long sinceNanos) {
    * Returns whether a member's latest metrics show that it has no connection to a peer. A peer that
    * is missing from the metric also counts as disconnected. After a start, etcd lists a peer only
    * when it has reached that peer.
+   *
+   * @param peerId the peer's ID. If it is empty because it is unknown, the result is false
    */
   public static boolean disconnected(MemberWindow member, String peerId) {
     MetricsReading last = Lookback.last(member.metrics());
     Map<String, Double> active = last == null ? Map.of() : last.byLabel(EtcdMetric.ACTIVE_PEERS);
-    return !active.isEmpty() && active.getOrDefault(peerId, 0.0) == 0;
+    return !peerId.isEmpty() && !active.isEmpty() && active.getOrDefault(peerId, 0.0) == 0;
   }
 
   /**
