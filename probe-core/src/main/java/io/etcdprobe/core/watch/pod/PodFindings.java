@@ -26,6 +26,7 @@ import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.PeerReachability;
 import io.etcdprobe.core.watch.pod.PodReadings.LoggedExit;
 import io.etcdprobe.core.watch.pod.PodState.Phase;
+import io.etcdprobe.core.watch.rule.database.CompactionRule;
 import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
 import io.etcdprobe.core.watch.space.SpaceAdvice;
 import io.etcdprobe.core.watch.window.ClusterWindow;
@@ -125,10 +126,20 @@ public record PodFindings(PodReadings readings, ClusterWindow window, Duration l
               List.of()));
     }
     scaledDown(report, findings);
+    leaveCompactionToApiServer(findings);
     findings.replaceAll(PodFindings::withAlarmSteps);
     findings.replaceAll(this::withoutKeys);
     findings.sort(Ranked.by(Finding::severity).reversed());
     return report.judgedAgain(findings, doubts);
+  }
+
+  /** Without credentials, the rule cannot see that the control plane's etcd serves Kubernetes. */
+  private void leaveCompactionToApiServer(List<Finding> findings) {
+    if (readings.statefulSet().isEmpty()) {
+      take(findings, each -> each.cause() == Cause.NOT_COMPACTED).stream()
+          .filter(each -> each.severity() != Severity.INFO)
+          .forEach(each -> findings.add(each.withAdvice(List.of(CompactionRule.CHECK_API_SERVER))));
+    }
   }
 
   /** Explains the members that are missing because the StatefulSet has too few replicas. */

@@ -4,6 +4,7 @@ import static io.etcdprobe.core.watch.judge.Samples.follower;
 import static io.etcdprobe.core.watch.judge.Samples.leader;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.member.DataHash;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.FlagsReading;
@@ -12,6 +13,7 @@ import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.rule.database.CompactionRule;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.DataComparison;
+import io.etcdprobe.core.watch.window.KubernetesReadings;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import io.etcdprobe.core.watch.window.MemberWindow.LocalReadings;
 import io.etcdprobe.testing.RecordBuilder;
@@ -143,6 +145,30 @@ class HistoryRulesTest {
             .healthy(2);
 
     assertThat(String.join("; ", found(member))).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1e6, 0", "1.1e9, 1"})
+  void leavesTheFirstCompactionToTheApiServerUntilHalfOfTheQuota(double inUse, int findings) {
+    ClusterWindow window =
+        Samples.cluster(
+            leader()
+                .value(EtcdMetric.COMPACT_REVISION, -1)
+                .value(EtcdMetric.KEYS, 100)
+                .value(EtcdMetric.DB_IN_USE, inUse)
+                .value(EtcdMetric.REVISION, 9000)
+                .healthy(2)
+                .value(EtcdMetric.REVISION, 9001)
+                .healthy(2));
+    ClusterWindow ofKubernetes =
+        RecordBuilder.from(window)
+            .with("kubernetes", new KubernetesReadings(true, null, null, Map.of()))
+            .build();
+
+    assertThat(Samples.judge(ofKubernetes))
+        .filteredOn(each -> each.cause() == Cause.NOT_COMPACTED)
+        .hasSize(findings)
+        .allMatch(each -> each.advice().equals(List.of(CompactionRule.CHECK_API_SERVER)));
   }
 
   @Test

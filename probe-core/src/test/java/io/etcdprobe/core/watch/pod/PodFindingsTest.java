@@ -43,6 +43,7 @@ class PodFindingsTest {
   private final Map<String, SidecarVerdict> sidecars = new HashMap<>();
   private final Map<String, PodReadings.LoggedExit> exits = new HashMap<>();
   private int initialMembers = 3;
+  private String statefulSet = "etcd";
   private UnaryOperator<RecordBuilder<PodState>> m2Pod = pod -> pod;
 
   private ClusterWindow window() {
@@ -87,7 +88,16 @@ class PodFindingsTest {
     }
     PodReadings readings =
         new PodReadings(
-            "shop", "etcd", pods, exits, sidecars, false, List.of(), "", List.of(), initialMembers);
+            "shop",
+            statefulSet,
+            pods,
+            exits,
+            sidecars,
+            false,
+            List.of(),
+            "",
+            List.of(),
+            initialMembers);
     return new PodFindings(readings, window, Duration.ofHours(1)).complete(report(measured));
   }
 
@@ -119,6 +129,24 @@ class PodFindingsTest {
 
     assertThat(commands(only(judge(outage))).contains("scale --replicas=" + members))
         .isEqualTo(scales);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"etcd, 1", "'', 0"})
+  void notesAMissingCompactionOnlyOutsideOfTheControlPlane(String name, int findings) {
+    m2.healthy(30);
+    statefulSet = name;
+    Finding note =
+        new Finding(
+            Finding.CLUSTER,
+            Cause.NOT_COMPACTED,
+            Severity.INFO,
+            Instant.EPOCH,
+            "",
+            List.of(),
+            List.of());
+
+    assertThat(judge(note).findings()).hasSize(findings);
   }
 
   @Test

@@ -26,6 +26,15 @@ import java.util.stream.Stream;
  */
 public final class CompactionRule implements Rule {
 
+  private static final Step LOWER_RETENTION =
+      Step.of("Auto-compaction is on, but has not run yet. Lower --auto-compaction-retention.");
+
+  /** The step for a cluster that a Kubernetes API server uses. */
+  public static final Step CHECK_API_SERVER =
+      Step.of(
+          "The API server first compacts ten minutes after its start. If it has run longer, make"
+              + " sure that its --etcd-compaction-interval is not 0.");
+
   @Override
   public List<Suspicion> suspect(Facts facts) {
     ClusterWindow cluster = facts.window();
@@ -37,7 +46,8 @@ public final class CompactionRule implements Rule {
                 member -> cluster.nowNanos() - member.metrics().getLast().endNanos()))
         .map(member ->
             suspect(Lookback.responses(member.metrics(), cluster.nowNanos(), Long.MAX_VALUE)))
-        .map(found -> scheduled(cluster) ? tooLate(found) : found)
+        .map(found -> facts.servesKubernetes() ? tooLate(found, CHECK_API_SERVER) : found)
+        .map(found -> scheduled(cluster) ? tooLate(found, LOWER_RETENTION) : found)
         .orElse(List.of());
   }
 
@@ -47,16 +57,11 @@ public final class CompactionRule implements Rule {
         .anyMatch(FlagsReading::autoCompacts);
   }
 
-  /**
-   * The first automatic compaction runs after one retention period. That matters only near the
-   * quota.
-   */
-  private static List<Suspicion> tooLate(List<Suspicion> found) {
-    Step lower =
-        Step.of("Auto-compaction is on, but has not run yet. Lower --auto-compaction-retention.");
+  /** A scheduled compaction first runs after one period. That matters only near the quota. */
+  private static List<Suspicion> tooLate(List<Suspicion> found, Step step) {
     return found.stream()
         .filter(each -> each.severity() != Severity.INFO)
-        .map(each -> each.advice(lower))
+        .map(each -> each.advice(step))
         .toList();
   }
 
@@ -65,12 +70,13 @@ public final class CompactionRule implements Rule {
     double revision = last.value(EtcdMetric.REVISION);
     double old = revision - last.value(EtcdMetric.KEYS);
     boolean grows = revision > pages.getFirst().value(EtcdMetric.REVISION);
+    double inUse = last.value(EtcdMetric.DB_IN_USE);
     if (!(last.value(EtcdMetric.COMPACT_REVISION) <= 0
+        && inUse >= 0
         && old >= Thresholds.UNCOMPACTED_REVISIONS
         && grows)) {
       return List.of();
     }
-    double inUse = last.value(EtcdMetric.DB_IN_USE);
     Severity severity =
         inUse >= Thresholds.UNCOMPACTED_QUOTA_RATIO * last.quotaBytes()
             ? Severity.WARNING
