@@ -91,7 +91,8 @@ public record WaitText(StallReason reason) {
   /** Returns the container, pod, unit or cgroup that has a limit. */
   public static String owner(WaitDetail limit) {
     String group = limit.place().replaceFirst("/[^/]*$", "");
-    Place place = Place.of(group).brief();
+    // A user's own systemd is not what has the limit.
+    Place place = Place.isDelegated(group) ? Place.UNKNOWN : Place.of(group).brief();
     if (place.container() != null) {
       return "container " + place.container();
     }

@@ -46,17 +46,20 @@ public record Place(@Nullable String unit, @Nullable String container, @Nullable
 
   private static final Pattern ESCAPED = Pattern.compile("\\\\x([0-7][0-9a-f])");
 
-  /** Parses a cgroup path. If units, containers or pods are nested, the innermost one is used. */
+  /**
+   * Parses a cgroup path. If units, containers or pods are nested, the innermost one is used. Names
+   * below a user's own systemd are ignored, because that user chooses them.
+   */
   public static Place of(String group) {
     String unit = null;
     String container = null;
     String pod = null;
-    for (String part : group.split("/", -1)) {
+    for (String part : group.replaceFirst("(?s)(/user@[^/]*)/.*", "$1").split("/", -1)) {
       Matcher id = CONTAINER.matcher(part);
       Matcher uid = POD.matcher(part);
       if (id.find()) {
         container = id.group(1);
-      } else if (uid.find() && !isDelegated(group)) {
+      } else if (uid.find()) {
         pod = uid.group(1).replace('_', '-');
         container = null;
       } else if (UNIT.matcher(part).matches()) {

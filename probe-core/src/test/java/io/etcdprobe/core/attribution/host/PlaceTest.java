@@ -23,7 +23,9 @@ class PlaceTest {
           /system.slice/system-getty.slice/getty@tty1.service                           | getty@tty1.service | - | -
           /system.slice/dev-disk-by\\x2dlabel-x.mount                                   | dev-disk-by-label-x.mount | - | -
           /user.slice/user-1000.slice/session-5.scope                                   | session-5.scope | -  | -
-          /user.slice/user-1000.slice/user@1000.service/app.slice/sync.service          | sync.service    | -  | -
+          /user.slice/user-1000.slice/user@1000.service/app.slice/sync.service          | user@1000.service | - | -
+          /user.slice/user-1000.slice/user@1000.service/two\\x20words.scope              | user@1000.service | - | -
+          /user.slice/user-1000.slice/user@1000.service/user@0.service/docker-ID.scope  | user@1000.service | - | -
           /system.slice/docker-ID.scope                                                 | -               | ID | -
           /docker/ID                                                                    | -               | ID | -
           /machine.slice/libpod-ID.scope                                                | -               | ID | -
