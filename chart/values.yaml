@@ -87,7 +87,8 @@ podLabels: {}
 podAnnotations: {}
 
 # podMonitor and prometheusRule need the Prometheus operator. kube-prometheus-stack ignores them unless their labels
-# have `release: NAME`, with the name of its Helm release.
+# have `release: NAME`, with the name of its Helm release. The rules select job="control-plane-probe" and this release's
+# namespace, so set both labels if you scrape the sidecars without podMonitor.
 podMonitor:
   enabled: false
   labels: {}

@@ -3,6 +3,9 @@
 # Each sidecar exports its open problems with their texts. These rules only make one alert of what several sidecars say.
 # Sidecars with the same job, namespace, cluster and cluster_id labels watch the same etcd cluster.
 #
+# Any target can export our metric names, and the recorded ones too, so every selector starts with our job. If yours has
+# another name, replace control-plane-probe in this whole file. The chart adds its namespace to each selector.
+#
 # last_over_time(...[1s]) reads what a rule above has just recorded. A plain selector would also return the series from
 # before a restart of Prometheus, for five minutes.
 groups:
@@ -13,18 +16,18 @@ groups:
       - record: instance:etcd_probe_problem:seconds
         expr: |-
           max by (job, namespace, cluster, cluster_id, kind, member, cause, instance, headline, impact, next, runbook) (
-            etcd_probe_problem_duration_seconds{cluster_id!=""}
-            unless timestamp(etcd_probe_problem_duration_seconds) < on (job, namespace, cluster, instance) group_left ()
-              max by (job, namespace, cluster, instance) (timestamp(etcd_probe_build_info))
+            etcd_probe_problem_duration_seconds{job="control-plane-probe", cluster_id!=""}
+            unless timestamp(etcd_probe_problem_duration_seconds{job="control-plane-probe"}) < on (job, namespace, cluster, instance) group_left ()
+              max by (job, namespace, cluster, instance) (timestamp(etcd_probe_build_info{job="control-plane-probe"}))
           )
 
       # An outage as told by the sidecars that saw its last commit. One that was cut off before it knows neither its start
       # nor its cause.
       - record: instance:etcd_probe_outage:seconds
         expr: |-
-          last_over_time(instance:etcd_probe_problem:seconds{kind="unavailable"}[1s])
+          last_over_time(instance:etcd_probe_problem:seconds{job="control-plane-probe", kind="unavailable"}[1s])
           < on (job, namespace, cluster, cluster_id) group_left () 5 + min by (job, namespace, cluster, cluster_id) (
-            etcd_probe_cluster_last_commit_age_seconds + time() - timestamp(etcd_probe_cluster_last_commit_age_seconds)
+            etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe"} + time() - timestamp(etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe"})
           )
 
       # One series for each problem. The member's own sidecar is enough, and knows most. In an outage, that is the sidecar
@@ -33,23 +36,23 @@ groups:
         expr: |-
           topk by (job, namespace, cluster, cluster_id, kind, member, cause) (1,
             (
-              last_over_time(instance:etcd_probe_problem:seconds[1s])
-              and on (job, namespace, cluster, instance, member) etcd_probe_local_member_info
+              last_over_time(instance:etcd_probe_problem:seconds{job="control-plane-probe"}[1s])
+              and on (job, namespace, cluster, instance, member) etcd_probe_local_member_info{job="control-plane-probe"}
             ) or on (job, namespace, cluster, cluster_id, kind, member) (
-              last_over_time(instance:etcd_probe_outage:seconds[1s])
+              last_over_time(instance:etcd_probe_outage:seconds{job="control-plane-probe"}[1s])
               and on (job, namespace, cluster, instance) (
-                etcd_probe_member_reachable == 0
-                and on (job, namespace, cluster, instance, member) etcd_probe_local_member_info
+                etcd_probe_member_reachable{job="control-plane-probe"} == 0
+                and on (job, namespace, cluster, instance, member) etcd_probe_local_member_info{job="control-plane-probe"}
               )
             ) or on (job, namespace, cluster, cluster_id, kind, member) (
-              last_over_time(instance:etcd_probe_outage:seconds[1s])
+              last_over_time(instance:etcd_probe_outage:seconds{job="control-plane-probe"}[1s])
             ) or on (job, namespace, cluster, cluster_id, kind, member) (
-              last_over_time(instance:etcd_probe_problem:seconds[1s])
+              last_over_time(instance:etcd_probe_problem:seconds{job="control-plane-probe"}[1s])
               unless on (job, namespace, cluster, cluster_id, kind, member)
                 count by (job, namespace, cluster, cluster_id, kind, member) (
-                  last_over_time(instance:etcd_probe_problem:seconds{kind=~"requests-failing|member-down|degraded|at-risk"}[1s])
+                  last_over_time(instance:etcd_probe_problem:seconds{job="control-plane-probe", kind=~"requests-failing|member-down|degraded|at-risk"}[1s])
                 ) < on (job, namespace, cluster, cluster_id) group_left ()
-                count by (job, namespace, cluster, cluster_id) (etcd_probe_cluster_last_commit_age_seconds < 10) / 2
+                count by (job, namespace, cluster, cluster_id) (etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe"} < 10) / 2
             )
           )
 
@@ -57,14 +60,14 @@ groups:
       # sees writes succeed, in a sample from the last 30s or from during the outage.
       - record: cluster:etcd_probe_outage:seconds
         expr: |-
-          last_over_time(member:etcd_probe_problem:seconds{kind="unavailable"}[1s])
-          unless clamp_min(member:etcd_probe_problem:seconds{kind="unavailable"}, 30)
+          last_over_time(member:etcd_probe_problem:seconds{job="control-plane-probe", kind="unavailable"}[1s])
+          unless clamp_min(member:etcd_probe_problem:seconds{job="control-plane-probe", kind="unavailable"}, 30)
             > on (job, namespace, cluster, cluster_id) group_left () min by (job, namespace, cluster, cluster_id) (
-              (etcd_probe_cluster_last_commit_age_seconds < 10) + time() - timestamp(etcd_probe_cluster_last_commit_age_seconds)
+              (etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe"} < 10) + time() - timestamp(etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe"})
             )
 
       - alert: EtcdUnavailable
-        expr: last_over_time(cluster:etcd_probe_outage:seconds[1s])
+        expr: last_over_time(cluster:etcd_probe_outage:seconds{job="control-plane-probe"}[1s])
         keep_firing_for: 1m
         # An empty value removes a label, so that a new text is not a new alert. Annotations can still read it.
         labels: &page {severity: critical, kind: "", instance: "", headline: "", impact: "", next: "", runbook: ""}
@@ -77,7 +80,7 @@ groups:
           runbook_url: http://{{ $labels.instance }}/runbook#{{ $labels.runbook }}
 
       - alert: EtcdWritesRefused
-        expr: last_over_time(member:etcd_probe_problem:seconds{kind="writes-refused"}[1s])
+        expr: last_over_time(member:etcd_probe_problem:seconds{job="control-plane-probe", kind="writes-refused"}[1s])
         keep_firing_for: 1m
         labels: *page
         annotations: *text
@@ -86,16 +89,16 @@ groups:
       # because a restarted Prometheus leaves it out of its first evaluations.
       - alert: EtcdRequestsFailing
         expr: |-
-          last_over_time(member:etcd_probe_problem:seconds{kind="requests-failing"}[1s])
-          unless on (job, namespace, cluster, cluster_id) last_over_time(cluster:etcd_probe_outage:seconds[45s])
-          or last_over_time(member:etcd_probe_problem:seconds{kind="requests-failing"}[1s])
-            and on (job, namespace, cluster, cluster_id, member) ALERTS{alertname="EtcdRequestsFailing"}
+          last_over_time(member:etcd_probe_problem:seconds{job="control-plane-probe", kind="requests-failing"}[1s])
+          unless on (job, namespace, cluster, cluster_id) last_over_time(cluster:etcd_probe_outage:seconds{job="control-plane-probe"}[45s])
+          or last_over_time(member:etcd_probe_problem:seconds{job="control-plane-probe", kind="requests-failing"}[1s])
+            and on (job, namespace, cluster, cluster_id, member) ALERTS{job="control-plane-probe", alertname="EtcdRequestsFailing"}
         keep_firing_for: 1m
         labels: *page
         annotations: *text
 
       - alert: EtcdInDanger
-        expr: last_over_time(member:etcd_probe_problem:seconds{kind="in-danger"}[1s])
+        expr: last_over_time(member:etcd_probe_problem:seconds{job="control-plane-probe", kind="in-danger"}[1s])
         for: 30s
         keep_firing_for: 2m
         labels: *page
@@ -103,11 +106,11 @@ groups:
 
       - alert: EtcdMemberDown
         expr: |-
-          last_over_time(member:etcd_probe_problem:seconds{kind="member-down"}[1s])
-          unless on (job, namespace, cluster, cluster_id, member) ALERTS{alertname="EtcdRequestsFailing"}
+          last_over_time(member:etcd_probe_problem:seconds{job="control-plane-probe", kind="member-down"}[1s])
+          unless on (job, namespace, cluster, cluster_id, member) ALERTS{job="control-plane-probe", alertname="EtcdRequestsFailing"}
           # A page keeps a ticket from beginning, but does not end it.
-          or last_over_time(member:etcd_probe_problem:seconds{kind="member-down"}[1s])
-            and on (job, namespace, cluster, cluster_id, member) ALERTS{alertname="EtcdMemberDown", alertstate="firing"}
+          or last_over_time(member:etcd_probe_problem:seconds{job="control-plane-probe", kind="member-down"}[1s])
+            and on (job, namespace, cluster, cluster_id, member) ALERTS{job="control-plane-probe", alertname="EtcdMemberDown", alertstate="firing"}
         # Raise this if your nodes take longer to reboot.
         for: 5m
         keep_firing_for: 1m
@@ -116,10 +119,10 @@ groups:
 
       - alert: EtcdDegraded
         expr: |-
-          last_over_time(member:etcd_probe_problem:seconds{kind="degraded"}[1s])
-          unless on (job, namespace, cluster, cluster_id, member) ALERTS{alertname="EtcdRequestsFailing"}
-          or last_over_time(member:etcd_probe_problem:seconds{kind="degraded"}[1s])
-            and on (job, namespace, cluster, cluster_id, member) ALERTS{alertname="EtcdDegraded"}
+          last_over_time(member:etcd_probe_problem:seconds{job="control-plane-probe", kind="degraded"}[1s])
+          unless on (job, namespace, cluster, cluster_id, member) ALERTS{job="control-plane-probe", alertname="EtcdRequestsFailing"}
+          or last_over_time(member:etcd_probe_problem:seconds{job="control-plane-probe", kind="degraded"}[1s])
+            and on (job, namespace, cluster, cluster_id, member) ALERTS{job="control-plane-probe", alertname="EtcdDegraded"}
         keep_firing_for: 1m
         labels: *ticket
         annotations: *text
@@ -127,15 +130,15 @@ groups:
       # Trouble that is over, and had no other alert. More of it on the same day is the same ticket.
       - alert: EtcdAtRisk
         expr: |-
-          last_over_time(member:etcd_probe_problem:seconds{kind="at-risk"}[1s])
-          unless on (job, namespace, cluster, cluster_id, member) last_over_time(ALERTS{alertname=~"EtcdDegraded|EtcdRequestsFailing"}[2m])
-          unless on (job, namespace, cluster, cluster_id) last_over_time(ALERTS{alertname=~"EtcdUnavailable|EtcdRequestsFailing", member="cluster"}[2m])
+          last_over_time(member:etcd_probe_problem:seconds{job="control-plane-probe", kind="at-risk"}[1s])
+          unless on (job, namespace, cluster, cluster_id, member) last_over_time(ALERTS{job="control-plane-probe", alertname=~"EtcdDegraded|EtcdRequestsFailing"}[2m])
+          unless on (job, namespace, cluster, cluster_id) last_over_time(ALERTS{job="control-plane-probe", alertname=~"EtcdUnavailable|EtcdRequestsFailing", member="cluster"}[2m])
         keep_firing_for: 1d
         labels: *ticket
         annotations: *text
 
       - alert: EtcdNeedsMaintenance
-        expr: last_over_time(member:etcd_probe_problem:seconds{kind="maintenance"}[1s])
+        expr: last_over_time(member:etcd_probe_problem:seconds{job="control-plane-probe", kind="maintenance"}[1s])
         for: 5m
         keep_firing_for: 5m
         labels: *ticket
@@ -149,12 +152,12 @@ groups:
       - alert: EtcdUnreachable
         expr: |-
           group by (job, namespace, cluster, cluster_id) (
-            last_over_time(etcd_probe_cluster_last_commit_age_seconds[1d])
-            and on (job, namespace, cluster, instance) up
-            unless on (job, namespace, cluster, instance) etcd_probe_cluster_last_commit_age_seconds < 60
+            last_over_time(etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe"}[1d])
+            and on (job, namespace, cluster, instance) up{job="control-plane-probe"}
+            unless on (job, namespace, cluster, instance) etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe"} < 60
           )
-          unless on (job, namespace, cluster, cluster_id) etcd_probe_cluster_last_commit_age_seconds < 60
-          unless on (job, namespace, cluster) last_over_time(ALERTS{alertname=~"EtcdUnavailable|EtcdWritesRefused"}[30s])
+          unless on (job, namespace, cluster, cluster_id) etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe"} < 60
+          unless on (job, namespace, cluster) last_over_time(ALERTS{job="control-plane-probe", alertname=~"EtcdUnavailable|EtcdWritesRefused"}[30s])
         for: 1m
         labels: {severity: critical}
         annotations:
@@ -163,42 +166,36 @@ groups:
             The nodes or all their sidecars are down, or the sidecars cannot use etcd.
             See whether etcd works (on any member): `sudo etcd-probe check`
           runbook_url: &runbook >-
-            {{ with query "topk(1, etcd_probe_build_info)" }}http://{{ . | first | label "instance" }}/runbook{{ else }}docs/runbook.md{{ end }}#alerts
+            {{ with query `topk(1, etcd_probe_build_info{job="control-plane-probe"})` }}http://{{ . | first | label "instance" }}/runbook{{ else }}docs/runbook.md{{ end }}#alerts
 
-      # Under another job name, a sidecar is a target that had its metrics in the last day.
       - record: instance:etcd_probe_blind:info
         expr: |-
           group by (job, namespace, cluster, instance, cause) (
-            label_replace(
-              up{job="control-plane-probe"} == 0
-              or up == 0
-                and on (job, namespace, cluster, instance) last_over_time(etcd_probe_status{status="unknown"}[1d]),
-              "cause", "scrape-fails", "", ""
-            )
+            label_replace(up{job="control-plane-probe"} == 0, "cause", "scrape-fails", "", "")
             or label_replace(
-              last_over_time(etcd_probe_local_member_info[6h])
-              unless on (job, namespace, cluster, instance) up
-              unless on (job, namespace, cluster, member) etcd_probe_local_member_info
+              last_over_time(etcd_probe_local_member_info{job="control-plane-probe"}[6h])
+              unless on (job, namespace, cluster, instance) up{job="control-plane-probe"}
+              unless on (job, namespace, cluster, member) etcd_probe_local_member_info{job="control-plane-probe"}
               unless on (job, namespace, cluster, member) (
-                last_over_time(etcd_probe_local_member_info[6h]) and on (job, namespace, cluster) etcd_probe_member_reachable
-                unless on (job, namespace, cluster, member) etcd_probe_member_reachable
+                last_over_time(etcd_probe_local_member_info{job="control-plane-probe"}[6h]) and on (job, namespace, cluster) etcd_probe_member_reachable{job="control-plane-probe"}
+                unless on (job, namespace, cluster, member) etcd_probe_member_reachable{job="control-plane-probe"}
               ),
               "cause", "target-gone", "", ""
             )
-            or label_replace(etcd_probe_status{status="unknown"} == 1, "cause", "status-unknown", "", "")
-            or label_replace(etcd_probe_problem_duration_seconds{kind="unavailable", cluster_id=""}, "cause", "no-cluster", "", "")
-            or label_replace(time() - etcd_probe_last_report_timestamp_seconds > 60, "cause", "report-outdated", "", "")
-            or label_replace(etcd_probe_disk_probe_state{state="failed"} == 1, "cause", "disk-probe-fails", "", "")
-            or label_replace(etcd_probe_self_history_failing == 1, "cause", "history-not-saved", "", "")
+            or label_replace(etcd_probe_status{job="control-plane-probe", status="unknown"} == 1, "cause", "status-unknown", "", "")
+            or label_replace(etcd_probe_problem_duration_seconds{job="control-plane-probe", kind="unavailable", cluster_id=""}, "cause", "no-cluster", "", "")
+            or label_replace(time() - etcd_probe_last_report_timestamp_seconds{job="control-plane-probe"} > 60, "cause", "report-outdated", "", "")
+            or label_replace(etcd_probe_disk_probe_state{job="control-plane-probe", state="failed"} == 1, "cause", "disk-probe-fails", "", "")
+            or label_replace(etcd_probe_self_history_failing{job="control-plane-probe"} == 1, "cause", "history-not-saved", "", "")
           )
 
       # A node that is down has its ticket already.
       - alert: EtcdProbeBlind
         expr: |-
-          topk by (job, namespace, cluster, instance) (1, instance:etcd_probe_blind:info)
+          topk by (job, namespace, cluster, instance) (1, instance:etcd_probe_blind:info{job="control-plane-probe"})
           unless on (job, namespace, cluster, instance) (
-            last_over_time(etcd_probe_local_member_info[1d])
-            and on (job, namespace, cluster, member) ALERTS{alertname="EtcdMemberDown"}
+            last_over_time(etcd_probe_local_member_info{job="control-plane-probe"}[1d])
+            and on (job, namespace, cluster, member) ALERTS{job="control-plane-probe", alertname="EtcdMemberDown"}
           )
         for: 10m
         labels: {severity: warning, cause: ""}
@@ -213,8 +210,8 @@ groups:
       - alert: EtcdProbeProtectionSuspended
         expr: |-
           topk by (job, namespace, cluster) (1, group by (job, namespace, cluster, instance) (
-            (etcd_probe_protection_suspended == 1 or etcd_probe_protection_budget_left == 0)
-            and on (job, namespace, cluster, instance) etcd_probe_protection_mode{mode="on"} == 1
+            (etcd_probe_protection_suspended{job="control-plane-probe"} == 1 or etcd_probe_protection_budget_left{job="control-plane-probe"} == 0)
+            and on (job, namespace, cluster, instance) etcd_probe_protection_mode{job="control-plane-probe", mode="on"} == 1
           ))
         labels: *ticket
         annotations:
@@ -226,12 +223,12 @@ groups:
           runbook_url: *runbook
 
       - alert: EtcdProbeAbsent
-        expr: absent(etcd_probe_status) unless on () instance:etcd_probe_blind:info
+        expr: absent(etcd_probe_status{job="control-plane-probe"}) unless on () instance:etcd_probe_blind:info{job="control-plane-probe"}
         for: 10m
         labels: {severity: warning}
         annotations:
           summary: Prometheus does not scrape any etcd-probe
           description: >-
-            No other alert of etcd-probe can fire. Add the sidecars to the scrape configuration, or check that the
-            PodMonitor has the labels that your Prometheus selects.
+            No other alert of etcd-probe can fire, because no sidecar matches {job="control-plane-probe"}. Scrape
+            the sidecars with these labels, or check that the PodMonitor has the labels that your Prometheus selects.
           runbook_url: *runbook

@@ -27,9 +27,12 @@ spec:
       {{- end }}
       {{- end }}
       relabelings:
+        # The rules select these two labels.
         # The job's name must not contain "etcd", or etcd's own alerts take the sidecar for a member.
         - targetLabel: job
           replacement: control-plane-probe
+        - targetLabel: namespace
+          replacement: {{ quote .Release.Namespace }}
         - sourceLabels: [__meta_kubernetes_pod_node_name]
           targetLabel: node
         # A new pod continues the series of the pod that it replaces.

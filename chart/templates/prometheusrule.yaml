@@ -9,5 +9,7 @@ metadata:
 spec:
   groups:
     {{- $scheme := empty .Values.listener.secretName | ternary "http://" "https://" }}
-    {{- (.Files.Get "files/alerts.rules.yml" | replace "http://" $scheme | fromYaml).groups | toYaml | nindent 4 }}
+    {{- $job := `job="control-plane-probe"` }}
+    {{- $ours := printf "%s, namespace=%q" $job .Release.Namespace }}
+    {{- (.Files.Get "files/alerts.rules.yml" | replace "http://" $scheme | replace $job $ours | fromYaml).groups | toYaml | nindent 4 }}
 {{- end }}

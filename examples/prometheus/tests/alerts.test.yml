@@ -10,13 +10,13 @@ tests:
     interval: 15s
     external_labels: {cluster: prod}
     input_series:
-      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n1", cluster_id="a"}', values: '1 15+15x7 1x10'}
-      - {series: 'etcd_probe_local_member_info{instance="n1", member="m1"}', values: '1x20'}
-      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n2", cluster_id="a"}', values: '1 1 stale'}
-      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n3", cluster_id="a"}', values: '1 1 stale'}
-      - {series: 'etcd_probe_problem_duration_seconds{instance="n1", cluster_id="a", kind="unavailable", member="cluster", headline="No quorum", impact="Impact.", next="Step.", runbook="entry"}', values: '_ 15 30 stale'}
-      - {series: 'etcd_probe_problem_duration_seconds{instance="n1", cluster_id="a", kind="unavailable", member="cluster", headline="Still no quorum", impact="Impact.", next="Step.", runbook="entry"}', values: '_x3 45+15x5 stale'}
-      - {series: 'etcd_probe_problem_duration_seconds{instance="n1", cluster_id="a", kind="requests-failing", member="m1"}', values: '_ _ 30+15x7 stale'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe", instance="n1", cluster_id="a"}', values: '1 15+15x7 1x10'}
+      - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n1", member="m1"}', values: '1x20'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe", instance="n2", cluster_id="a"}', values: '1 1 stale'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe", instance="n3", cluster_id="a"}', values: '1 1 stale'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n1", cluster_id="a", kind="unavailable", member="cluster", headline="No quorum", impact="Impact.", next="Step.", runbook="entry"}', values: '_ 15 30 stale'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n1", cluster_id="a", kind="unavailable", member="cluster", headline="Still no quorum", impact="Impact.", next="Step.", runbook="entry"}', values: '_x3 45+15x5 stale'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n1", cluster_id="a", kind="requests-failing", member="m1"}', values: '_ _ 30+15x7 stale'}
     promql_expr_test:
       - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing", alertname!="EtcdProbeAbsent"})
         eval_time: 1m
@@ -34,7 +34,7 @@ tests:
       - alertname: EtcdUnavailable
         eval_time: 30s
         exp_alerts:
-          - exp_labels: {cluster_id: a, member: cluster, severity: critical}
+          - exp_labels: {job: control-plane-probe, cluster_id: a, member: cluster, severity: critical}
             exp_annotations:
               summary: "prod: No quorum (for 30s)"
               description: "Impact.\nStep."
@@ -44,14 +44,14 @@ tests:
   - name: a sidecar that is cut off pages for its own member
     interval: 15s
     input_series:
-      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n1", cluster_id="a"}', values: '1+15x30'}
-      - {series: 'etcd_probe_local_member_info{instance="n1", member="m1"}', values: '1x30'}
-      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n2", cluster_id="a"}', values: '1x30'}
-      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n3", cluster_id="a"}', values: '1x30'}
-      - {series: 'etcd_probe_problem_duration_seconds{instance="n1", cluster_id="a", kind="unavailable", member="cluster"}', values: '_ 15+15x29'}
-      - {series: 'etcd_probe_problem_duration_seconds{instance="n1", cluster_id="a", kind="requests-failing", member="m1", headline="m1 fails", impact="Impact.", next="Step.", runbook="entry"}', values: '_ _ 30+15x28'}
-      - {series: 'etcd_probe_problem_duration_seconds{instance="n2", cluster_id="a", kind="member-down", member="m1"}', values: '_ 15+15x29'}
-      - {series: 'etcd_probe_problem_duration_seconds{instance="n3", cluster_id="a", kind="member-down", member="m1"}', values: '_ 15+15x29'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe", instance="n1", cluster_id="a"}', values: '1+15x30'}
+      - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n1", member="m1"}', values: '1x30'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe", instance="n2", cluster_id="a"}', values: '1x30'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe", instance="n3", cluster_id="a"}', values: '1x30'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n1", cluster_id="a", kind="unavailable", member="cluster"}', values: '_ 15+15x29'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n1", cluster_id="a", kind="requests-failing", member="m1", headline="m1 fails", impact="Impact.", next="Step.", runbook="entry"}', values: '_ _ 30+15x28'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n2", cluster_id="a", kind="member-down", member="m1"}', values: '_ 15+15x29'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n3", cluster_id="a", kind="member-down", member="m1"}', values: '_ 15+15x29'}
     promql_expr_test:
       - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing", alertname!="EtcdProbeAbsent"})
         eval_time: 7m
@@ -62,7 +62,7 @@ tests:
       - alertname: EtcdRequestsFailing
         eval_time: 30s
         exp_alerts:
-          - exp_labels: {cluster_id: a, member: m1, severity: critical}
+          - exp_labels: {job: control-plane-probe, cluster_id: a, member: m1, severity: critical}
             exp_annotations:
               summary: "etcd: m1 fails (for 30s)"
               description: "Impact.\nStep."
@@ -72,13 +72,13 @@ tests:
   - name: an outage neither ends nor repeats the page for a member that was cut off before it
     interval: 15s
     input_series:
-      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n1", cluster_id="a"}', values: '1x5 15+15x5 1x20'}
-      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n3", cluster_id="a"}', values: '1x5 15+15x5 1x20'}
-      - {series: 'etcd_probe_local_member_info{instance="n1", member="m1"}', values: '1x32'}
-      - {series: 'etcd_probe_local_member_info{instance="n3", member="m3"}', values: '1x32'}
-      - {series: 'etcd_probe_problem_duration_seconds{instance="n1", cluster_id="a", kind="requests-failing", member="m1"}', values: '_ 15+15x4 stale _ 30+15x3 stale 15+15x3 stale'}
-      - {series: 'etcd_probe_problem_duration_seconds{instance="n3", cluster_id="a", kind="unavailable", member="cluster"}', values: '_x6 15+15x5 stale'}
-      - {series: 'etcd_probe_problem_duration_seconds{instance="n3", cluster_id="a", kind="requests-failing", member="m3"}', values: '_x7 30+15x4 stale'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe", instance="n1", cluster_id="a"}', values: '1x5 15+15x5 1x20'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe", instance="n3", cluster_id="a"}', values: '1x5 15+15x5 1x20'}
+      - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n1", member="m1"}', values: '1x32'}
+      - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n3", member="m3"}', values: '1x32'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n1", cluster_id="a", kind="requests-failing", member="m1"}', values: '_ 15+15x4 stale _ 30+15x3 stale 15+15x3 stale'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n3", cluster_id="a", kind="unavailable", member="cluster"}', values: '_x6 15+15x5 stale'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n3", cluster_id="a", kind="requests-failing", member="m3"}', values: '_x7 30+15x4 stale'}
     promql_expr_test:
       - expr: count by (alertname, member) (ALERTS{alertstate="firing", alertname!="EtcdProbeAbsent"})
         eval_time: 3m15s
@@ -92,16 +92,16 @@ tests:
   - name: an outage is not described by a sidecar that was cut off before it
     interval: 15s
     input_series:
-      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n1", cluster_id="a"}', values: '1 1 1 15+15x5'}
-      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n3", cluster_id="a"}', values: '1 16+15x7'}
-      - {series: 'etcd_probe_problem_duration_seconds{instance="n1", cluster_id="a", kind="unavailable", member="cluster", headline="m2 and m3 are missing", impact="Impact.", next="Step.", runbook="entry"}', values: '_x3 15+15x5'}
-      - {series: 'etcd_probe_problem_duration_seconds{instance="n3", cluster_id="a", kind="unavailable", member="cluster", headline="m3 is cut off"}', values: '_ 15+15x7'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe", instance="n1", cluster_id="a"}', values: '1 1 1 15+15x5'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe", instance="n3", cluster_id="a"}', values: '1 16+15x7'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n1", cluster_id="a", kind="unavailable", member="cluster", headline="m2 and m3 are missing", impact="Impact.", next="Step.", runbook="entry"}', values: '_x3 15+15x5'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n3", cluster_id="a", kind="unavailable", member="cluster", headline="m3 is cut off"}', values: '_ 15+15x7'}
     alert_rule_test:
       - {alertname: EtcdUnavailable, eval_time: 30s, exp_alerts: []}
       - alertname: EtcdUnavailable
         eval_time: 1m
         exp_alerts:
-          - exp_labels: {cluster_id: a, member: cluster, severity: critical}
+          - exp_labels: {job: control-plane-probe, cluster_id: a, member: cluster, severity: critical}
             exp_annotations:
               summary: "etcd: m2 and m3 are missing (for 30s)"
               description: "Impact.\nStep."
@@ -111,19 +111,19 @@ tests:
   - name: an outage is described by the sidecar of the member that does not respond
     interval: 15s
     input_series:
-      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n2", cluster_id="a"}', values: '1 16+15x5'}
-      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n3", cluster_id="a"}', values: '1 15+15x5'}
-      - {series: 'etcd_probe_local_member_info{instance="n2", member="m2"}', values: '1x6'}
-      - {series: 'etcd_probe_local_member_info{instance="n3", member="m3"}', values: '1x6'}
-      - {series: 'etcd_probe_member_reachable{instance="n2", member="m3"}', values: '1 0x5'}
-      - {series: 'etcd_probe_member_reachable{instance="n3", member="m3"}', values: '1 0x5'}
-      - {series: 'etcd_probe_problem_duration_seconds{instance="n2", cluster_id="a", kind="unavailable", member="cluster", headline="m3 is not responding"}', values: '_ 16+15x5'}
-      - {series: 'etcd_probe_problem_duration_seconds{instance="n3", cluster_id="a", kind="unavailable", member="cluster", headline="m3 hit its CPU limit", impact="Impact.", next="Step.", runbook="entry"}', values: '_ 15+15x5'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe", instance="n2", cluster_id="a"}', values: '1 16+15x5'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe", instance="n3", cluster_id="a"}', values: '1 15+15x5'}
+      - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n2", member="m2"}', values: '1x6'}
+      - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n3", member="m3"}', values: '1x6'}
+      - {series: 'etcd_probe_member_reachable{job="control-plane-probe", instance="n2", member="m3"}', values: '1 0x5'}
+      - {series: 'etcd_probe_member_reachable{job="control-plane-probe", instance="n3", member="m3"}', values: '1 0x5'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n2", cluster_id="a", kind="unavailable", member="cluster", headline="m3 is not responding"}', values: '_ 16+15x5'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n3", cluster_id="a", kind="unavailable", member="cluster", headline="m3 hit its CPU limit", impact="Impact.", next="Step.", runbook="entry"}', values: '_ 15+15x5'}
     alert_rule_test:
       - alertname: EtcdUnavailable
         eval_time: 1m
         exp_alerts:
-          - exp_labels: {cluster_id: a, member: cluster, severity: critical}
+          - exp_labels: {job: control-plane-probe, cluster_id: a, member: cluster, severity: critical}
             exp_annotations:
               summary: "etcd: m3 hit its CPU limit (for 1m 0s)"
               description: "Impact.\nStep."
@@ -133,10 +133,10 @@ tests:
   - name: a healthy cluster with the same member names hides no outage, with or without a cluster label
     interval: 15s
     input_series:
-      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n1", cluster_id="a", cluster="eu"}', values: '1x4'}
-      - {series: 'etcd_probe_problem_duration_seconds{instance="n1", cluster_id="a", kind="unavailable", member="cluster", cluster="us"}', values: '15x4'}
-      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n2", cluster_id="b"}', values: '1x4'}
-      - {series: 'etcd_probe_problem_duration_seconds{instance="n3", cluster_id="a", kind="unavailable", member="cluster"}', values: '15x4'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe", instance="n1", cluster_id="a", cluster="eu"}', values: '1x4'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n1", cluster_id="a", kind="unavailable", member="cluster", cluster="us"}', values: '15x4'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe", instance="n2", cluster_id="b"}', values: '1x4'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n3", cluster_id="a", kind="unavailable", member="cluster"}', values: '15x4'}
     promql_expr_test:
       - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing", alertname!="EtcdProbeAbsent"})
         eval_time: 30s
@@ -147,8 +147,8 @@ tests:
   - name: an old sample from remote write hides no outage
     interval: 15s
     input_series:
-      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n1", cluster_id="a"}', values: '1'}
-      - {series: 'etcd_probe_problem_duration_seconds{instance="n2", cluster_id="a", kind="unavailable", member="cluster"}', values: '_ 15+15x4'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe", instance="n1", cluster_id="a"}', values: '1'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n2", cluster_id="a", kind="unavailable", member="cluster"}', values: '_ 15+15x4'}
     promql_expr_test:
       - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing", alertname!="EtcdProbeAbsent"})
         eval_time: 15s
@@ -162,12 +162,12 @@ tests:
   - name: series from before a restart of Prometheus neither page nor hide a page
     interval: 15s
     input_series:
-      - {series: 'etcd_probe_build_info{instance="n1"}', values: '1x10'}
-      - {series: 'etcd_probe_problem_duration_seconds{instance="n1", cluster_id="a", kind="requests-failing", member="m1"}', values: '40'}
-      - {series: 'instance:etcd_probe_problem:seconds{cluster_id="a", kind="requests-failing", member="m2"}', values: '40'}
-      - {series: 'member:etcd_probe_problem:seconds{cluster_id="a", kind="writes-refused", member="cluster"}', values: '40'}
-      - {series: 'cluster:etcd_probe_outage:seconds{cluster_id="a"}', values: '1'}
-      - {series: 'etcd_probe_problem_duration_seconds{instance="n1", cluster_id="a", kind="requests-failing", member="m3"}', values: '_x7 15x3'}
+      - {series: 'etcd_probe_build_info{job="control-plane-probe", instance="n1"}', values: '1x10'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n1", cluster_id="a", kind="requests-failing", member="m1"}', values: '40'}
+      - {series: 'instance:etcd_probe_problem:seconds{job="control-plane-probe", cluster_id="a", kind="requests-failing", member="m2"}', values: '40'}
+      - {series: 'member:etcd_probe_problem:seconds{job="control-plane-probe", cluster_id="a", kind="writes-refused", member="cluster"}', values: '40'}
+      - {series: 'cluster:etcd_probe_outage:seconds{job="control-plane-probe", cluster_id="a"}', values: '1'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n1", cluster_id="a", kind="requests-failing", member="m3"}', values: '_x7 15x3'}
     promql_expr_test:
       - expr: count by (alertname, member) (ALERTS{alertstate="firing"})
         eval_time: 2m
@@ -177,27 +177,27 @@ tests:
   - name: a sidecar that is cut off is no outage if a restarted Prometheus scrapes it first
     interval: 15s
     input_series:
-      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n2", cluster_id="a"}', values: '1'}
-      - {series: 'etcd_probe_problem_duration_seconds{instance="n1", cluster_id="a", kind="unavailable", member="cluster"}', values: '_x8 160'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe", instance="n2", cluster_id="a"}', values: '1'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n1", cluster_id="a", kind="unavailable", member="cluster"}', values: '_x8 160'}
     alert_rule_test:
       - {alertname: EtcdUnavailable, eval_time: 2m, exp_alerts: []}
 
   - name: a new or worse problem is a new alert, and ends no other
     interval: 15s
     input_series:
-      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n1", cluster_id="a"}', values: '1x8'}
-      - {series: 'etcd_probe_local_member_info{instance="n1", member="m1"}', values: '1x8'}
-      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n2", cluster_id="a"}', values: '1x8'}
-      - {series: 'etcd_probe_local_member_info{instance="n2", member="m2"}', values: '1x8'}
-      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n3", cluster_id="a"}', values: '1x8'}
-      - {series: 'etcd_probe_local_member_info{instance="n3", member="m3"}', values: '1x8'}
-      - {series: 'etcd_probe_problem_duration_seconds{instance="n1", cluster_id="a", kind="degraded", member="m1", headline="m1: disk slow", impact="Impact.", next="Step.", runbook="entry"}', values: '_ 40x15'}
-      - {series: 'etcd_probe_problem_duration_seconds{instance="n2", cluster_id="a", kind="degraded", member="m1"}', values: '_ 50x15'}
-      - {series: 'etcd_probe_problem_duration_seconds{instance="n3", cluster_id="a", kind="degraded", member="m1"}', values: '_ 50x15'}
-      - {series: 'etcd_probe_problem_duration_seconds{instance="n1", cluster_id="a", kind="requests-failing", member="m1"}', values: '_ _ 15x15'}
-      - {series: 'etcd_probe_problem_duration_seconds{instance="n2", cluster_id="a", kind="requests-failing", member="m2"}', values: '_x4 15x12'}
-      - {series: 'etcd_probe_problem_duration_seconds{instance="n2", cluster_id="a", kind="degraded", member="m2"}', values: '_x6 40x3 stale'}
-      - {series: 'etcd_probe_problem_duration_seconds{instance="n3", cluster_id="a", kind="unavailable", member="cluster"}', values: '_x10 15x6'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe", instance="n1", cluster_id="a"}', values: '1x8'}
+      - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n1", member="m1"}', values: '1x8'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe", instance="n2", cluster_id="a"}', values: '1x8'}
+      - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n2", member="m2"}', values: '1x8'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe", instance="n3", cluster_id="a"}', values: '1x8'}
+      - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n3", member="m3"}', values: '1x8'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n1", cluster_id="a", kind="degraded", member="m1", headline="m1: disk slow", impact="Impact.", next="Step.", runbook="entry"}', values: '_ 40x15'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n2", cluster_id="a", kind="degraded", member="m1"}', values: '_ 50x15'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n3", cluster_id="a", kind="degraded", member="m1"}', values: '_ 50x15'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n1", cluster_id="a", kind="requests-failing", member="m1"}', values: '_ _ 15x15'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n2", cluster_id="a", kind="requests-failing", member="m2"}', values: '_x4 15x12'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n2", cluster_id="a", kind="degraded", member="m2"}', values: '_x6 40x3 stale'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n3", cluster_id="a", kind="unavailable", member="cluster"}', values: '_x10 15x6'}
     promql_expr_test:
       - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing", alertname!="EtcdProbeAbsent"})
         eval_time: 2m
@@ -217,7 +217,7 @@ tests:
       - alertname: EtcdDegraded
         eval_time: 15s
         exp_alerts:
-          - exp_labels: {cluster_id: a, member: m1, severity: warning}
+          - exp_labels: {job: control-plane-probe, cluster_id: a, member: m1, severity: warning}
             exp_annotations:
               summary: "etcd: m1: disk slow (for 40s)"
               description: "Impact.\nStep."
@@ -227,11 +227,11 @@ tests:
   - name: one of three sidecars cannot blame another member, and gaps under a minute do not end a page
     interval: 15s
     input_series:
-      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n3", cluster_id="a"}', values: '1x20'}
-      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n1", cluster_id="a"}', values: '1x20'}
-      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n2", cluster_id="a"}', values: '1x20'}
-      - {series: 'etcd_probe_problem_duration_seconds{instance="n1", cluster_id="a", kind="requests-failing", member="m3"}', values: '15x20'}
-      - {series: 'etcd_probe_problem_duration_seconds{instance="n2", cluster_id="a", kind="requests-failing", member="m3"}', values: '_ 15 stale _ _ 15 stale _ _ 15 stale _ _ 15'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe", instance="n3", cluster_id="a"}', values: '1x20'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe", instance="n1", cluster_id="a"}', values: '1x20'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe", instance="n2", cluster_id="a"}', values: '1x20'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n1", cluster_id="a", kind="requests-failing", member="m3"}', values: '15x20'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n2", cluster_id="a", kind="requests-failing", member="m3"}', values: '_ 15 stale _ _ 15 stale _ _ 15 stale _ _ 15'}
     promql_expr_test:
       - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing", alertname!="EtcdProbeAbsent"})
         eval_time: 0s
@@ -252,13 +252,13 @@ tests:
   - name: a node that is down is one ticket, after the time for a reboot
     interval: 15s
     input_series:
-      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n1", cluster_id="a"}', values: '1x60'}
-      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n2", cluster_id="a"}', values: '1x60'}
-      - {series: 'etcd_probe_local_member_info{instance="n3", member="m3"}', values: '1 stale'}
-      - {series: 'up{instance="n3"}', values: '1 0x60'}
-      - {series: 'etcd_probe_status{instance="n3", status="unknown"}', values: '0 stale'}
-      - {series: 'etcd_probe_problem_duration_seconds{instance="n1", cluster_id="a", kind="member-down", member="m3", headline="m3: member down", impact="Impact.", next="Step.", runbook="entry"}', values: '1+15x60'}
-      - {series: 'etcd_probe_problem_duration_seconds{instance="n2", cluster_id="a", kind="member-down", member="m3"}', values: '0+15x60'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe", instance="n1", cluster_id="a"}', values: '1x60'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe", instance="n2", cluster_id="a"}', values: '1x60'}
+      - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n3", member="m3"}', values: '1 stale'}
+      - {series: 'up{job="control-plane-probe", instance="n3"}', values: '1 0x60'}
+      - {series: 'etcd_probe_status{job="control-plane-probe", instance="n3", status="unknown"}', values: '0 stale'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n1", cluster_id="a", kind="member-down", member="m3", headline="m3: member down", impact="Impact.", next="Step.", runbook="entry"}', values: '1+15x60'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n2", cluster_id="a", kind="member-down", member="m3"}', values: '0+15x60'}
     promql_expr_test:
       - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing", alertname!="EtcdProbeAbsent"})
         eval_time: 12m
@@ -269,7 +269,7 @@ tests:
       - alertname: EtcdMemberDown
         eval_time: 5m
         exp_alerts:
-          - exp_labels: {cluster_id: a, member: m3, severity: warning}
+          - exp_labels: {job: control-plane-probe, cluster_id: a, member: m3, severity: warning}
             exp_annotations:
               summary: "etcd: m3: member down (for 5m 1s)"
               description: "Impact.\nStep."
@@ -279,15 +279,15 @@ tests:
   - name: trouble that is over is a ticket, unless it had an alert
     interval: 15s
     input_series:
-      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n1", cluster_id="a"}', values: '1x20'}
-      - {series: 'etcd_probe_local_member_info{instance="n1", member="m1"}', values: '1x20'}
-      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n2", cluster_id="a"}', values: '1x20'}
-      - {series: 'etcd_probe_local_member_info{instance="n2", member="m2"}', values: '1x20'}
-      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n3", cluster_id="a"}', values: '1x20'}
-      - {series: 'etcd_probe_local_member_info{instance="n3", member="m3"}', values: '1x20'}
-      - {series: 'etcd_probe_problem_duration_seconds{instance="n1", cluster_id="a", kind="at-risk", member="m1", headline="m1: disk stalls", impact="Impact.", next="Step.", runbook="entry"}', values: '_x8 25x3 stale'}
-      - {series: 'etcd_probe_problem_duration_seconds{instance="n2", cluster_id="a", kind="degraded", member="m2"}', values: '40x3 stale'}
-      - {series: 'etcd_probe_problem_duration_seconds{instance="n2", cluster_id="a", kind="at-risk", member="m2"}', values: '_x8 90x3 stale'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe", instance="n1", cluster_id="a"}', values: '1x20'}
+      - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n1", member="m1"}', values: '1x20'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe", instance="n2", cluster_id="a"}', values: '1x20'}
+      - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n2", member="m2"}', values: '1x20'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe", instance="n3", cluster_id="a"}', values: '1x20'}
+      - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n3", member="m3"}', values: '1x20'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n1", cluster_id="a", kind="at-risk", member="m1", headline="m1: disk stalls", impact="Impact.", next="Step.", runbook="entry"}', values: '_x8 25x3 stale'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n2", cluster_id="a", kind="degraded", member="m2"}', values: '40x3 stale'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n2", cluster_id="a", kind="at-risk", member="m2"}', values: '_x8 90x3 stale'}
     promql_expr_test:
       - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing", alertname!="EtcdProbeAbsent"})
         eval_time: 5m
@@ -298,7 +298,7 @@ tests:
       - alertname: EtcdAtRisk
         eval_time: 5m
         exp_alerts:
-          - exp_labels: {cluster_id: a, member: m1, severity: warning}
+          - exp_labels: {job: control-plane-probe, cluster_id: a, member: m1, severity: warning}
             exp_annotations:
               summary: "etcd: m1: disk stalls (it is over)"
               description: "Impact.\nStep."
@@ -308,21 +308,21 @@ tests:
   - name: each stage of a database that fills notifies, and one sidecar is enough
     interval: 15s
     input_series:
-      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n1", cluster_id="a"}', values: '1x30'}
-      - {series: 'etcd_probe_local_member_info{instance="n1", member="m1"}', values: '1x30'}
-      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n2", cluster_id="a"}', values: '1x30'}
-      - {series: 'etcd_probe_local_member_info{instance="n2", member="m2"}', values: '1x30'}
-      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n3", cluster_id="a"}', values: '1x30'}
-      - {series: 'etcd_probe_local_member_info{instance="n3", member="m3"}', values: '1x30'}
-      - {series: 'etcd_probe_problem_duration_seconds{instance="n1", cluster_id="a", kind="maintenance", member="cluster", cause="quota", headline="Filling", impact="Impact.", next="Step.", runbook="entry"}', values: '9x21 stale'}
-      - {series: 'etcd_probe_problem_duration_seconds{instance="n1", cluster_id="a", kind="in-danger", member="cluster", cause="quota", headline="Nearly full", impact="Impact.", next="Step.", runbook="entry"}', values: '_x22 9x3 stale'}
-      - {series: 'etcd_probe_problem_duration_seconds{instance="n1", cluster_id="a", kind="writes-refused", member="cluster", cause="alarm", headline="Full", impact="Impact.", next="Step.", runbook="entry"}', values: '_x26 9x3'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe", instance="n1", cluster_id="a"}', values: '1x30'}
+      - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n1", member="m1"}', values: '1x30'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe", instance="n2", cluster_id="a"}', values: '1x30'}
+      - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n2", member="m2"}', values: '1x30'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe", instance="n3", cluster_id="a"}', values: '1x30'}
+      - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n3", member="m3"}', values: '1x30'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n1", cluster_id="a", kind="maintenance", member="cluster", cause="quota", headline="Filling", impact="Impact.", next="Step.", runbook="entry"}', values: '9x21 stale'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n1", cluster_id="a", kind="in-danger", member="cluster", cause="quota", headline="Nearly full", impact="Impact.", next="Step.", runbook="entry"}', values: '_x22 9x3 stale'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n1", cluster_id="a", kind="writes-refused", member="cluster", cause="alarm", headline="Full", impact="Impact.", next="Step.", runbook="entry"}', values: '_x26 9x3'}
     alert_rule_test:
       - {alertname: EtcdNeedsMaintenance, eval_time: 4m45s, exp_alerts: []}
       - alertname: EtcdNeedsMaintenance
         eval_time: 5m
         exp_alerts:
-          - exp_labels: {cluster_id: a, member: cluster, severity: warning, cause: quota}
+          - exp_labels: {job: control-plane-probe, cluster_id: a, member: cluster, severity: warning, cause: quota}
             exp_annotations:
               summary: "etcd: Filling (for 9s)"
               description: "Impact.\nStep."
@@ -332,7 +332,7 @@ tests:
       - alertname: EtcdInDanger
         eval_time: 6m
         exp_alerts:
-          - exp_labels: {cluster_id: a, member: cluster, severity: critical, cause: quota}
+          - exp_labels: {job: control-plane-probe, cluster_id: a, member: cluster, severity: critical, cause: quota}
             exp_annotations:
               summary: "etcd: Nearly full (for 9s)"
               description: "Impact.\nStep."
@@ -342,7 +342,7 @@ tests:
       - alertname: EtcdWritesRefused
         eval_time: 6m30s
         exp_alerts:
-          - exp_labels: {cluster_id: a, member: cluster, severity: critical, cause: alarm}
+          - exp_labels: {job: control-plane-probe, cluster_id: a, member: cluster, severity: critical, cause: alarm}
             exp_annotations:
               summary: "etcd: Full (for 9s)"
               description: "Impact.\nStep."
@@ -352,19 +352,21 @@ tests:
   - name: the death of the last sidecar pages, but a restore with a new cluster ID does not
     interval: 1m
     input_series:
-      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n1", cluster_id="a"}', values: '1 stale'}
-      - {series: 'up{instance="n1"}', values: '1 0x5'}
-      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n2", cluster_id="a"}', values: '1x2 stale'}
-      - {series: 'up{instance="n2"}', values: '1x2 0x3'}
-      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n3", cluster_id="old"}', values: '1 stale'}
-      - {series: 'etcd_probe_cluster_last_commit_age_seconds{instance="n3", cluster_id="new"}', values: '_ 1x5'}
-      - {series: 'up{instance="n3"}', values: '1x6'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe", instance="n1", cluster_id="a"}', values: '1 stale'}
+      - {series: 'up{job="control-plane-probe", instance="n1"}', values: '1 0x5'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe", instance="n2", cluster_id="a"}', values: '1x2 stale'}
+      - {series: 'up{job="control-plane-probe", instance="n2"}', values: '1x2 0x3'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe", instance="n3", cluster_id="old"}', values: '1 stale'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe", instance="n3", cluster_id="new"}', values: '_ 1x5'}
+      - {series: 'up{job="control-plane-probe", instance="n3"}', values: '1x6'}
+      # The link to the runbook must not lead to this target.
+      - {series: 'etcd_probe_build_info{job="other", instance="x"}', values: '1x6'}
     alert_rule_test:
       - {alertname: EtcdUnreachable, eval_time: 3m45s, exp_alerts: []}
       - alertname: EtcdUnreachable
         eval_time: 4m
         exp_alerts:
-          - exp_labels: {cluster_id: a, severity: critical}
+          - exp_labels: {job: control-plane-probe, cluster_id: a, severity: critical}
             exp_annotations:
               summary: "etcd: etcd may be down. No sidecar has reported a write for over 1m"
               description: |-
@@ -372,14 +374,14 @@ tests:
                 See whether etcd works (on any member): `sudo etcd-probe check`
               runbook_url: docs/runbook.md#alerts
 
-  - name: a sidecar that is down is found under any job name
+  - name: a sidecar that is down is reported, but no target of another job
     interval: 1m
     input_series:
-      - {series: 'etcd_probe_status{job="other", instance="n1:9579", status="unknown"}', values: '0x40'}
-      - {series: 'etcd_probe_local_member_info{job="other", instance="n1:9579", member="m1"}', values: '1x40'}
-      - {series: 'etcd_probe_local_member_info{job="other", instance="n2:9579", member="m2"}', values: '1 stale'}
-      - {series: 'etcd_probe_status{job="other", instance="n2:9579", status="unknown"}', values: '0 stale'}
-      - {series: 'up{job="other", instance="n2:9579"}', values: '1 0x20'}
+      - {series: 'etcd_probe_status{job="control-plane-probe", instance="n1:9579", status="unknown"}', values: '0x40'}
+      - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n1:9579", member="m1"}', values: '1x40'}
+      - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n2:9579", member="m2"}', values: '1 stale'}
+      - {series: 'etcd_probe_status{job="control-plane-probe", instance="n2:9579", status="unknown"}', values: '0 stale'}
+      - {series: 'up{job="control-plane-probe", instance="n2:9579"}', values: '1 0x20'}
       - {series: 'up{job="node", instance="n3:9579"}', values: '0x20'}
     promql_expr_test:
       - expr: count by (alertname, cluster, instance) (ALERTS{alertstate="firing"})
@@ -391,7 +393,7 @@ tests:
       - alertname: EtcdProbeBlind
         eval_time: 11m
         exp_alerts:
-          - exp_labels: {job: other, instance: "n2:9579", severity: warning}
+          - exp_labels: {job: control-plane-probe, instance: "n2:9579", severity: warning}
             exp_annotations:
               summary: "etcd: The sidecar at n2:9579 has not worked for 10m (scrape-fails)"
               description: |-
@@ -402,8 +404,8 @@ tests:
   - name: a sidecar that cannot save its history is reported
     interval: 1m
     input_series:
-      - {series: 'etcd_probe_self_history_failing{job="other", instance="n1:9579"}', values: '0x20'}
-      - {series: 'etcd_probe_self_history_failing{job="other", instance="n2:9579"}', values: '1x20'}
+      - {series: 'etcd_probe_self_history_failing{job="control-plane-probe", instance="n1:9579"}', values: '0x20'}
+      - {series: 'etcd_probe_self_history_failing{job="control-plane-probe", instance="n2:9579"}', values: '1x20'}
     promql_expr_test:
       - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
         eval_time: 15m
@@ -423,18 +425,6 @@ tests:
           - {labels: '{alertname="EtcdProbeBlind", instance="n1:9579"}', value: 1}
           - {labels: '{alertname="EtcdProbeBlind", instance="n2:9579"}', value: 1}
           - {labels: '{alertname="EtcdProbeBlind", instance="n3:9579"}', value: 1}
-
-  - name: a target is not a sidecar because another cluster has one at the same address
-    interval: 1m
-    input_series:
-      - {series: 'etcd_probe_status{job="other", instance="n1:9579", status="unknown", cluster="eu"}', values: '0 stale'}
-      - {series: 'up{job="other", instance="n1:9579", cluster="eu"}', values: '1 0x20'}
-      - {series: 'up{job="other", instance="n1:9579", cluster="us"}', values: '0x20'}
-    promql_expr_test:
-      - expr: count by (alertname, cluster, instance) (ALERTS{alertstate="firing"})
-        eval_time: 15m
-        exp_samples:
-          - {labels: '{alertname="EtcdProbeBlind", instance="n1:9579", cluster="eu"}', value: 1}
 
   - name: a cluster that stops sending by remote write is reported
     interval: 1m
@@ -520,19 +510,52 @@ tests:
                 budget of leader changes is used up. Its status page has the reason.
               runbook_url: docs/runbook.md#alerts
 
-  - name: no sidecar is scraped
+  - name: another job neither fires an alert nor holds back the one that says that no sidecar is scraped
     interval: 1m
     input_series:
-      - {series: 'up{job="node", instance="n1:9579"}', values: '1x20'}
+      - {series: 'up{job="other", instance="x"}', values: '0x11'}
+      - {series: 'etcd_probe_build_info{job="other", instance="x"}', values: '1x11'}
+      - {series: 'etcd_probe_status{job="other", instance="x", status="unknown"}', values: '1x11'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{job="other", instance="x", cluster_id="b"}', values: '99x11'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="other", instance="x", cluster_id="a", kind="writes-refused", member="cluster"}', values: '9x11'}
+      - {series: 'etcd_probe_protection_mode{job="other", instance="x", mode="on"}', values: '1x11'}
+      - {series: 'etcd_probe_protection_suspended{job="other", instance="x"}', values: '1x11'}
+      # A target can also export the names that the rules record.
+      - {series: 'member:etcd_probe_problem:seconds{job="other", instance="x", cluster_id="a", kind="at-risk", member="m1"}', values: '9x11'}
+      - {series: 'instance:etcd_probe_blind:info{job="other", instance="y"}', values: '1x11'}
+    promql_expr_test:
+      - expr: count by (alertname) (last_over_time(ALERTS[1h]))
+        eval_time: 11m
+        exp_samples:
+          - {labels: '{alertname="EtcdProbeAbsent"}', value: 2} # pending, then firing
     alert_rule_test:
       - {alertname: EtcdProbeAbsent, eval_time: 9m, exp_alerts: []}
       - alertname: EtcdProbeAbsent
         eval_time: 10m
         exp_alerts:
-          - exp_labels: {severity: warning}
+          - exp_labels: {job: control-plane-probe, severity: warning}
             exp_annotations:
               summary: "Prometheus does not scrape any etcd-probe"
               description: >-
-                No other alert of etcd-probe can fire. Add the sidecars to the scrape configuration, or check that the
-                PodMonitor has the labels that your Prometheus selects.
+                No other alert of etcd-probe can fire, because no sidecar matches {job="control-plane-probe"}. Scrape
+                the sidecars with these labels, or check that the PodMonitor has the labels that your Prometheus selects.
               runbook_url: docs/runbook.md#alerts
+
+  - name: another job neither writes nor holds back a page
+    interval: 15s
+    input_series:
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe", instance="n1", cluster_id="a"}', values: '15+15x4'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n1", cluster_id="a", kind="unavailable", member="cluster", headline="No quorum", impact="Impact.", next="Step.", runbook="entry"}', values: '15+15x4'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{job="other", instance="x", cluster_id="a"}', values: '1x4'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="other", instance="x", cluster_id="a", kind="unavailable", member="cluster", headline="Other text"}', values: '99x4'}
+      - {series: 'cluster:etcd_probe_outage:seconds{job="other", instance="x", cluster_id="a", headline="Other text"}', values: '99x4'}
+    alert_rule_test:
+      - alertname: EtcdUnavailable
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {job: control-plane-probe, cluster_id: a, member: cluster, severity: critical}
+            exp_annotations:
+              summary: "etcd: No quorum (for 1m 15s)"
+              description: "Impact.\nStep."
+              status_url: http://n1/
+              runbook_url: http://n1/runbook#entry

@@ -39,6 +39,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -125,12 +126,69 @@ class KubernetesIT {
   }
 
   @Test
-  void chartContainsUnchangedAlertRulesAndDashboard() throws Exception {
+  void rulesSelectTheJobAndTheNamespaceOfThePodMonitor() throws Exception {
+    Map<String, JsonNode> objects = new HashMap<>();
+    Yaml.documents(Helm.render(Helm.OPERATOR))
+        .forEach(object -> objects.put(object.path("kind").asText(), object));
+    JsonNode endpoint = objects.get("PodMonitor").at("/spec/podMetricsEndpoints/0");
+    Map<String, String> labels = new HashMap<>();
+    endpoint
+        .path("relabelings")
+        .forEach(each ->
+            labels.put(each.path("targetLabel").asText(), each.path("replacement").asText()));
+    String ours =
+        "{job=\"%s\", namespace=\"%s\"".formatted(labels.get("job"), labels.get("namespace"));
+
+    assertThat(endpoint.path("honorLabels").asBoolean()).isFalse();
+    assertThat(Rules.selectors(objects.get("PrometheusRule").at("/spec/groups")))
+        .isNotEmpty()
+        .allSatisfy(selector -> assertThat(selector).contains(ours));
+  }
+
+  @Test
+  void ourJobInAnotherNamespaceFiresNoAlert(@TempDir Path directory) throws Exception {
+    for (JsonNode object : Yaml.documents(Helm.render(Helm.OPERATOR))) {
+      if (object.path("kind").asText().equals("PrometheusRule")) {
+        Files.writeString(directory.resolve("rules.yml"), object.path("spec").toString());
+      }
+    }
+    Path tests =
+        Files.writeString(
+            directory.resolve("tests.yml"),
+            """
+            rule_files: [rules.yml]
+            tests:
+              - interval: 1m
+                input_series:
+                  - {series: 'PROBLEM, namespace="kube-system", member="m1"}', values: 9x2}
+                  - {series: 'PROBLEM, namespace="other", member="m2"}', values: 9x2}
+                  - {series: 'etcd_probe_status{JOB, namespace="other"}', values: 1x2}
+                promql_expr_test:
+                  - expr: count by (alertname, namespace) (ALERTS)
+                    eval_time: 2m
+                    exp_samples:
+                      - {labels: '{alertname="EtcdWritesRefused", namespace="kube-system"}', value: 1}
+                      - {labels: '{alertname="EtcdProbeAbsent", namespace="kube-system"}', value: 1}
+            """
+                .replace(
+                    "PROBLEM",
+                    "etcd_probe_problem_duration_seconds{JOB, cluster_id=\"a\","
+                        + " kind=\"writes-refused\"")
+                .replace("JOB", Rules.JOB));
+
+    Tool.Result result = Rules.test(PrometheusRelease.all().getFirst(), tests, directory);
+
+    assertThat(result.status()).as(result.output()).isZero();
+  }
+
+  @Test
+  void chartAddsOnlyItsNamespaceToAlertRulesAndNothingToDashboard() throws Exception {
     Map<String, JsonNode> objects = new HashMap<>();
     Yaml.documents(Helm.render("prometheusRule.enabled=true,dashboard.enabled=true"))
         .forEach(object -> objects.put(object.path("kind").asText(), object));
 
-    assertThat(objects.get("PrometheusRule").at("/spec/groups"))
+    String groups = objects.get("PrometheusRule").at("/spec/groups").toString();
+    assertThat(STRICT.readTree(groups.replace(", namespace=\\\"kube-system\\\"", "")))
         .isEqualTo(Yaml.read(Rules.ALERTS).path("groups"));
     assertThat(objects.get("ConfigMap").at("/data/etcd-probe.json").asText())
         .isEqualTo(Files.readString(Path.of("../examples/grafana/etcd-probe.json")).strip() + "\n");

@@ -52,7 +52,8 @@ class RestartedPrometheusIT {
         """
         global: {scrape_interval: 2s}
         rule_files: ['%s']
-        scrape_configs: [{job_name: probe, static_configs: [{targets: ['127.0.0.1:%d']}]}]
+        scrape_configs:
+          - {job_name: control-plane-probe, static_configs: [{targets: ['127.0.0.1:%d']}]}
         """
             .formatted(Rules.ALERTS.toAbsolutePath(), sidecar.getAddress().getPort());
     try {
