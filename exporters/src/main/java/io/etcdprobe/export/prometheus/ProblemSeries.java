@@ -1,5 +1,6 @@
 package io.etcdprobe.export.prometheus;
 
+import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.watch.alert.Problem;
@@ -21,9 +22,10 @@ final class ProblemSeries {
   private Map<Problem.Id, Problem> described = Map.of();
 
   private Problems latest = Problems.NONE;
+  private Installation installation = Installation.UNKNOWN;
   private long updatedNanos;
 
-  synchronized void update(Problems problems, long nowNanos) {
+  synchronized void update(Problems problems, Installation installed, long nowNanos) {
     Map<Problem.Id, Problem> next = new HashMap<>();
     for (Problem problem : problems.open()) {
       Problem before = described.getOrDefault(problem.id(), problem);
@@ -34,6 +36,7 @@ final class ProblemSeries {
     }
     described = next;
     latest = problems;
+    installation = installed;
     updatedNanos = nowNanos;
   }
 
@@ -58,7 +61,7 @@ final class ProblemSeries {
           Optional.ofNullable(id.cause()).map(Cause::key).orElse(""),
           OneLine.brief(text.headline()),
           LabelText.lines(text.impact()),
-          LabelText.lines(text.next(local)),
+          LabelText.lines(text.next(local, installation)),
           text.runbook());
     }
   }

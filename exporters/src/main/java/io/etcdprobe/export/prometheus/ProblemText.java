@@ -1,5 +1,6 @@
 package io.etcdprobe.export.prometheus;
 
+import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.text.OneLine;
@@ -10,6 +11,7 @@ import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
+import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.core.watch.alert.Problem;
 import io.etcdprobe.export.text.CulpritText;
@@ -18,21 +20,27 @@ import io.etcdprobe.export.text.StepText;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
-/** The words of a notification. It is read without any other context, and away from the node. */
+/** The words of a notification. It is read later, without other context, and away from the node. */
 record ProblemText(Problem problem) {
-
-  /** The most steps. The status page has all of them. */
-  private static final int STEPS = 3;
 
   private static final int IMPACT_LENGTH = 700;
 
   /** Without a time range, {@code explain} would lead with the worst incident of the week. */
   private static final Duration AROUND = Duration.ofSeconds(30);
+
+  ProblemText {
+    WatchReport report = problem.report();
+    problem =
+        new Problem(
+            problem.id(),
+            problem.length(),
+            problem.episodes(),
+            report.withFindings(report.findings().stream().map(ForeignText::limit).toList()),
+            problem.loss());
+  }
 
   /** Returns the headline of {@code check}, for this problem's findings. It has no final period. */
   String headline() {
@@ -85,39 +93,27 @@ record ProblemText(Problem problem) {
   }
 
   /**
-   * Returns the steps, one on each line. At least one has a command, and each command has a node.
+   * Returns the step that looks at the problem again, with its command and its node. The finding's
+   * own steps are left out, because their conditions can expire (decision 0085).
    *
    * @param local the name of the sidecar's member; empty if it has none
    */
-  String next(String local) {
+  String next(String local, Installation installation) {
     Where here = local.isEmpty() ? Role.MEMBERS_NODE : Where.of(local);
     String member = lead().map(Finding::member).orElse(problem.id().member());
     // A node cannot see that its own port is blocked.
     boolean seenOnlyHere = lead().filter(each -> each.cause() == Cause.NOT_REACHABLE).isPresent();
     Where there = member.equals(Finding.CLUSTER) || seenOnlyHere ? here : Where.of(member);
-    List<Step> steps = new ArrayList<>();
-    if (problem.id().kind() == Problem.Kind.AT_RISK) {
-      // The finding's steps are for a stall that goes on.
-      Instant worst = problem.report().time().truncatedTo(ChronoUnit.SECONDS);
-      steps.add(
-          Step.run("See what happened", "sudo etcd-probe explain --from")
-              .reported(worst.minus(AROUND).toString())
-              .words("--to")
-              .reported(worst.plus(AROUND).toString())
-              .on(there));
-    } else {
-      lead().stream()
-          .flatMap(each -> each.advice().stream())
-          .limit(STEPS)
-          .forEach(
-              step -> steps.add(step.node() == null && !local.isEmpty() ? step.on(here) : step));
-    }
-    if (steps.stream().allMatch(step -> step.command().isEmpty())) {
-      steps.add(Step.check("See the details", there));
-    }
-    return steps.stream()
-        .map(step -> OneLine.of(StepText.line(List.of(step))))
-        .collect(Collectors.joining("\n"));
+    Instant worst = problem.report().time().truncatedTo(ChronoUnit.SECONDS);
+    Step step =
+        problem.id().kind() == Problem.Kind.AT_RISK
+            ? Step.run("See what happened", "sudo etcd-probe explain --from")
+                .reported(worst.minus(AROUND).toString())
+                .words("--to")
+                .reported(worst.plus(AROUND).toString())
+                .on(there)
+            : Step.check("Measure again, and see what to do", there);
+    return OneLine.of(StepText.line(installation.fit(List.of(step))));
   }
 
   /** Returns the runbook's entry for the main cause, or for the alerts if none is known. */

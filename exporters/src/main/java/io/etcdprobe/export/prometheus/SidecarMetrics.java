@@ -1,5 +1,6 @@
 package io.etcdprobe.export.prometheus;
 
+import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.stall.StallOrigin;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.watch.alert.Problems;
@@ -95,9 +96,9 @@ public final class SidecarMetrics {
     waits = labeled;
   }
 
-  /** Replaces the problems that the alert rules read. */
-  public void updateProblems(Problems open) {
-    problems.update(open, clockNanos.getAsLong());
+  /** Replaces the problems that the alert rules read. The installation adapts their commands. */
+  public void updateProblems(Problems open, Installation installation) {
+    problems.update(open, installation, clockNanos.getAsLong());
   }
 
   /** Returns the registry that the metrics endpoint serves. */

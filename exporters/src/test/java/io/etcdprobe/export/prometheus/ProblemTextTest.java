@@ -2,21 +2,33 @@ package io.etcdprobe.export.prometheus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.common.installation.Installation;
+import io.etcdprobe.core.common.text.HostCommand;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Contributor;
+import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.watch.alert.Problem;
+import io.etcdprobe.core.watch.judge.ClusterJudge;
+import io.etcdprobe.core.watch.judge.Samples;
+import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.testing.Generated;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ProblemTextTest {
 
@@ -33,6 +45,10 @@ class ProblemTextTest {
     WatchReport report = WatchReport.unknown(NOW).withFindings(List.of(findings));
     return new ProblemText(
         new Problem(new Problem.Id(kind, member, null), LENGTH, 1, report, loss));
+  }
+
+  private static String next(ProblemText text, String local) {
+    return text.next(local, Installation.UNKNOWN);
   }
 
   @Test
@@ -56,7 +72,7 @@ class ProblemTextTest {
                     "\n",
                     each.headline(),
                     each.impact(),
-                    each.next("m1"),
+                    next(each, "m1"),
                     "#" + each.runbook(),
                     ""))
             .collect(Collectors.joining("\n"));
@@ -65,24 +81,128 @@ class ProblemTextTest {
   }
 
   @Test
-  void givesACommandAndItsNodeForEveryCause() {
+  void givesOnlyTheCommandThatMeasuresAgainWhateverTheFindingAdvises() {
+    List<Step> all = new ArrayList<>();
+    Stream.of(HostCommand.values()).forEach(each -> all.add(Step.run("Do it", each)));
+    Stream.of(Step.Action.values()).forEach(each -> all.add(Step.run("Do it", "true").as(each)));
+    Stream.of(Cause.values()).forEach(each -> all.addAll(each.advice("m2")));
     for (Cause cause : Cause.watched()) {
-      String next =
-          text(Problem.Kind.DEGRADED, "m2", null, finding("m2", cause, Severity.WARNING))
-              .next("m1");
+      String node = cause == Cause.NOT_REACHABLE ? "m1" : "m2";
+      for (Problem.Kind kind : Problem.Kind.values()) {
+        Finding finding = finding("m2", cause, Severity.WARNING).withAdvice(all);
 
-      assertThat(next.lines().filter(line -> line.contains("`")))
-          .as(next)
-          .isNotEmpty()
-          .allMatch(line -> line.contains("(on "));
+        assertThat(next(text(kind, "m2", null, finding), "m1"))
+            .as("%s, %s", kind, cause)
+            .matches(
+                "[\\w ,]+ \\(on "
+                    + node
+                    + "\\): `sudo etcd-probe (check|explain --from \\S+ --to \\S+)`");
+      }
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          tar                              | tar
+          backup.service                   | backup.service
+          user@1000.service                | user@1000.service
+          kube-system/log_shipper-7        | kube-system/log_shipper-7
+          two words                        | two...
+          one, two and three               | one...
+          two words.service                | two...
+          https://example.com/page         | https...
+          jobs/www.example.com             | jobs/www...
+          example.com.service              | example...
+          @everyone                        | ...
+          <b>bold</b>                      | ...
+          *bold*                           | ...
+          _italic_                         | ...
+          [text](page)                     | ...
+          """)
+  void showsOneWordOfANameThatAStrangerChose(String name, String shown) {
+    for (Contributor.Use use : Contributor.Use.values()) {
+      assertThat(withCulprit(use, name))
+          .isEqualTo(withCulprit(use, "NAME").replace("NAME", shown))
+          .contains(shown);
+    }
+  }
+
+  @Test
+  void limitsTheLengthOfAName() {
+    assertThat(withCulprit(Contributor.Use.CPU, "ab-".repeat(40))).doesNotContain("ab-".repeat(22));
+  }
+
+  /** Any user can take the port of a stopped member, and then chooses the text of the errors. */
+  @Test
+  void quotesNoResponse() {
+    List<Finding> quoting = new ArrayList<>();
+    for (ReadError.Kind kind : ReadError.Kind.values()) {
+      ClusterWindow cluster =
+          Samples.cluster(
+              Samples.leader().healthy(40),
+              Samples.follower("m2").healthy(10).silent(kind, 30),
+              Samples.follower("m3").healthy(40));
+      new ClusterJudge(() -> {})
+          .evaluate(cluster).findings().stream()
+              .filter(each -> each.text().contains("nothing there"))
+              .forEach(quoting::add);
+    }
+
+    assertThat(quoting)
+        .isNotEmpty()
+        .map(each -> text(Problem.Kind.MEMBER_DOWN, "m2", null, each))
+        .allSatisfy(
+            text -> assertThat(text.headline() + text.impact()).doesNotContain("nothing there"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "connection refused, ' (connection refused)'",
+    "timed out after 2s, ' (timed out after 2s)'",
+    "connection refused) other (text, ' (connection refused)'",
+    ") other (text, ''"
+  })
+  void keepsOnlyOurOwnWordsOfAnError(String error, String shown) {
+    Finding down =
+        finding("m2", Cause.MEMBER_DOWN, Severity.WARNING).withMore(" (" + error + ")", List.of());
+
+    assertThat(text(Problem.Kind.MEMBER_DOWN, "m2", null, down).impact())
+        .endsWith(" 3s" + shown + ".");
+  }
+
+  /** Returns the texts for a culprit that has this name in each place. */
+  private static String withCulprit(Contributor.Use use, String name) {
+    Finding stall = finding("m2", Cause.DISK_STALL, Severity.CRITICAL);
+    return Stream.of(
+            new Contributor(use, name, 1, name, null, null, 1, null, null, null),
+            new Contributor(use, null, null, null, name, name, 1, null, null, null))
+        .flatMap(each ->
+            Stream.of(
+                Culprit.of(List.of(each)),
+                new Culprit(Culprit.Kind.AS_BEFORE, List.of(), each, 0, false)))
+        .map(each -> text(Problem.Kind.DEGRADED, "m2", null, stall.withCulprit(each)))
+        .map(each -> each.headline() + "\n" + each.impact())
+        .collect(Collectors.joining("\n"));
+  }
+
+  @Test
+  void readsTheLogOfAMemberInAPodBecauseItHasNoNodeToLogInTo() {
+    Installation pods =
+        Installation.UNKNOWN.measuring(null, List.of("http://etcd-0.etcd.shop.svc:2379"));
+    Finding down = finding("etcd-1", Cause.MEMBER_DOWN, Severity.WARNING);
+
+    assertThat(text(Problem.Kind.MEMBER_DOWN, "etcd-1", null, down).next("etcd-0", pods))
+        .endsWith("`kubectl logs --tail 50 --namespace shop etcd-1`");
   }
 
   @Test
   void looksBackAtABlockedPortOnTheNodeThatSawIt() {
     Finding blocked = finding("m2", Cause.NOT_REACHABLE, Severity.WARNING);
 
-    assertThat(text(Problem.Kind.AT_RISK, "m2", null, blocked).next("m1"))
+    assertThat(next(text(Problem.Kind.AT_RISK, "m2", null, blocked), "m1"))
         .contains("(on m1)")
         .doesNotContain("(on m2)");
   }
@@ -94,7 +214,7 @@ class ProblemTextTest {
         text(Problem.Kind.DEGRADED, name, null, finding(name, Cause.DISK_SLOW, Severity.WARNING));
 
     assertThat(text.impact()).doesNotContain("\n", "`");
-    assertThat(text.next(name)).doesNotContain("\nRun", "`true`");
+    assertThat(next(text, name)).doesNotContain("\nRun", "`true`");
   }
 
   @Test

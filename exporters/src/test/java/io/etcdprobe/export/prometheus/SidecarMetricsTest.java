@@ -2,6 +2,7 @@ package io.etcdprobe.export.prometheus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.stall.StallOrigin;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.common.timing.MemberTiming;
@@ -61,7 +62,7 @@ class SidecarMetricsTest {
     metrics.update(SidecarReports.healthy());
     Set<String> series = new HashSet<>();
     for (int second = 15; second <= 3600; second += 15) {
-      metrics.updateProblems(outage(second));
+      metrics.updateProblems(outage(second), Installation.UNKNOWN);
       String line =
           Scrape.of(metrics).series().stream()
               .filter(each -> each.startsWith("etcd_probe_problem"))
@@ -77,7 +78,8 @@ class SidecarMetricsTest {
   @Test
   void agesTheLastCommitEvenIfTheReportsStop() throws IOException {
     metrics.update(SidecarReports.healthy());
-    metrics.updateProblems(new Problems("ab", Duration.ofSeconds(1), List.of()));
+    metrics.updateProblems(
+        new Problems("ab", Duration.ofSeconds(1), List.of()), Installation.UNKNOWN);
     now.addAndGet(60_000 * MILLI);
 
     assertThat(Scrape.of(metrics).text()).containsPattern("last_commit_age_seconds\\{.*} 61.0");
@@ -123,7 +125,7 @@ class SidecarMetricsTest {
             .build();
     metrics.update(withDataVolume(SidecarReports.with(partly, watch)));
     metrics.updateWaits(Map.of("m1", MILLI));
-    metrics.updateProblems(outage(10));
+    metrics.updateProblems(outage(10), Installation.UNKNOWN);
 
     Scrape scrape = Scrape.of(metrics);
 

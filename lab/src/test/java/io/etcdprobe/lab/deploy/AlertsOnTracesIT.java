@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.finding.WatchReport;
@@ -188,7 +189,7 @@ class AlertsOnTracesIT {
       State state = Objects.requireNonNull(states.floorEntry(second)).getValue();
       WatchReport watch =
           RecordBuilder.from(state.report).with("time", Instant.ofEpochSecond(second)).build();
-      metrics.updateProblems(state.problems);
+      metrics.updateProblems(state.problems, Installation.UNKNOWN);
       metrics.update(
           new SidecarReport(
               "",

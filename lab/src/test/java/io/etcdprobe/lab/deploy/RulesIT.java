@@ -83,6 +83,19 @@ class RulesIT {
         .containsExactlyInAnyOrderElementsOf(names());
   }
 
+  /** A notification is read later, when a change may do harm (decision 0085). */
+  @Test
+  void annotationsHaveOnlyCommandsThatLook() {
+    Pattern command = Pattern.compile("(?<!query )`([^`]+)`");
+
+    assertThat(
+            Rules.alerts().stream()
+                .flatMap(alert -> alert.path("annotations").valueStream())
+                .flatMap(text -> command.matcher(text.asText()).results())
+                .map(match -> match.group(1)))
+        .containsOnly("sudo etcd-probe check", "sudo journalctl -u etcd-probe -n 20");
+  }
+
   @Test
   void selectsEachKindOfProblem() {
     Pattern kind = Pattern.compile("kind=\"([^\"]+)\"");

@@ -264,7 +264,8 @@ public final class Sidecar implements AutoCloseable {
     metrics.updateWrites(components.history().writeTimes());
     Facts facts = Objects.requireNonNull(cluster.watch().evaluation()).facts();
     metrics.updateWaits(RequestWait.longest(facts));
-    metrics.updateProblems(problems.update(facts, watched, report.member()));
+    metrics.updateProblems(
+        problems.update(facts, watched, report.member()), cluster.installation());
     SidecarReport before = latest;
     latest = report;
     OutputTargets.lines(
