@@ -11,8 +11,8 @@ import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
-import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.timeline.Harm;
+import io.etcdprobe.core.watch.alert.ForeignText;
 import io.etcdprobe.core.watch.alert.Problem;
 import io.etcdprobe.export.text.CulpritText;
 import io.etcdprobe.export.text.FindingImpactText;
@@ -32,14 +32,7 @@ record ProblemText(Problem problem) {
   private static final Duration AROUND = Duration.ofSeconds(30);
 
   ProblemText {
-    WatchReport report = problem.report();
-    problem =
-        new Problem(
-            problem.id(),
-            problem.length(),
-            problem.episodes(),
-            report.withFindings(report.findings().stream().map(ForeignText::limit).toList()),
-            problem.loss());
+    problem = ForeignText.limit(problem);
   }
 
   /** Returns the headline of {@code check}, for this problem's findings. It has no final period. */

@@ -1,9 +1,10 @@
-package io.etcdprobe.export.prometheus;
+package io.etcdprobe.core.watch.alert;
 
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Contributor;
 import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.WatchReport;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Limits the text that strangers choose in a finding. A notification needs more than a terminal,
  * because chat and ticket systems render markup, and make a link of anything like a host name.
  */
-final class ForeignText {
+public final class ForeignText {
 
   private static final int NAME_LENGTH = 63;
 
@@ -36,7 +37,17 @@ final class ForeignText {
   private ForeignText() {}
 
   /** Returns a copy whose culprits have plain names, and whose errors have only our own words. */
-  static Finding limit(Finding finding) {
+  public static Problem limit(Problem problem) {
+    WatchReport report = problem.report();
+    return new Problem(
+        problem.id(),
+        problem.length(),
+        problem.episodes(),
+        report.withFindings(report.findings().stream().map(ForeignText::limit).toList()),
+        problem.loss());
+  }
+
+  private static Finding limit(Finding finding) {
     Culprit culprit = finding.culprit();
     return new Finding(
         finding.member(),
