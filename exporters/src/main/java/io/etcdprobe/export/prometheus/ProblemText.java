@@ -12,8 +12,8 @@ import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.timeline.Harm;
-import io.etcdprobe.core.watch.alert.ForeignText;
 import io.etcdprobe.core.watch.alert.Problem;
+import io.etcdprobe.core.watch.alert.ProblemSanitizer;
 import io.etcdprobe.export.text.CulpritText;
 import io.etcdprobe.export.text.FindingImpactText;
 import io.etcdprobe.export.text.StepText;
@@ -32,7 +32,7 @@ record ProblemText(Problem problem) {
   private static final Duration AROUND = Duration.ofSeconds(30);
 
   ProblemText {
-    problem = ForeignText.limit(problem);
+    problem = ProblemSanitizer.limit(problem);
   }
 
   /** Returns the headline of {@code check}, for this problem's findings. It has no final period. */

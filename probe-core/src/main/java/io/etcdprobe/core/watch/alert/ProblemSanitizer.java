@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Limits the text that strangers choose in a finding. A notification needs more than a terminal,
  * because chat and ticket systems render markup, and make a link of anything like a host name.
  */
-public final class ForeignText {
+public final class ProblemSanitizer {
 
   private static final int NAME_LENGTH = 63;
 
@@ -34,7 +34,7 @@ public final class ForeignText {
       Pattern.compile(
           "(?s) \\((connection refused|(?:connection )?timed out(?: after [\\d.]{1,5}m?s)?)?.*\\)");
 
-  private ForeignText() {}
+  private ProblemSanitizer() {}
 
   /** Returns a copy whose culprits have plain names, and whose errors have only our own words. */
   public static Problem limit(Problem problem) {
@@ -43,7 +43,7 @@ public final class ForeignText {
         problem.id(),
         problem.length(),
         problem.episodes(),
-        report.withFindings(report.findings().stream().map(ForeignText::limit).toList()),
+        report.withFindings(report.findings().stream().map(ProblemSanitizer::limit).toList()),
         problem.loss());
   }
 
@@ -69,7 +69,7 @@ public final class ForeignText {
     Contributor steady = culprit.steady();
     return new Culprit(
         culprit.kind(),
-        culprit.contributors().stream().map(ForeignText::limit).toList(),
+        culprit.contributors().stream().map(ProblemSanitizer::limit).toList(),
         steady == null ? null : limit(steady),
         culprit.discardedBytes(),
         culprit.skipped());
