@@ -1,6 +1,6 @@
 package io.etcdprobe.logs.catalog;
 
-import java.nio.charset.StandardCharsets;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -12,27 +12,15 @@ public final class ForeignText {
   /** The part of a trace that shows that the request was for a single key. */
   public static final String ONE_KEY = "range_end:;";
 
-  /** journald splits a longer line, and does not mark the rest (LineMax in journald.conf(5)). */
-  private static final int JOURNAL_LINE_BYTES = 48 * 1024;
-
-  /** Matches the prefix of a partial line in the log of containerd or CRI-O. */
-  private static final Pattern PARTIAL = Pattern.compile("\\S+ std(?:out|err) P ");
-
-  /** Matches the end of a partial line in a log of Docker's json-file driver. */
-  private static final Pattern DOCKER_PARTIAL =
-      Pattern.compile("(?<!(?<!\\\\)\\\\n)\",\"stream\":\"std(?:out|err)\",\"time\":\"[^\"]*\"}$");
-
-  /** Docker splits a line after this many bytes, which are at least a quarter as many chars. */
-  private static final int DOCKER_LINE_BYTES = 16 * 1024;
-
-  /**
-   * Matches what a Kubernetes component logs about a caller: the error of a TLS handshake, and the
-   * values that describe an HTTP request.
-   */
-  private static final Pattern ABOUT_CALLER =
+  /** Matches the words after which Go's HTTP server and gRPC's server describe a caller. */
+  private static final Pattern SERVER_ERROR =
       Pattern.compile(
-          "(TLS handshake error from |error reading preface from client ).*"
-              + "|\\b((?:URI|url|path|userAgent|audit-?ID)=)\"(?:[^\"\\\\]|\\\\.)*+\"?");
+          "TLS handshake error from |error reading preface from client |\\[server-transport "
+              + "|\\[Server #|grpc: Server\\.|http2Server\\.|Failed to decode metadata ");
+
+  /** Matches a value with which a Kubernetes component describes an HTTP request. */
+  private static final Pattern REQUEST_VALUE =
+      Pattern.compile("\\b((?:URI|url|path|userAgent|audit-?ID)=)\"(?:[^\"\\\\]|\\\\.)*+\"?");
 
   /** Matches the fields of a request in the API server's trace, which has no quotes around them. */
   private static final Pattern TRACED_REQUEST =
@@ -62,15 +50,24 @@ public final class ForeignText {
     return (at - start) % 2 == 1;
   }
 
-  /** Removes what a caller wrote from a line of another program, such as the API server. */
+  /** Removes what a caller wrote from a line of the API server, or of a library in etcd. */
   public static String withoutCaller(String line) {
     String text =
         line.contains("(total time: ")
             ? TRACED_REQUEST.matcher(line).replaceFirst("$1url:*$2")
             : line;
-    return text.contains(" from ") || text.contains("=\"")
-        ? ABOUT_CALLER.matcher(text).replaceAll("$1$2*")
-        : text;
+    int caller = callerStart(text);
+    text = caller < 0 ? text : text.substring(0, caller) + "*";
+    return text.contains("=\"") ? REQUEST_VALUE.matcher(text).replaceAll("$1*") : text;
+  }
+
+  /** Returns where a server's error starts to describe its caller, or -1 if it has no such part. */
+  public static int callerStart(String text) {
+    if (!text.contains(" from ") && !text.contains("erver") && !text.contains(" metadata ")) {
+      return -1;
+    }
+    Matcher error = SERVER_ERROR.matcher(text);
+    return error.find() ? error.end() : -1;
   }
 
   /**
@@ -80,23 +77,5 @@ public final class ForeignText {
   public static boolean isOneKey(String detail) {
     return detail.contains(ONE_KEY)
         && detail.indexOf("range_end:") == detail.lastIndexOf("range_end:");
-  }
-
-  /**
-   * Returns whether a container runtime or journald split a long line here. The next line then
-   * starts in the middle of a value, although it has a prefix of its own.
-   */
-  public static boolean continues(String line) {
-    if (line.contains(" P ") && PARTIAL.matcher(line).lookingAt()) {
-      return true;
-    }
-    if (line.length() < DOCKER_LINE_BYTES / 4) {
-      return false;
-    }
-    if (line.startsWith("{\"log\":\"")) {
-      return DOCKER_PARTIAL.matcher(line).find();
-    }
-    return !line.endsWith("}")
-        && line.getBytes(StandardCharsets.UTF_8).length >= JOURNAL_LINE_BYTES;
   }
 }

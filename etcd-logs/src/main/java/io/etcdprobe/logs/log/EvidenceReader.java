@@ -491,7 +491,7 @@ public final class EvidenceReader {
     String problem = null;
     try {
       log.read(in);
-      if ((log.understood() > 0 || !isNested()) && Exports.hasBrokenLines(head)) {
+      if ((log.understood() > 0 || !isNested()) && log.hasBrokenLines()) {
         problem = "has lines that are wrapped or cut off. Pass the original log";
       }
     } catch (IOException cut) {

@@ -1,5 +1,6 @@
 package io.etcdprobe.logs.log;
 
+import io.etcdprobe.logs.catalog.ForeignText;
 import io.etcdprobe.logs.catalog.LogMessage;
 import io.etcdprobe.logs.catalog.MessageCatalog;
 import io.etcdprobe.logs.log.LogRecord.Format;
@@ -95,7 +96,12 @@ final class LineDecoder {
   }
 
   private List<LogRecord> unwrap(JsonWrapper wrapper, String member) {
-    return wrapper.message().lines().map(line -> unwrap(line, wrapper, member)).toList();
+    List<LogRecord> records =
+        wrapper.message().lines().map(line -> unwrap(line, wrapper, member)).toList();
+    // etcd 3.4 sends each message to journald on its own, so later lines are part of a value.
+    return records.size() > 1 && records.getFirst().format() == Format.JOURNAL
+        ? records.subList(0, 1)
+        : records;
   }
 
   private LogRecord unwrap(String line, JsonWrapper wrapper, String member) {
@@ -145,6 +151,9 @@ final class LineDecoder {
       return text == null ? zap(line.substring(at), origin(prefix, member), "") : text;
     }
     at = near(line, PROBE);
+    if (at != 0 && line.startsWith("{\"")) {
+      return null;
+    }
     return at < 0 || isInJournalMessage(line.substring(0, at), line)
         ? journal(line, member, true)
         : LogRecord.of(Format.PROBE, member, line.substring(at));
@@ -331,14 +340,14 @@ final class LineDecoder {
   /**
    * Returns whether the text has a klog or logrus header. Kubernetes and its operators use these
    * loggers. If an etcd message follows such a header, one of those programs is only quoting the
-   * message. The same goes for the error of any Go server's TLS handshake.
+   * message. The same goes for what any Go server logs about its caller.
    */
   static boolean hasClientHeader(String text) {
     int file = text.indexOf(".go:");
     int level = text.indexOf(" level=");
     // If the value of "level" is in quotes, it is a label from logcli and not a logrus header.
     return (file >= 0 && text.startsWith("]", TimestampParser.skipDigits(text, file + 4)))
-        || text.contains("TLS handshake error from ")
+        || ForeignText.callerStart(text) >= 0
         || (level >= 0 && !text.startsWith(" level=\"", level));
   }
 

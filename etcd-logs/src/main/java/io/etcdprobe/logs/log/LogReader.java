@@ -6,9 +6,9 @@ import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.explain.evidence.ClientCounter;
 import io.etcdprobe.core.explain.evidence.PeerNames;
 import io.etcdprobe.core.explain.evidence.SourceFacts;
-import io.etcdprobe.logs.catalog.ForeignText;
 import io.etcdprobe.logs.catalog.LineRule.Reader;
 import io.etcdprobe.logs.catalog.LogMessage;
+import io.etcdprobe.logs.catalog.SplitLines;
 import io.etcdprobe.logs.log.LogRecord.Format;
 import io.etcdprobe.logs.log.LogRecord.Level;
 import java.io.IOException;
@@ -20,6 +20,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -160,8 +162,7 @@ public final class LogReader {
 
     private boolean fromMember;
 
-    /** Whether the previous line was split, so that the next one may start in a client's text. */
-    private boolean split;
+    private final SplitLines splits = new SplitLines();
 
     private Reading(LogFile file) {
       this.file = file;
@@ -178,7 +179,7 @@ public final class LogReader {
      * @throws IOException if the stream fails. Events from earlier lines are kept.
      */
     void read(InputStream in) throws IOException {
-      splitter.read(in, this::line, rest -> findUnread(rest, 0));
+      splitter.read(in, this::line, this::skip);
       streams.endFile();
       understood += (foreign.end() ? 1 : 0) + starts.end();
       if (etcdFormatLines == 0
@@ -243,6 +244,21 @@ public final class LogReader {
               + ", which journalctl writes only with --all";
     }
 
+    /** Returns whether the start of the file has lines that were wrapped, joined or cut off. */
+    boolean hasBrokenLines() {
+      LineDecoder fresh = new LineDecoder(new TimestampParser(zone));
+      SplitLines rests = new SplitLines();
+      // A client can write what looks like the start of another line.
+      return Exports.hasBrokenLines(file.head())
+          && Exports.hasBrokenLines(
+              Stream.of(file.head().split("\n", -1))
+                  .filter(line -> !rests.isRest(line))
+                  .filter(line ->
+                      fresh.decode(line).stream()
+                          .noneMatch(each -> each.mayQuoteEntries() && each.isComplete()))
+                  .collect(Collectors.joining("\n")));
+    }
+
     /** Returns how many lines came from etcd or etcd-probe. */
     long understood() {
       return understood + (fromMember ? etcdFormatLines : 0);
@@ -258,13 +274,12 @@ public final class LogReader {
 
     private void line(String line) {
       number++;
-      boolean rest = split;
-      split = ForeignText.continues(line);
-      if (rest) {
+      if (splits.isRest(line)) {
         return;
       }
       int read = 0;
-      for (LogRecord record : decoder.decode(line)) {
+      List<LogRecord> records = decoder.decode(line);
+      for (LogRecord record : records) {
         if (take(record)) {
           read++;
         } else if (record.message().equals(line)) {
@@ -277,16 +292,21 @@ public final class LogReader {
                   : 0;
         }
       }
-      findUnread(line, read);
-    }
-
-    private void findUnread(String line, int read) {
       if (firstUnread == 0
-          && (yamlExport || streams.program() != Program.OTHER)
-          && (Exports.hasUnreadEntries(line, read)
-              || (read == 0 && Exports.hasMessage(line, file.head())))) {
+          && hasUnread(line, read)
+          && records.stream().noneMatch(LogRecord::mayQuoteEntries)) {
         firstUnread = number;
       }
+    }
+
+    private void skip(String rest) {
+      firstUnread = firstUnread == 0 && hasUnread(rest, 0) ? number : firstUnread;
+    }
+
+    private boolean hasUnread(String line, int read) {
+      return (yamlExport || streams.program() != Program.OTHER)
+          && (Exports.hasUnreadEntries(line, read)
+              || (read == 0 && Exports.hasMessage(line, file.head())));
     }
 
     /**

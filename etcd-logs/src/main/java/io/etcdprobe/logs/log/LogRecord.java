@@ -135,6 +135,27 @@ record LogRecord(
     return MessageCatalog.find(message, this::field, level != Level.INFO && level != Level.NOTICE);
   }
 
+  /** Returns whether anything in the line that looks like more entries may be a client's text. */
+  boolean mayQuoteEntries() {
+    LogMessage row = known();
+    return switch (format) {
+      case OTHER -> !ForeignText.withoutCaller(message).equals(message);
+      // A value cannot have this text unescaped.
+      case ZAP -> row != null && fields.indexOf("\"msg\"") == fields.lastIndexOf("\"msg\"");
+      case CAPNSLOG ->
+          goPackage.equals("auth") || (row != null && row.foreign() != LogMessage.Foreign.NONE);
+      case JOURNAL -> true;
+      case PROBE -> false;
+    };
+  }
+
+  /** Returns false if the line is known to end too early. */
+  boolean isComplete() {
+    return format == Format.ZAP
+        ? fields.stripTrailing().endsWith("}")
+        : !message.contains("request \"") || message.contains(" to execute");
+  }
+
   /**
    * Returns the whole line for display, in printable ASCII. It can have any text that a client
    * chose.

@@ -108,6 +108,10 @@ final class LogStream {
   private long preVote;
   private long warnedOfRequest;
   private boolean worked;
+
+  /** Like {@link #worked}, but also outside of the time range. */
+  private boolean everWorked;
+
   private boolean starting;
   private boolean firstTerm;
   private @Nullable String restoredRevision;
@@ -183,6 +187,14 @@ final class LogStream {
    */
   boolean awaits(String peer) {
     return informed && !peer.equals(id) && peers.mayBeConnecting(peer);
+  }
+
+  /**
+   * Returns whether an unknown caller on the peer port may be a member, for example one with a new
+   * address or new data. It is not if this member works and reaches all its peers.
+   */
+  boolean mayLackPeer(long at) {
+    return !everWorked || starting || peers.missesOne(at);
   }
 
   /** Records that the log has a line at level info, the level at which elections are logged. */
@@ -287,6 +299,7 @@ final class LogStream {
   /** Records a line that a member logs only when the cluster has a leader. */
   void worked(long at) {
     starting = false;
+    everWorked = true;
     worked |= inTimeRange(at);
   }
 

@@ -289,6 +289,7 @@ final class MessageEvents {
     peers.peer(peer);
     if (type == EventType.UNREACHABLE || type == EventType.PEER_INACTIVE) {
       line.writer().peers().outbound(peer, own.contains("connection refused"));
+      line.writer().peers().failed(line.at());
     }
     if (own.contains(NO_DESCRIPTOR)) {
       // Skip lines at level error or above, because classify adds the event for them.
@@ -406,7 +407,7 @@ final class MessageEvents {
   private void sender(LogLine line, LogMessage message) {
     String id = own.sender();
     EventType type = event(message.rule());
-    if (id.isEmpty()) {
+    if (id.isEmpty() || !line.writer().mayLackPeer(line.at())) {
       return;
     }
     if (type == EventType.FAILED) {
@@ -425,7 +426,8 @@ final class MessageEvents {
     LogStream writer = line.writer();
     if (handshake.reason() == Handshake.Reason.OWN_CERTIFICATE) {
       line.explained(EventType.FAILED, handshake.text(), NO_OWN_CERTIFICATE);
-    } else if (handshake.reason() == Handshake.Reason.ADDRESS_NOT_LISTED
+    } else if ((handshake.reason() == Handshake.Reason.ADDRESS_NOT_LISTED
+            && writer.mayLackPeer(line.at()))
         || (handshake.reason() == Handshake.Reason.REJECTED
             && !handshake.clientPort()
             && peers.on(handshake.host()).filter(writer::awaits).isPresent())) {

@@ -155,7 +155,7 @@ final class OtherWarnings {
         same.sample = record.sample();
       }
       if (stranger) {
-        same.meaning = "A caller that is no etcd member used the peer port.";
+        same.meaning = "A caller that is not one of this cluster's members used the peer port.";
       } else if (message.kind() == LogMessage.Kind.SYMPTOM && same.keepsComing()) {
         line.explained(
             EventType.FAILED,

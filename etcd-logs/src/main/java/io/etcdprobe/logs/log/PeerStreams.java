@@ -12,6 +12,9 @@ final class PeerStreams {
 
   private static final int MAX_PEERS = 64;
 
+  /** A member logs a peer that it cannot reach every 5s (rafthttp/probing_status.go). */
+  private static final long MISSED_NANOS = 30_000_000_000L;
+
   private enum State {
     /** The log does not show it. */
     UNKNOWN,
@@ -25,6 +28,7 @@ final class PeerStreams {
 
   private final Map<String, State> peers = new HashMap<>();
   private State others = State.UNKNOWN;
+  private long failedAt = Long.MIN_VALUE / 2;
 
   /** Notes that the member started, so no peer is connected. */
   void started() {
@@ -42,6 +46,16 @@ final class PeerStreams {
     if (refused || state(peer) == State.DOWN) {
       put(peer, refused ? State.DOWN : State.DISCONNECTED);
     }
+  }
+
+  /** Notes that the member failed to reach a peer. */
+  void failed(long at) {
+    failedAt = at;
+  }
+
+  /** Returns whether the member has just failed to reach a peer. */
+  boolean missesOne(long at) {
+    return Math.abs(at - failedAt) <= MISSED_NANOS;
   }
 
   /** Returns whether the log shows that a peer has no stream, and not that it is down. */

@@ -11,6 +11,7 @@ import io.etcdprobe.logs.catalog.ErrorEntry.Writer;
 import io.etcdprobe.logs.catalog.ForeignText;
 import io.etcdprobe.logs.catalog.LogMessage;
 import io.etcdprobe.logs.catalog.MessageCatalog;
+import io.etcdprobe.logs.catalog.SplitLines;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.util.regex.Matcher;
@@ -116,16 +117,14 @@ public final class LogScrubber {
 
   private final RequestScrubber requests = new RequestScrubber();
 
-  /** Whether the previous line was split, so that this one is its rest. */
-  private boolean continued;
+  private final SplitLines splits = new SplitLines();
 
   /** Returns the safe part of the next line, which has no line break. */
   public String scrub(String line) {
     String whole = line.startsWith("{\"log\":\"") ? fromDocker(line) : line;
     Matcher matcher = PREFIX.matcher(whole);
     String prefix = matcher.lookingAt() ? matcher.group() : "";
-    boolean rest = continued;
-    continued = prefix.endsWith(" P ") || ForeignText.continues(line);
+    boolean rest = splits.isRest(whole);
     return prefix + (rest ? REMOVED : body(whole.substring(prefix.length()).stripTrailing()));
   }
 

@@ -116,6 +116,13 @@ class ForeignTextTest {
             "TIME m1 etcd[812]: invalid auth token: "
                 + "a".repeat(50_000)
                 + "\nTIME m1 etcd[812]: TEXT",
+            zap("info", "'example'")
+                + "\n"
+                + "2026/12/01 06:30:01 WARNING: [transport] [server-transport 0x1] Failed to decode"
+                + " metadata header (\"x-bin\", \"QUOTED\"): illegal base64 data",
+            "TIME m1 etcd[812]: added a new user: a\n" + " ".repeat(38) + "TEXT",
+            "{\"@timestamp\":\"TIME\",\"SYSLOG_IDENTIFIER\":\"etcd\",\"MESSAGE\":\"added"
+                + " a new user: a\\nQUOTED\"}",
             "TIME m1 k3s[812]: 2026/12/01 06:30:01 http: TLS handshake error from 192.0.2.9:4:"
                 + " TEXT",
             "TIME m1 k3s[812]: I1201 06:30:01.000000 812 httplog.go:1] \"HTTP\""
@@ -138,6 +145,7 @@ class ForeignTextTest {
             zap("fatal", "'example'").replace("TIME", START.toString()),
             "{\"schema\":\"etcd-probe/example\"}",
             "took too long (9s) (duration: 9s)",
+            "2026-12-01 06:30:30.000000 W | wal: example\\n".repeat(40),
             "panic: example",
             "etcd: task=etcd, mvcc: database space exceeded"));
     return texts;
@@ -173,8 +181,13 @@ class ForeignTextTest {
   void noTextOfTheCatalogChangesTheResultFromAFieldThatAClientControls(Carrier carrier) {
     List<String> all = texts();
     List<String> texts =
-        carrier.template.length() > 10_000 ? all.subList(all.size() - 8, all.size()) : all;
+        carrier.template.length() > 10_000 ? all.subList(all.size() - 9, all.size()) : all;
     List<String> plain = texts.stream().map(_ -> "example").toList();
+    // Only the start of a file is searched for damage.
+    List<String> entries = all.subList(all.size() - 9, all.size());
+    assertThat(result(log(carrier, entries, true)))
+        .as("%.200s", carrier.template)
+        .isEqualTo(result(log(carrier, plain.subList(0, 9), true)));
     for (boolean working : List.of(true, false)) {
       for (UnaryOperator<String> via :
           List.<UnaryOperator<String>>of(log -> log, ForeignTextTest::scrubbed)) {
@@ -238,6 +251,39 @@ class ForeignTextTest {
             + handshakes(port, host, name, EXPIRED);
 
     assertThat(Answer.of(log).replace('\n', ' ')).isEqualTo(answer);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "N | auth: added a new user: a",
+    "E | etcdserver: invalid authentication request to user a",
+    "E | rafthttp: failed to parse from a"
+  })
+  void aLineWithoutATimeAfterAnUnescapedNameIsPartOfThatName(String message) {
+    Carrier carrier = new Carrier("STAMP " + message + "\nTEXT");
+    List<String> texts = List.of("etcdserver: mvcc: database space exceeded", "panic: example");
+
+    assertThat(Answer.of(log(carrier, texts, true)))
+        .isEqualTo(Answer.of(scrubbed(log(carrier, texts, true))))
+        .isEqualTo("QUIET");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          other-cluster | 'request cluster ID mismatch','remote-peer-server-name':'abcdef0123456789'
+          certificate   | 'rejected connection on peer endpoint','remote-addr':'192.0.2.9:4','error':'tls: \\'192.0.2.9\\' does not match any of DNSNames [\\'a\\']'
+          """)
+  void anUnknownCallerOnThePeerPortCountsOnlyWhileAPeerIsMissing(String cause, String call) {
+    String calls = line(101, "warn", call) + line(102, "warn", call) + line(103, "warn", call);
+    String missing =
+        "'prober detected unhealthy status','remote-peer-id':'%s','error':'EOF'".formatted(M2);
+
+    assertThat(Answer.of(started() + calls)).isEqualTo("QUIET");
+    assertThat(Answer.of(started() + line(100, "warn", missing) + calls)).contains(": " + cause);
   }
 
   @Test

@@ -352,6 +352,8 @@ record StatedCauses(IncidentEvidence incident, EvidenceSink taker) {
   private void pairs(List<Event> all, Cause cause, double weight) {
     Set<String> ends = new LinkedHashSet<>();
     all.forEach(event -> ends.addAll(List.of(event.member(), event.peer())));
+    // A text log does not name the sender of a request.
+    ends.remove("");
     List<String> odd =
         ends.stream().filter(end -> others(all, end) > 1 || leaderless(all, end)).toList();
     if (odd.size() == 1) {
