@@ -5,35 +5,110 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.etcdprobe.core.attribution.host.Throttle;
 import io.etcdprobe.fsync.host.facts.StackReader;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ThrottlesTest {
 
   @TempDir Path root;
 
+  private static final String GROUP = "/system.slice/a.service";
+
+  @BeforeEach
+  void runTarInAService() throws IOException {
+    write("cgroup.controllers", "io");
+    write(GROUP + "/cgroup.procs", "9999999\n");
+    write("9999999/comm", "tar");
+    write("class/block/vda/dev", "254:0");
+  }
+
+  private void write(String file, String text) throws IOException {
+    RecordedMachine.write(Path.of(root + "/" + file), text);
+  }
+
+  private @Nullable Throttle find(String group, String fileSystem) {
+    return new Throttles(root, root)
+        .of(group, StackReader.layoutOnly(root).read(fileSystem, "vda"));
+  }
+
   @ParameterizedTest
   @CsvSource({
-    "/system.slice/a.service, tar, ext4, 1",
-    "/system.slice/a.service, tar, btrfs, 0",
-    "/system.slice/a.service, etcd, ext4,",
-    "/user.slice/user@1000.service/a.service, tar, ext4,"
+    "gzip, true",
+    "etcd, false",
+    "kube-apiserver, false",
+    "haproxy, false",
+    "keepalived, false",
+    "multipathd, false",
+    "iscsid, false"
   })
-  void limitsNoCgroupThatWouldSlowEtcd(
-      String group, String process, String fileSystem, @Nullable Integer disks) throws IOException {
-    RecordedMachine.write(root.resolve("cgroup.controllers"), "io");
-    RecordedMachine.write(Path.of(root + group, "cgroup.procs"), "9999999\n");
-    RecordedMachine.write(root.resolve("9999999/comm"), process);
-    RecordedMachine.write(root.resolve("class/block/vda/dev"), "254:0");
+  void limitsNoCgroupWithAProcessThatTheNodeNeeds(String second, boolean offered)
+      throws IOException {
+    write(GROUP + "/cgroup.procs", "9999999\n9999998\n");
+    write("9999998/comm", second);
 
-    Throttle found =
-        new Throttles(root, root).of(group, StackReader.layoutOnly(root).read(fileSystem, "vda"));
+    assertThat(find(GROUP, "xfs") != null).isEqualTo(offered);
+  }
 
-    assertThat(Optional.ofNullable(found).map(each -> each.disks().size()))
-        .isEqualTo(Optional.ofNullable(disks));
+  /** hidepid hides the first one. cgroup v2 lists a process of another PID namespace as 0. */
+  @ParameterizedTest
+  @ValueSource(strings = {"9999998", "0"})
+  void limitsNoCgroupWithAnUnreadableProcess(String pid) throws IOException {
+    write(GROUP + "/cgroup.procs", "9999999\n" + pid + "\n");
+
+    assertThat(find(GROUP, "xfs")).isNull();
+  }
+
+  @Test
+  void limitsNeitherAParentNorAUsersOwnCgroup() throws IOException {
+    String own = "/user.slice/user@1000.service/a.service";
+    write(own + "/cgroup.procs", "9999999\n");
+    write(GROUP + "/child/cgroup.procs", "9999998\n");
+
+    assertThat(find(own, "xfs")).isNull();
+    assertThat(find(GROUP, "xfs")).isNull();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "4026531836, cgroup.procs, true",
+    "4026532999, cgroup.procs, false",
+    "4026531836, child/cgroup.procs, false"
+  })
+  void limitsACgroupV1OnlyIfItListsAllProcesses(String namespace, String cpuFile, boolean offered)
+      throws IOException {
+    Files.delete(root.resolve("cgroup.controllers"));
+    write("systemd" + GROUP + "/cgroup.procs", "9999999\n");
+    write("cpu" + GROUP + "/" + cpuFile, "9999999\n");
+    Files.createSymbolicLink(
+        Files.createDirectories(root.resolve("self/ns")).resolve("pid"),
+        Path.of("pid:[" + namespace + "]"));
+
+    assertThat(find(GROUP, "xfs") != null).isEqualTo(offered);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "xfs, '', 1",
+    "ext4, dioread_nolock delalloc data=ordered, 1",
+    "ext4, nodioread_nolock delalloc data=ordered, 0",
+    "ext4, dioread_nolock nodelalloc data=ordered, 0",
+    "ext4, dioread_nolock delalloc data=journal, 0",
+    "ext4, '', 0",
+    "btrfs, '', 0",
+    "f2fs, '', 0"
+  })
+  void limitsIoOnlyIfEtcdWouldNotWaitForTheLimitedWrites(
+      String fileSystem, String options, int disks) throws IOException {
+    write("fs/ext4/vda/options", options.replace(' ', '\n'));
+
+    assertThat(Objects.requireNonNull(find(GROUP, fileSystem)).disks()).hasSize(disks);
   }
 }

@@ -23,13 +23,26 @@ public record Throttle(@Nullable String unit, @Nullable String directory, List<L
   /** Matches the processes and kernel threads that a node or its control plane needs. */
   private static final Pattern ESSENTIAL =
       Pattern.compile(
-          "(etcd|k3s|rke2|k0s|kube|containerd|crio|conmon|docker|runc|systemd|sshd|rsyslog|auditd"
+          // The control plane and the runtimes.
+          "(etcd|k3s|rke2|k0s|kube|hyperkube|containerd|crio|conmon|docker|runc|patroni"
+              // The system.
+              + "|systemd|dbus|sshd|rsyslog|auditd|chronyd|ntpd|watchdog|corosync|pacemaker"
+              // The path to etcd and the API server.
+              + "|haproxy|keepalived|nginx|envoy|coredns|dnsmasq|unbound|NetworkManager|dhclient"
+              + "|cilium|calico|flanneld|bird|ovs|ovn|openvpn|charon|tailscaled"
+              // The path to the disk.
+              + "|multipathd|iscsi|dmeventd|lvm|mdadm|mdmon|drbd|rbd|ceph|gluster|longhorn|rpc[.b]"
               + "|kworker|kswapd|jbd2|xfsaild|btrfs-|md\\d|txg_|z_).*");
 
   private static final Pattern ESSENTIAL_POD =
       Pattern.compile("(kube-system|openshift-[\\w-]+)/.*");
 
   private static final int CPU_PERIOD_MICROS = 100_000;
+
+  /** Returns whether a limit must not hit the process or unit with this name. */
+  public static boolean isEssential(String name) {
+    return ESSENTIAL.matcher(name).matches();
+  }
 
   /**
    * Returns the step that halves a load, unless the node or the cluster needs its source.
@@ -40,7 +53,7 @@ public record Throttle(@Nullable String unit, @Nullable String directory, List<L
    */
   Optional<Step> step(Contributor source, double perSecond) {
     if (Stream.of(source.process(), source.unit())
-            .anyMatch(name -> name != null && ESSENTIAL.matcher(name).matches())
+            .anyMatch(name -> name != null && isEssential(name))
         || ESSENTIAL_POD.matcher(Objects.requireNonNullElse(source.pod(), "")).matches()) {
       return Optional.empty();
     }
