@@ -73,7 +73,7 @@ class HostCommandsIT {
    * change the node.
    */
   private static final Pattern IN_GUEST =
-      Pattern.compile("^(mdadm|lvs|lvextend|dmsetup|swapoff)|sync_speed");
+      Pattern.compile("^(mdadm|lvs|lvchange|lvextend|dmsetup|swapoff)|sync_speed");
 
   /** The commands that find nothing on a healthy machine, or never end. */
   private static final Map<HostCommand, Integer> OTHER_STATUS =

@@ -124,6 +124,7 @@ class SpaceCheckTest {
             "253:2",
             size,
             false,
+            null,
             Layer.Io.NONE,
             state,
             null,

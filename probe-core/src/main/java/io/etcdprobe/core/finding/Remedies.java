@@ -120,16 +120,31 @@ public final class Remedies {
 
   /**
    * Returns the steps that bring etcd back from swap, and keep it out. The place is its unit, or
-   * empty.
+   * empty. The owner is a cgroup that may have no room for its part of the swap.
    */
   public static List<Step> leaveSwap(WaitDetail unit) {
-    return List.of(
-        Step.run("The node has room for all that is in swap, so turn it off", HostCommand.SWAP_OFF),
+    Step keepOut =
         unit.place().isEmpty()
-            ? Step.of("To keep it off after a reboot, remove it from /etc/fstab.")
-            : Step.run("Keep etcd out of swap after a reboot too", "sudo systemctl set-property")
+            ? Step.of("To have no swap after a reboot, remove it from /etc/fstab.")
+            : Step.run("Keep etcd out of swap from now on", "sudo systemctl set-property")
                 .value(unit.argument(unit.place()), "UNIT")
-                .words("MemorySwapMax=0"));
+                .words("MemorySwapMax=0");
+    LimitOwner tight = unit.owner();
+    if (tight == null) {
+      return List.of(
+          Step.run(
+              "The node has room for all that is in swap, so turn it off", HostCommand.SWAP_OFF),
+          keepOut);
+    }
+    return List.of(
+        keepOut,
+        Step.of(
+            tight.name().isEmpty()
+                ? "Do not turn swap off unless each cgroup has room for its part, which is not"
+                    + " visible from here."
+                : "Do not turn swap off until you have raised the memory limit of "
+                    + Step.name(tight.name())
+                    + ", because it has too little room for its part."));
   }
 
   private static List<Step> raiseWeight(WaitDetail weight, StallReason reason) {

@@ -33,6 +33,8 @@ public record Cgroups(Path process, Path mount) {
   /** In cgroup v1, "no memory limit" is the largest multiple of the page size. */
   private static final long UNLIMITED_BYTES = Long.MAX_VALUE / 2;
 
+  private static final List<String> MEMORY_LIMITS = List.of("high", "max", "limit_in_bytes");
+
   /**
    * A limit and its counter.
    *
@@ -108,7 +110,7 @@ public record Cgroups(Path process, Path mount) {
   public List<Limit> memoryLimits() {
     List<Limit> limits = new ArrayList<>();
     for (Path group : lineage("memory")) {
-      for (String name : List.of("high", "max", "limit_in_bytes")) {
+      for (String name : MEMORY_LIMITS) {
         long bytes = number(text(group, "memory." + name));
         boolean v1 = name.equals("limit_in_bytes");
         if (bytes > 0 && bytes < UNLIMITED_BYTES) {
@@ -205,6 +207,21 @@ public record Cgroups(Path process, Path mount) {
         + Stream.of("shmem ", "total_shmem ")
             .mapToLong(key -> after(stat, "", key))
             .reduce(0, Math::max);
+  }
+
+  /** Returns the bytes that a cgroup and those below it have in swap, or -1 if unknown. */
+  public static long swappedBytes(Path group) {
+    long v2 = number(text(group, "memory.swap.current"));
+    return v2 >= 0 ? v2 : after(text(group, "memory.stat"), "", "total_swap ");
+  }
+
+  /** Returns the lowest memory limit that a cgroup itself sets in bytes, or -1 if it sets none. */
+  public static long memoryLimitBytes(Path group) {
+    return MEMORY_LIMITS.stream()
+        .mapToLong(name -> number(text(group, "memory." + name)))
+        .filter(bytes -> bytes > 0 && bytes < UNLIMITED_BYTES)
+        .min()
+        .orElse(-1);
   }
 
   /**

@@ -7,16 +7,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gets the status of a device from dmsetup(8), because sysfs has neither a pool's usage nor the
- * failed paths.
+ * Gets the status of a device from dmsetup(8), because sysfs has neither a pool's usage, the failed
+ * paths nor the loaded tables.
  *
  * <p>The kernel can block that request while a pool's disk hangs. So another process makes it,
  * which cannot keep ours from exiting. Only the first call waits for it, for at most a second.
@@ -35,7 +37,7 @@ final class MapperStatus {
   private record Request(
       long nanos, CompletableFuture<String> result, CompletableFuture<String> meanwhile) {}
 
-  private static final Map<String, Request> REQUESTS = new ConcurrentHashMap<>();
+  private static final Map<List<String>, Request> REQUESTS = new ConcurrentHashMap<>();
 
   private MapperStatus() {}
 
@@ -43,22 +45,35 @@ final class MapperStatus {
    * Returns the status line of a device without its name, or an empty string if it is not visible.
    */
   static String of(String mapping) {
-    String status = "";
-    if (Files.isWritable(CONTROL)) {
-      Request request = Objects.requireNonNull(REQUESTS.compute(mapping, MapperStatus::refreshed));
-      status = request.result.getNow(request.meanwhile.join());
-    }
+    // Without --noflush, a pool would first commit its metadata.
+    String status = latest(List.of("status", "--noflush", "--", mapping));
     return status.isEmpty() ? saved(SAVED, mapping, Instant.now()) : status;
   }
 
-  private static Request refreshed(String mapping, @Nullable Request last) {
+  /**
+   * Returns a line for each device that says which tables it has: Live, Inactive, Both or None.
+   * Returns an empty string if that is not visible.
+   */
+  static String tables() {
+    return latest(List.of("info", "-c", "--noheadings", "-o", "tables_loaded"));
+  }
+
+  private static String latest(List<String> arguments) {
+    if (!Files.isWritable(CONTROL)) {
+      return "";
+    }
+    Request request = Objects.requireNonNull(REQUESTS.compute(arguments, MapperStatus::refreshed));
+    return request.result.getNow(request.meanwhile.join());
+  }
+
+  private static Request refreshed(List<String> arguments, @Nullable Request last) {
     long now = System.nanoTime();
     if (last != null && (now - last.nanos < REFRESH.toNanos() || !last.result.isDone())) {
       return last;
     }
     CompletableFuture<String> result =
         CompletableFuture.supplyAsync(
-            () -> ask(mapping), Thread.ofPlatform().daemon().name("dmsetup")::start);
+            () -> ask(arguments), Thread.ofPlatform().daemon().name("dmsetup")::start);
     return new Request(
         now,
         result,
@@ -67,11 +82,11 @@ final class MapperStatus {
             : last.result);
   }
 
-  private static String ask(String mapping) {
-    // Without --noflush, a pool would first commit its metadata. The PATH of cron lacks /sbin.
+  private static String ask(List<String> arguments) {
+    // The PATH of cron lacks /sbin.
     String program = Files.isExecutable(Path.of("/sbin/dmsetup")) ? "/sbin/dmsetup" : "dmsetup";
     try (InputStream output =
-        new ProcessBuilder(program, "status", "--noflush", "--", mapping)
+        new ProcessBuilder(Stream.concat(Stream.of(program), arguments.stream()).toList())
             .redirectError(ProcessBuilder.Redirect.DISCARD)
             .start()
             .getInputStream()) {

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -64,21 +65,23 @@ public final class StackReader {
 
   private final Path sys;
   private final UnaryOperator<String> status;
+  private final Supplier<String> tables;
 
   /** Creates a reader for the sys file system at a path. */
   public StackReader(Path sys) {
-    this(sys, MapperStatus::of);
+    this(sys, MapperStatus::of, MapperStatus::tables);
   }
 
-  /** Takes the status of a mapped device, by its name, from a function. */
-  StackReader(Path sys, UnaryOperator<String> status) {
+  /** Takes the status of a mapped device by its name, and all devices' tables, from functions. */
+  StackReader(Path sys, UnaryOperator<String> status, Supplier<String> tables) {
     this.sys = sys;
     this.status = status;
+    this.tables = tables;
   }
 
   /** Returns a reader that runs no program, and so sees neither a pool's usage nor failed paths. */
   public static StackReader layoutOnly(Path sys) {
-    return new StackReader(sys, _ -> "");
+    return new StackReader(sys, _ -> "", () -> "");
   }
 
   /**
@@ -163,6 +166,7 @@ public final class StackReader {
             ? (lvm.group(1) + "/" + lvm.group(2)).replace("--", "-")
             : mapping;
     DeviceStat stat = DeviceStat.read(directory.resolve("stat"));
+    boolean suspended = number(directory, "dm/suspended") == 1;
     return new Layer(
         kind,
         device,
@@ -170,7 +174,8 @@ public final class StackReader {
         mapping.isEmpty() ? null : mapping,
         text(directory, "dev"),
         bytes(directory),
-        number(directory, "dm/suspended") == 1,
+        suspended,
+        suspended ? hasInactiveTable() : null,
         stat == null ? Layer.Io.NONE : stat.io(),
         kind == Kind.POOL ? pool(directory, status.apply(mapping)) : null,
         switch (kind) {
@@ -180,6 +185,14 @@ public final class StackReader {
           default -> null;
         },
         below.stream().map(Layer::device).toList());
+  }
+
+  /** LVM also resumes devices outside of this stack, such as snapshots, so all of them count. */
+  private @Nullable Boolean hasInactiveTable() {
+    String all = tables.get();
+    return all.contains("Both") || all.contains("Inactive")
+        ? Boolean.TRUE
+        : all.contains("Live") ? Boolean.FALSE : null;
   }
 
   /** The tools that create a mapped device put their name at the start of its UUID. */

@@ -1,16 +1,20 @@
 package io.etcdprobe.fsync.host.supervisor;
 
+import io.etcdprobe.core.common.stall.LimitOwner;
 import io.etcdprobe.core.common.stall.WaitDetail;
 import io.etcdprobe.core.watch.sidecar.MemberMemory;
 import io.etcdprobe.fsync.host.facts.Cgroups;
 import io.etcdprobe.fsync.host.facts.ProcFs;
 import io.etcdprobe.fsync.host.facts.SmallFile;
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,7 +71,8 @@ public final class MemoryReader {
   /**
    * Returns the service that can be kept out of swap, whose name is empty if there is none. Returns
    * null if it would be unsafe to turn swap off, because its contents would take over half of the
-   * available memory, or of the room below a limit of the process.
+   * available memory, or of the room below a limit of the process. The result is {@linkplain
+   * WaitDetail#shared shared} if only the limit of another cgroup may be too low.
    */
   public @Nullable WaitDetail swap() {
     String node = SmallFile.text(cgroups.process().resolveSibling(""), "meminfo");
@@ -77,13 +82,48 @@ public final class MemoryReader {
     }
     List<Path> lineage = cgroups.lineage("memory");
     return WaitDetail.at(
-        lineage.stream()
-            .limit(1)
-            .filter(own -> Files.exists(own.resolve("memory.swap.max")))
-            .flatMap(own -> Cgroups.unit(lineage.getLast().relativize(own).toString()).stream())
-            .filter(unit -> unit.endsWith(".service"))
-            .findFirst()
-            .orElse(""));
+            lineage.stream()
+                .limit(1)
+                .filter(own -> Files.exists(own.resolve("memory.swap.max")))
+                .flatMap(own -> Cgroups.unit(lineage.getLast().relativize(own).toString()).stream())
+                .filter(unit -> unit.endsWith(".service"))
+                .findFirst()
+                .orElse(""))
+        .with(withoutRoom().map(name -> LimitOwner.of(LimitOwner.Kind.SHARED, name)).orElse(null));
+  }
+
+  /**
+   * Returns a cgroup that has no room for its part of the swap, because swapoff would get its
+   * processes killed. The name is empty if that cannot be measured for all cgroups.
+   */
+  private Optional<String> withoutRoom() {
+    boolean v2 = Files.exists(cgroups.mount().resolve("cgroup.controllers"));
+    Path top = v2 ? cgroups.mount() : cgroups.mount().resolve("memory");
+    // A container sees its own cgroup at the top. These files tell that from the node's root.
+    boolean whole =
+        v2
+            ? !Files.exists(top.resolve("cgroup.events"))
+            : Files.exists(top.resolve("release_agent"));
+    return whole ? withoutRoom(top, top) : Optional.of("");
+  }
+
+  private static Optional<String> withoutRoom(Path top, Path group) {
+    long swapped = Cgroups.swappedBytes(group);
+    if (swapped == 0) {
+      return Optional.empty();
+    }
+    long limit = Cgroups.memoryLimitBytes(group);
+    File[] children = group.toFile().listFiles(File::isDirectory);
+    if (children == null || (limit > 0 && swapped < 0)) {
+      return Optional.of("");
+    }
+    if (limit > 0 && Cgroups.heldBytes(group) + 2 * swapped >= limit) {
+      return Optional.of(top.relativize(group).toString());
+    }
+    return Stream.of(children)
+        .sorted()
+        .flatMap(child -> withoutRoom(top, child.toPath()).stream())
+        .findFirst();
   }
 
   private boolean fitsLimits() {

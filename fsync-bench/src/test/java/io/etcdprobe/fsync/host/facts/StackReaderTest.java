@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.storage.LayerFault;
 import io.etcdprobe.core.common.storage.LayerFault.Kind;
+import io.etcdprobe.core.common.storage.LayerSteps;
 import io.etcdprobe.core.common.storage.StackFaults;
 import io.etcdprobe.core.common.storage.StackText;
 import io.etcdprobe.core.common.storage.StorageStack;
@@ -27,6 +28,7 @@ class StackReaderTest {
 
   @TempDir Path sys;
   private String status = "";
+  private String tables = "";
 
   private void write(String path, String text) throws IOException {
     Path file = sys.resolve("class/block").resolve(path);
@@ -70,7 +72,7 @@ class StackReaderTest {
   }
 
   private StorageStack read(String device) {
-    return new StackReader(sys, _ -> status).read("ext4", device);
+    return new StackReader(sys, _ -> status, () -> tables).read("ext4", device);
   }
 
   private Stream<String> warnings(String device) {
@@ -106,6 +108,30 @@ class StackReaderTest {
         .isEqualTo(Optional.ofNullable(expected));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "dm-4, Live Live, sudo lvchange --refresh my-vg/etcd",
+    "dm-1 dm-2 dm-4, Live Live, sudo lvchange --refresh my-vg/etcd",
+    "dm-1, Live Live, sudo dmsetup resume my--vg-pool_tdata",
+    "dm-5, Live Live, sudo dmsetup resume secret",
+    "dm-4, Live Both, sudo dmsetup info",
+    "dm-5, Both Live, sudo dmsetup info",
+    "dm-4, '', sudo dmsetup info"
+  })
+  void resumesADeviceOnlyIfThatActivatesNoOtherTable(String devices, String loaded, String command)
+      throws IOException {
+    for (String device : devices.split(" ", -1)) {
+      write(device + "/dm/suspended", "1");
+    }
+    tables = loaded.replace(' ', '\n');
+
+    assertThat(LayerSteps.MEASURED.of(new StackFaults(read("dm-5")).blocking().orElseThrow()))
+        .map(step -> String.join(" ", step.command()))
+        .singleElement()
+        .asString()
+        .startsWith(command);
+  }
+
   @Test
   void notesWhatALayerRisksEvenWithoutRoot() throws IOException {
     assertThat(warnings("dm-4")).containsExactly(TargetWarning.HIDDEN_POOL);
@@ -119,7 +145,8 @@ class StackReaderTest {
     assertThat(warnings("dm-8")).containsExactly(TargetWarning.RAID, "classic-snapshot");
 
     status = "0 6291456 snapshot 24/1024 16";
-    assertThat(new StackReader(sys, _ -> status).snapshotRoom(read("dm-8"))).isEqualTo(512_000);
+    assertThat(new StackReader(sys, _ -> status, () -> tables).snapshotRoom(read("dm-8")))
+        .isEqualTo(512_000);
 
     write("md0/md/degraded", "1");
     assertThat(warnings("md0")).contains(TargetWarning.LAYER);

@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param number the major and minor number, such as {@code 253:3}
  * @param sizeBytes the capacity, in bytes
  * @param suspended whether the device mapper holds all of its I/O
+ * @param inactiveTable whether any mapped device of the node has a new table that a resume would
+ *     activate; null if this device is not suspended, or if unknown
  * @param io what it has done
  * @param pool the state of a thin pool; null for other kinds
  * @param redundancy the state of an array or a multipath device; null for other kinds, or if
@@ -29,6 +31,7 @@ public record Layer(
     String number,
     long sizeBytes,
     boolean suspended,
+    @Nullable Boolean inactiveTable,
     Io io,
     @Nullable Pool pool,
     @Nullable Redundancy redundancy,
@@ -190,6 +193,7 @@ public record Layer(
         number,
         sizeBytes,
         suspended,
+        inactiveTable,
         io.since(then.io),
         pool,
         redundancy,

@@ -10,9 +10,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param kind the kind of fault
  * @param layer the layer's name, as its tools take it
- * @param part the slow disk of an array, or the action that it is busy with; otherwise null
- * @param amount the number of missing disks or paths, the size in bytes of what is full, or the
- *     rough speed of a sync in bytes per second; otherwise 0
+ * @param part the slow disk of an array, the action that it is busy with, or the logical volume
+ *     that a suspended device belongs to; otherwise null
+ * @param amount the number of missing disks or paths, the size in bytes of what is full, the rough
+ *     speed of a sync in bytes per second, or the most tables that a device is known to have while
+ *     one is suspended; otherwise 0
  */
 public record LayerFault(Kind kind, String layer, @Nullable String part, long amount) {
 

@@ -42,12 +42,7 @@ public record LayerSteps(Function<String, Argument> origin) {
   public List<Step> of(LayerFault fault) {
     String layer = fault.layer();
     return switch (fault.kind()) {
-      case SUSPENDED ->
-          List.of(
-              run(
-                  "If it is still suspended and no LVM or cryptsetup command is at work, resume it",
-                  HostCommand.RESUME_DEVICE,
-                  layer));
+      case SUSPENDED -> List.of(resume(fault));
       case POOL_FULL -> extendPool(layer, fault.amount());
       case METADATA_FULL ->
           Step.concat(
@@ -119,6 +114,32 @@ public record LayerSteps(Function<String, Argument> origin) {
               Step.of("Remove its snapshots, or move etcd to a plain volume.")
                   .then(Step.run("To see them", HostCommand.LOGICAL_VOLUMES)));
     };
+  }
+
+  /**
+   * Resuming a device also activates a table that an interrupted command has loaded. So does
+   * lvchange --refresh, if the live table matches LVM's metadata (decision 0087).
+   */
+  private Step resume(LayerFault fault) {
+    if (fault.amount() != 1) {
+      return Step.run(
+          fault.amount() == 0
+              ? "Resume it only if no command is at work on it, and each device has only a live"
+                  + " table. To see them"
+              : "Do not resume it yet, because a command has loaded a new table. If that command"
+                  + " has exited, drop the table with dmsetup clear, and check again. To see which"
+                  + " device has both tables",
+          HostCommand.DEVICE_TABLES);
+    }
+    return fault.part() == null
+        ? run(
+            "If it is still suspended and no LVM or cryptsetup command is at work, resume it",
+            HostCommand.RESUME_DEVICE,
+            fault.layer())
+        : run(
+            "If it is still suspended and no LVM command is at work, let LVM resume it",
+            HostCommand.REFRESH_VOLUME,
+            fault.part());
   }
 
   /**

@@ -5,8 +5,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the faults of a stack. Each method returns that of the lowest layer. */
 public record StackFaults(StorageStack stack) {
@@ -17,9 +19,12 @@ public record StackFaults(StorageStack stack) {
   /** A disk that has cost less time than this cannot explain a stall. */
   private static final long LEAST_MILLIS = 100;
 
+  private static final Set<Layer.Kind> VOLUMES =
+      Set.of(Layer.Kind.LINEAR, Layer.Kind.THIN, Layer.Kind.SNAPSHOT, Layer.Kind.LVM_RAID);
+
   /** Returns a state in which writes cannot complete. */
   public Optional<LayerFault> blocking() {
-    return lowest(StackFaults::blocks);
+    return lowest(this::blocks);
   }
 
   /** Returns an array or a multipath device that has lost redundancy. */
@@ -85,9 +90,31 @@ public record StackFaults(StorageStack stack) {
     return Optional.of(new LayerFault(kind, layer.name(), null, amount));
   }
 
-  private static Optional<LayerFault> blocks(Layer layer) {
+  /**
+   * Returns the highest suspended logical volume on or above a layer of LVM, or null. LVM suspends
+   * a volume together with its hidden parts, and its commands take only the volume.
+   */
+  private @Nullable String suspendedVolume(Layer layer) {
+    // Only LVM's names differ from those of dmsetup.
+    return layer.name().equals(layer.mapping())
+        ? null
+        : stack.layers().stream()
+            .filter(each -> each.suspended() && VOLUMES.contains(each.kind()))
+            .filter(each -> restsOn(each, layer))
+            .map(Layer::name)
+            .findFirst()
+            .orElse(null);
+  }
+
+  private boolean restsOn(Layer upper, Layer lower) {
+    return upper.equals(lower) || stack.below(upper).anyMatch(each -> restsOn(each, lower));
+  }
+
+  private Optional<LayerFault> blocks(Layer layer) {
     if (layer.suspended() && layer.mapping() != null) {
-      return Optional.of(new LayerFault(Kind.SUSPENDED, layer.mapping(), null, 0));
+      int tables = layer.inactiveTable() == null ? 0 : layer.inactiveTable() ? 2 : 1;
+      return Optional.of(
+          new LayerFault(Kind.SUSPENDED, layer.mapping(), suspendedVolume(layer), tables));
     }
     if (layer.kind() == Layer.Kind.MULTIPATH
         && layer.redundancy() != null

@@ -20,6 +20,8 @@ public enum HostCommand {
   EXTEND_POOL("sudo lvextend -L +SIZEg"),
   EXTEND_POOL_METADATA("sudo lvextend --poolmetadatasize +SIZEm"),
   RESUME_DEVICE("sudo dmsetup resume"),
+  REFRESH_VOLUME("sudo lvchange --refresh"),
+  DEVICE_TABLES("sudo dmsetup info -c -o name,tables_loaded"),
   DEVICE_STATUS("sudo dmsetup status"),
   SWAP_OFF("sudo swapoff -a"),
   ZFS_SYNC("zfs get sync"),

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param heldBytes what counts toward it and cannot be reclaimed without swap, in bytes
  * @param swappedBytes how much of the process is in swap, in bytes
  * @param swap the unit to keep out of swap; null unless it is in swap and the node has room for all
- *     that is there
+ *     that is there. It has an owner if another cgroup may have no room
  */
 public record MemberMemory(
     @Nullable WaitDetail limit,

@@ -21,6 +21,7 @@ class ThrottleTest {
           "254:0",
           0,
           false,
+          null,
           Layer.Io.NONE,
           null,
           null,
