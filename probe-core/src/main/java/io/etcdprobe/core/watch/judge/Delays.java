@@ -129,6 +129,15 @@ record Delays(Facts facts) {
 
   /** Returns whether a later write through another member was committed long before it ended. */
   private boolean overtaken(ReadResult<Long> request, MemberWindow member) {
+    // A leader sends nothing during an fdatasync, so two requests can end two of those apart.
+    long byLeader =
+        facts
+            .window()
+            .leader()
+            .filter(leader -> !leader.is(member))
+            .map(leader -> Math.round(2e9 * facts.of(leader).longestFsyncSeconds()))
+            .orElse(0L);
+    long margin = Math.max(request.nanos() / 2, byLeader);
     // A proposal that an election dropped is overtaken too.
     return request.ok()
         && facts.window().members().stream()
@@ -137,7 +146,7 @@ record Delays(Facts facts) {
             .anyMatch(other ->
                 other.ok()
                     && other.startNanos() - request.startNanos() >= 0
-                    && request.endNanos() - other.endNanos() >= request.nanos() / 2);
+                    && request.endNanos() - other.endNanos() >= margin);
   }
 
   /**

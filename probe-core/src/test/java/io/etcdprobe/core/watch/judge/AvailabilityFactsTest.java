@@ -274,6 +274,16 @@ class AvailabilityFactsTest {
         .startsWith("held a request");
   }
 
+  @Test
+  void doesNotHoldTheWaitForASlowLeadersDiskAgainstAFollower() {
+    Samples leader = leading(15, 0).fsync(0.7).healthy(1);
+
+    assertThat(impairment(leader, follower("m3").healthy(15).second(MS, MS, 1200 * MS, MS)))
+        .isNull();
+    assertThat(impairment(leader, follower("m3").healthy(15).second(MS, MS, 3500 * MS, MS)))
+        .startsWith("held a request");
+  }
+
   private static @Nullable String impairment(Samples leader, Samples third) {
     MemberAvailability.Impairment found = facts(THREE, leader, third).members().get(2).impairment();
     return found != null && found.severe() ? found.text() : null;
