@@ -9,6 +9,7 @@ import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Doubt;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
+import io.etcdprobe.core.finding.SafeSteps;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.member.ReadError;
@@ -462,11 +463,13 @@ public final class ClusterProbe implements AutoCloseable {
               .complete(report);
     }
     Installation installation = installation(report);
+    ClusterAvailability cluster = report.availability();
     report =
         report.withFindings(
-            report.findings().stream()
-                .map(found -> found.withAdvice(installation.fit(found.advice())))
-                .toList());
+            (cluster == null ? report.findings() : new SafeSteps(report, cluster).findings())
+                .stream()
+                    .map(found -> found.withAdvice(installation.fit(found.advice())))
+                    .toList());
     LOG.debug(
         "{}, with findings {} and doubts {}", report.status(), report.findings(), report.doubts());
     latest = report;

@@ -1,9 +1,15 @@
 package io.etcdprobe.watch.trace;
 
+import io.etcdprobe.core.availability.ClusterAvailability;
+import io.etcdprobe.core.finding.SafeSteps;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.member.ReadResult;
+import io.etcdprobe.core.watch.judge.AvailabilityFacts;
 import io.etcdprobe.core.watch.judge.ClusterJudge;
 import io.etcdprobe.core.watch.judge.ClusterReport;
 import io.etcdprobe.core.watch.judge.Evaluation;
+import io.etcdprobe.core.watch.judge.Probation;
+import io.etcdprobe.core.watch.window.Inspection;
 import io.etcdprobe.core.watch.window.WatchReadings;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,11 +28,17 @@ public final class Replay implements AutoCloseable {
    * @param elapsedNanos the time since the first evaluation, in nanoseconds
    * @param report the report for this evaluation. It does not include the names of etcd keys, the
    *     processes on the host, or the {@code can-stop} checks. A trace does not record them.
+   * @param availability the members' states, without what only {@code can-stop} reads
    */
-  public record Step(long elapsedNanos, Evaluation evaluation, WatchReport report) {}
+  public record Step(
+      long elapsedNanos,
+      Evaluation evaluation,
+      WatchReport report,
+      ClusterAvailability availability) {}
 
   private final TraceReader trace;
   private final ClusterJudge judge = new ClusterJudge(() -> {});
+  private final Probation probation = new Probation();
   private @Nullable Long startNanos;
 
   /**
@@ -58,10 +70,19 @@ public final class Replay implements AutoCloseable {
     startNanos = Objects.requireNonNullElse(startNanos, now);
     try {
       Evaluation evaluation = judge.evaluate(readings.window());
+      WatchReport report = ClusterReport.of(readings, evaluation, evaluation.findings(), null);
+      ClusterAvailability availability =
+          AvailabilityFacts.of(
+              evaluation.facts(),
+              readings.listed().isEmpty() ? null : ReadResult.answered(now, now, readings.listed()),
+              evaluation.findings(),
+              Inspection.NONE,
+              probation);
       return new Step(
           now - startNanos,
           evaluation,
-          ClusterReport.of(readings, evaluation, evaluation.findings(), null));
+          report.withFindings(new SafeSteps(report, availability).findings()),
+          availability);
     } catch (RuntimeException rejected) {
       // The diagnosis rules only expect values that a live watch can produce, but an edited trace
       // file may contain other values.

@@ -110,6 +110,19 @@ class ClusterProbeTest {
         .anyMatch(found -> found.member().equals("m2") && found.cause() == Cause.NOT_DURABLE);
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void advisesNoRestartWhileAnotherMemberIsDown(boolean down) throws Exception {
+    member("2").syncs = false;
+    member("3").down = down;
+
+    assertThat(verdict(Duration.ofSeconds(40)).findings())
+        .filteredOn(found -> found.cause() == Cause.NOT_DURABLE)
+        .singleElement()
+        .extracting(found -> found.advice().toString().contains("--unsafe-no-fsync"))
+        .isEqualTo(!down);
+  }
+
   @Test
   void endsARequestedDurationEarlyIfTheClusterIsHealthy() throws Exception {
     long start = clock.nanoTime();

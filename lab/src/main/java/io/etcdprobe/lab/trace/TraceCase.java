@@ -108,7 +108,12 @@ public record TraceCase(Path trace) {
         // not record this, so assume that transfers were allowed.
         Instant now = Instant.EPOCH.plusNanos(step.elapsedNanos());
         protector.update(
-            SituationReader.read(step.evaluation(), now, Situation.Hold.NONE, StallRanking.NONE),
+            SituationReader.read(
+                step.evaluation(),
+                now,
+                Situation.Hold.NONE,
+                step.availability(),
+                StallRanking.NONE),
             null);
         for (ProtectionEvent event : protector.report().events()) {
           if (event.event() == ProtectionEvent.Kind.WOULD_MOVE) {

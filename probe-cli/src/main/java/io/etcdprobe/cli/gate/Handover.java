@@ -2,16 +2,16 @@ package io.etcdprobe.cli.gate;
 
 import io.etcdprobe.core.availability.ClusterAvailability;
 import io.etcdprobe.core.availability.MemberAvailability;
+import io.etcdprobe.core.availability.NextLeader;
 import io.etcdprobe.core.availability.ServingState;
 import io.etcdprobe.core.canstop.StopAnswer;
 import io.etcdprobe.core.canstop.StopJudge;
 import io.etcdprobe.core.canstop.StopReason;
 import io.etcdprobe.core.canstop.StopVerdict;
 import io.etcdprobe.core.common.text.Step;
-import io.etcdprobe.core.finding.Cause;
-import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Impairments;
 import io.etcdprobe.core.finding.MemberReport;
-import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.finding.SafeSteps;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.watch.live.loop.MemberSource;
@@ -21,7 +21,6 @@ import io.etcdprobe.watch.trace.Inputs;
 import java.net.URI;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -121,12 +120,9 @@ public final class Handover {
    *     if it failed
    */
   StopAnswer move(StopAnswer yes, WatchReport report) {
-    StopJudge.Successor chosen =
-        Objects.requireNonNull(
-            StopJudge.successor(
-                Objects.requireNonNull(report.availability()),
-                Objects.requireNonNull(leader(yes, report)),
-                report.ranking()));
+    ClusterAvailability cluster =
+        Impairments.addTo(Objects.requireNonNull(report.availability()), report.findings());
+    NextLeader chosen = StopJudge.successor(cluster, report.ranking()).orElseThrow();
     MemberAvailability successor = chosen.member();
     String endpoint = endpoint(report, yes.id());
     if (endpoint == null) {
@@ -205,18 +201,14 @@ public final class Handover {
    */
   static StopAnswer withDirectMove(StopAnswer answer, WatchReport report) {
     MemberAvailability leader = leader(answer, report);
-    if (answer.verdict() != StopVerdict.NO || leader == null || !isOnlyProblem(leader, report)) {
+    if (answer.verdict() != StopVerdict.NO || leader == null) {
       return answer;
     }
-    List<MemberAvailability> voters = Objects.requireNonNull(report.availability()).voters();
-    List<MemberAvailability> followers =
-        voters.stream().filter(each -> !each.leader() && each.id() != null).toList();
-    return Stream.<Predicate<MemberAvailability>>of(
-            MemberAvailability::serves, MemberAvailability::lags)
-        .map(able -> followers.stream().filter(able).toList())
-        .filter(able -> !able.isEmpty())
-        .findFirst()
-        .map(able -> report.ranking().best(able, MemberAvailability::name).getFirst())
+    SafeSteps steps = new SafeSteps(report, Objects.requireNonNull(report.availability()));
+    return steps
+        .relief()
+        .filter(_ -> steps.isOnlyProblem(leader))
+        .map(NextLeader::member)
         .map(next ->
             leader
                 .etcdctl(
@@ -226,17 +218,6 @@ public final class Handover {
         .map(step ->
             answer.with(StopReason.no("it is a slow leader, which delays all members", step)))
         .orElse(answer);
-  }
-
-  private static boolean isOnlyProblem(MemberAvailability leader, WatchReport report) {
-    List<Finding> problems =
-        report.findings().stream()
-            .filter(
-                each -> each.severity() != Severity.INFO && each.cause() != Cause.WRITES_STALLED)
-            .toList();
-    return !problems.isEmpty()
-        && problems.stream()
-            .allMatch(each -> each.member().equals(leader.name()) && each.cause().stalls());
   }
 
   /** Returns the name of the member that took over the leadership, or null if none did. */

@@ -49,7 +49,7 @@ record StopQuery(String member, StopPurpose purpose) {
     ClusterAvailability cluster = report.availability();
     List<MemberAvailability> found = cluster == null ? List.of() : cluster.find(member);
     if (cluster != null && found.size() == 1) {
-      ClusterAvailability full = cluster.with(name -> Impairments.of(name, report.findings()));
+      ClusterAvailability full = Impairments.addTo(cluster, report.findings());
       return judge.apply(full, full.find(member).getFirst());
     }
     String listError = cluster == null ? "there are no readings yet" : cluster.listError();

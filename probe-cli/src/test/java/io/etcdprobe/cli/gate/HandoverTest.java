@@ -6,11 +6,17 @@ import io.etcdprobe.core.availability.ServingState;
 import io.etcdprobe.core.canstop.StopAnswer;
 import io.etcdprobe.core.canstop.StopPurpose;
 import io.etcdprobe.core.canstop.StopReason;
+import io.etcdprobe.core.canstop.StopVerdict;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.export.text.canstop.StopText;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -165,5 +171,63 @@ class HandoverTest {
 
     assertThat(ask("m1", WAIT)).startsWith("unknown");
     assertThat(requests).hasSize(1);
+  }
+
+  private static Finding slowDisk(String member, Severity severity) {
+    return new Finding(member, Cause.DISK_SLOW, severity, Instant.EPOCH, "", List.of(), List.of());
+  }
+
+  /** Returns the IDs to which the steps of a refusal move the leadership. */
+  private List<String> advisedLeaders() throws Exception {
+    StopAnswer answer = reports.gate("m1").await(Duration.ZERO);
+    assertThat(answer.verdict()).isEqualTo(StopVerdict.NO);
+    assertThat(requests).isEmpty();
+    return answer.reasons().stream()
+        .flatMap(reason -> reason.advice().stream())
+        .filter(step -> step.command().contains("move-leader"))
+        .map(step -> step.command().getLast())
+        .toList();
+  }
+
+  @Test
+  void doesNotAdviseAMoveToTheMemberThatCausedTheRefusal() throws Exception {
+    reports.findings = List.of(slowDisk("m1", Severity.WARNING));
+    reports.onProbation = Set.of("m2");
+
+    assertThat(advisedLeaders()).containsExactly("3");
+  }
+
+  @Test
+  void advisesNoMoveIfNoMemberIsFit() throws Exception {
+    reports.findings = List.of(slowDisk("m1", Severity.WARNING));
+    reports.onProbation = Set.of("m2", "m3");
+
+    assertThat(advisedLeaders()).isEmpty();
+  }
+
+  @Test
+  void advisesNoMoveThatWouldCutOffAMember() throws Exception {
+    reports.findings = List.of(slowDisk("m1", Severity.WARNING));
+    reports.followersCut = true;
+
+    assertThat(advisedLeaders()).isEmpty();
+  }
+
+  @Test
+  void doesNotCutOffAMemberBeforeADefragmentation() throws Exception {
+    reports.purpose = StopPurpose.ROLLING_DEFRAG;
+    reports.followersCut = true;
+
+    assertThat(advisedLeaders()).isEmpty();
+  }
+
+  @Test
+  void doesNotMoveLeadershipToAMemberThatOnlyAnotherSidecarBlames() throws Exception {
+    reports.purpose = StopPurpose.parse("defrag");
+    reports.findings = List.of(slowDisk("m2", Severity.CRITICAL));
+
+    reports.gate("m1").await(Duration.ZERO);
+
+    assertThat(requests).containsExactly("http://m1:2379 3");
   }
 }

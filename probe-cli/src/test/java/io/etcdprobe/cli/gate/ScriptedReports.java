@@ -19,6 +19,7 @@ import io.etcdprobe.watch.trace.Inputs;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
@@ -66,6 +67,15 @@ final class ScriptedReports implements Reports {
   /** Whether m2 and m3 are too slow to become the leader. */
   boolean slowFollowers;
 
+  /** The findings of each report. */
+  List<Finding> findings = List.of();
+
+  /** The members that had an incident recently, and must stay healthy for a while. */
+  Set<String> onProbation = Set.of();
+
+  /** Whether m2 and m3 cannot reach each other. */
+  boolean followersCut;
+
   /** Whether the links between the members are unknown. */
   boolean hiddenLinks;
 
@@ -96,6 +106,7 @@ final class ScriptedReports implements Reports {
   }
 
   private MemberAvailability member(String id, String name, ServingState state, long readAt) {
+    int peers = followersCut && !id.equals("1") ? 1 : 2;
     return RecordBuilder.of(MemberAvailability.class)
         .with("name", name)
         .with("id", id)
@@ -104,11 +115,12 @@ final class ScriptedReports implements Reports {
             "links",
             hiddenLinks
                 ? null
-                : new MemberAvailability.Links(2, 2, List.of(), Instant.ofEpochMilli(millis)))
+                : new MemberAvailability.Links(
+                    peers, peers, List.of(), Instant.ofEpochMilli(millis)))
         .with("dbInUseBytes", 1L)
         .with(
             "impairment",
-            slowFollowers && !id.equals("1")
+            (slowFollowers && !id.equals("1")) || onProbation.contains(name)
                 ? new MemberAvailability.Impairment("disk stalls", true)
                 : null)
         .with("service", new Service(state, Instant.ofEpochMilli(readAt), null))
@@ -150,6 +162,7 @@ final class ScriptedReports implements Reports {
                 ? List.of(new Doubt(Doubt.Kind.UNCONFIRMED, "m2", stall))
                 : WatchReport.unknown(now).doubts())
         .with("members", List.of(first))
+        .with("findings", findings)
         .with("availability", cluster)
         .build();
   }

@@ -134,6 +134,21 @@ public record MemberAvailability(
     return service.state() == ServingState.BEHIND || service.state() == ServingState.SLOW;
   }
 
+  /** Returns whether the member is known not to serve. */
+  public boolean out() {
+    return !serves() && service.state() != ServingState.UNKNOWN;
+  }
+
+  /** Returns whether writes would fail if they depended on the member. */
+  public boolean severelySlow() {
+    return impairment != null && impairment.severe();
+  }
+
+  /** Returns whether the member's link to another one is known to be down. */
+  public boolean cannotReach(MemberAvailability other) {
+    return links != null && other.id != null && links.down().contains(other.id);
+  }
+
   /** Returns a step that runs etcdctl against this member. */
   public Step etcdctl(String text, String arguments) {
     return urls.isEmpty()
@@ -151,7 +166,7 @@ public record MemberAvailability(
    * fast enough to help commit writes.
    */
   public boolean keepsUp() {
-    return votes() && (impairment == null || !impairment.severe());
+    return votes() && !severelySlow();
   }
 
   /** Returns the sorted names of members, separated by commas. */

@@ -69,7 +69,7 @@ final class ElectionCheck {
     // the worst case: all of those are among the connected peers.
     long useless =
         cluster.members().stream()
-            .filter(other -> !remaining.contains(other) && runs(other) && !down(voter, other))
+            .filter(other -> !remaining.contains(other) && runs(other) && !voter.cannotReach(other))
             .count();
     return Math.clamp(links.atLeast() - useless, 0, possible(voter));
   }
@@ -81,7 +81,8 @@ final class ElectionCheck {
   private long possible(MemberAvailability voter) {
     long others =
         remaining.stream()
-            .filter(other -> !other.equals(voter) && !down(voter, other) && !down(other, voter))
+            .filter(other ->
+                !other.equals(voter) && !voter.cannotReach(other) && !other.cannotReach(voter))
             .count();
     Links links = voter.links();
     // Subtract the leader, which is one of the voter's connected peers.
@@ -91,10 +92,5 @@ final class ElectionCheck {
   private static boolean runs(MemberAvailability member) {
     ServingState state = member.service().state();
     return state != ServingState.DOWN && state != ServingState.NEVER_STARTED;
-  }
-
-  private static boolean down(MemberAvailability from, MemberAvailability to) {
-    Links links = from.links();
-    return links != null && to.id() != null && links.down().contains(to.id());
   }
 }

@@ -32,9 +32,9 @@ final class FlagCheck {
           StopReason.no(
               etcd + " refuses to start with --" + String.join(", --", refused),
               Step.of(
-                  "Remove or replace each flag, and restart the member on its current version. If"
-                      + " your installer rewrites the flags and there is no other reason above, use"
-                      + " --purpose restart instead.")));
+                  "Remove or replace each flag, and restart the member on its current version when"
+                      + " can-stop allows a restart. If your installer rewrites the flags and there"
+                      + " is no other reason above, use --purpose restart instead.")));
     }
     List<StopReason> reasons = new ArrayList<>();
     List<String> ignored = lacking(options.configured(), target);

@@ -34,9 +34,16 @@ public record StopAnswer(
     @Nullable String successor,
     @Nullable StopHold hold) {
 
-  /** Sorts the reasons, worst first. */
+  /** Sorts the reasons, worst first. A no drops the notes' steps, which say how to go ahead. */
   public StopAnswer {
-    reasons = reasons.stream().sorted(Ranked.by(StopReason::verdict).reversed()).toList();
+    reasons =
+        reasons.stream()
+            .map(each ->
+                verdict == StopVerdict.NO && each.verdict() == StopVerdict.YES
+                    ? each.withoutAdvice()
+                    : each)
+            .sorted(Ranked.by(StopReason::verdict).reversed())
+            .toList();
   }
 
   /** Returns an UNKNOWN answer for a case where the required data is missing. */

@@ -2,14 +2,15 @@ package io.etcdprobe.core.canstop;
 
 import io.etcdprobe.core.availability.ClusterAvailability;
 import io.etcdprobe.core.availability.MemberAvailability;
+import io.etcdprobe.core.availability.NextLeader;
 import io.etcdprobe.core.availability.StopHold;
 import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.timing.StallRanking;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Decides whether the cluster will keep accepting writes if a member is stopped. */
@@ -110,8 +111,11 @@ public final class StopJudge {
       reasons.addAll(FlagCheck.check(member, purpose));
       reasons.addAll(VolumeSpaceCheck.check(member, purpose));
     }
-    Successor successor = member.leader() ? successor(cluster, member, ranking) : null;
-    if (successor != null) {
+    NextLeader successor = member.leader() ? successor(cluster, ranking).orElse(null) : null;
+    if (successor == null) {
+      reasons.replaceAll(
+          each -> each.equals(ElectionCheck.UNVERIFIED) ? each.withoutAdvice() : each);
+    } else {
       reasons.add(
           StopReason.note(
               "it is the leader",
@@ -140,40 +144,9 @@ public final class StopJudge {
         null);
   }
 
-  /**
-   * The member that should take over the leadership.
-   *
-   * @param reason the stalls for which other members were passed over; empty if none was
-   */
-  public record Successor(MemberAvailability member, String reason) {}
-
-  /**
-   * Returns the best member to take over the leadership, or null if none can. Prefers the voter
-   * that reaches the most peers, then a voter without a known slowdown, and then the better record.
-   */
-  public static @Nullable Successor successor(
-      ClusterAvailability cluster, MemberAvailability leader, StallRanking ranking) {
-    Comparator<MemberAvailability> present =
-        Comparator.comparingInt(StopJudge::peers)
-            .reversed()
-            .thenComparing(voter -> voter.impairment() != null);
-    List<MemberAvailability> able =
-        cluster.voters().stream()
-            .filter(voter -> !voter.equals(leader) && voter.keepsUp())
-            .filter(voter -> !DataCheck.isOutlier(cluster, voter))
-            .sorted(present)
-            .toList();
-    List<MemberAvailability> tied =
-        able.stream().filter(voter -> present.compare(voter, able.getFirst()) == 0).toList();
-    return tied.isEmpty()
-        ? null
-        : new Successor(
-            ranking.best(tied, MemberAvailability::name).getFirst(),
-            ranking.reason(tied, MemberAvailability::name));
-  }
-
-  private static int peers(MemberAvailability voter) {
-    MemberAvailability.Links links = voter.links();
-    return links == null ? 0 : links.atMost();
+  /** Returns who should lead after the leader has stopped. It must be proven to serve. */
+  public static Optional<NextLeader> successor(ClusterAvailability cluster, StallRanking ranking) {
+    return NextLeader.choose(
+        cluster, cluster.voters().stream().filter(MemberAvailability::serves).toList(), ranking);
   }
 }

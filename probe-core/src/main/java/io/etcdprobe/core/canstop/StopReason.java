@@ -35,4 +35,8 @@ public record StopReason(StopVerdict verdict, String text, List<Step> advice) {
   public static StopReason no(String text, Step... advice) {
     return new StopReason(StopVerdict.NO, text, List.of(advice));
   }
+
+  StopReason withoutAdvice() {
+    return new StopReason(verdict, text, List.of());
+  }
 }

@@ -194,7 +194,9 @@ public enum Cause implements Keyed {
   OPEN_FILES(
       "too many open files",
       Step.run("Find the client that holds the connections", HostCommand.CONNECTIONS).on("%"),
-      Step.of("If all are needed, raise etcd's open file limit and restart it.")),
+      Step.of(
+          "If all are needed, raise etcd's open file limit, and restart it when can-stop says"
+              + " yes.")),
   /** The member is rewriting its database and serves no reads in the meantime. */
   DEFRAGMENTATION(
       "defragmentation",
@@ -562,6 +564,11 @@ public enum Cause implements Keyed {
         || this == STORAGE_DEGRADED
         || this == CERTIFICATE_EXPIRY
         || this == SETTINGS_DIFFER;
+  }
+
+  /** Returns whether a member with this problem would be a worse leader than its peers. */
+  public boolean bearsOnLeading() {
+    return !permanent() && this != QUOTA && this != FRAGMENTATION;
   }
 
   /** Returns whether a member that exited for this cause cannot simply be started again. */

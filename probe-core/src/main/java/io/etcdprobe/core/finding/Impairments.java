@@ -1,5 +1,6 @@
 package io.etcdprobe.core.finding;
 
+import io.etcdprobe.core.availability.ClusterAvailability;
 import io.etcdprobe.core.availability.MemberAvailability.Impairment;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -36,6 +37,11 @@ public final class Impairments {
           Cause.REQUESTS_FAIL);
 
   private Impairments() {}
+
+  /** Returns a cluster in which the findings of other sources, such as sidecars, count too. */
+  public static ClusterAvailability addTo(ClusterAvailability cluster, List<Finding> findings) {
+    return cluster.with(name -> of(name, findings));
+  }
 
   /** Returns the worst that the findings say about a member's speed. */
   public static Optional<Impairment> of(String member, List<Finding> findings) {

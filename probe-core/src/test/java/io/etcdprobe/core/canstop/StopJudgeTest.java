@@ -534,13 +534,14 @@ class StopJudgeTest {
     String note =
         "; it was not checked that your build of "
             + target
-            + " starts with this data and these option values, or works with your clients -> Save a"
-            + " snapshot first: `env ETCDCTL_ENDPOINTS=http://m1:2379 etcdctl snapshot save"
+            + " starts with this data and these option values, or works with your clients";
+    String step =
+        " -> Save a snapshot first: `env ETCDCTL_ENDPOINTS=http://m1:2379 etcdctl snapshot save"
             + " before-upgrade.db`";
     if (answer.startsWith("yes")) {
-      assertThat(answer).contains(note);
+      assertThat(answer).contains(note + step);
     }
-    return answer.replace(note, "");
+    return answer.replace(answer.startsWith("no") ? note : note + step, "");
   }
 
   /**

@@ -91,7 +91,13 @@ final class LeaderProtection implements AutoCloseable {
     if (current == null) {
       return new Protector(options.mode(), ProtectionState.EMPTY).report();
     }
-    Situation situation = SituationReader.read(evaluation, now, hold(nowNanos), report.ranking());
+    Situation situation =
+        SituationReader.read(
+            evaluation,
+            now,
+            hold(nowNanos),
+            Objects.requireNonNull(report.availability()),
+            report.ranking());
     current.update(situation, localOnly ? members.first().id : null).ifPresent(this::request);
     ReadResult<String> result = move == null ? null : move.latest();
     if (result != null) {

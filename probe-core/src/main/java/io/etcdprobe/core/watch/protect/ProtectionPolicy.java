@@ -1,5 +1,7 @@
 package io.etcdprobe.core.watch.protect;
 
+import io.etcdprobe.core.availability.ClusterAvailability;
+import io.etcdprobe.core.availability.NextLeader;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.finding.ProtectionEvent.Reason;
 import io.etcdprobe.core.watch.Thresholds;
@@ -159,15 +161,27 @@ public final class ProtectionPolicy {
       return stay(Reason.NO_TARGET, "the other voters are in their recovery periods");
     }
     List<Member> eligible =
-        candidates.stream().filter(other -> reachesQuorum(other, healthy)).toList();
-    Member target =
-        situation.ranking().best(eligible, Member::name).stream()
-            .min(Comparator.comparingLong(other -> delays(other).meanFsyncNanos()))
-            .orElse(null);
-    if (target == null) {
+        candidates.stream()
+            .filter(other -> reachesQuorum(other, healthy))
+            .sorted(Comparator.comparingLong(other -> delays(other).meanFsyncNanos()))
+            .toList();
+    if (eligible.isEmpty()) {
       return healthy.stream().anyMatch(other -> !other.unheard().isEmpty())
           ? stay(Reason.NO_TARGET, "the healthy members cannot reach each other")
           : stay(Reason.INCOMPLETE, "the links between the healthy members are not verified");
+    }
+    ClusterAvailability cluster = situation.availability();
+    NextLeader next =
+        NextLeader.choose(
+                cluster,
+                eligible.stream()
+                    .flatMap(
+                        other -> cluster.voters().stream().filter(it -> other.id().equals(it.id())))
+                    .toList(),
+                situation.ranking())
+            .orElse(null);
+    if (next == null) {
+      return stay(Reason.NO_TARGET, "the other voters had recent delays or a broken link");
     }
     return switch (situation.hold()) {
       case PENDING -> Optional.empty();
@@ -180,9 +194,9 @@ public final class ProtectionPolicy {
                       ? Reason.REELECTED
                       : problem.reason(),
                   leader,
-                  target,
+                  situation.member(next.member().id()).orElseThrow(),
                   text(),
-                  situation.ranking().reason(eligible, Member::name)));
+                  next.reason()));
     };
   }
 

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.protect;
 
+import io.etcdprobe.core.availability.ClusterAvailability;
 import io.etcdprobe.core.common.quorum.Majority;
 import io.etcdprobe.core.common.timing.StallRanking;
 import io.etcdprobe.core.finding.ProtectionEvent.Reason;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param probeLate whether etcd-probe itself was delayed in the last few seconds
  * @param planned whether there is proof that a MoveLeader request caused the latest leader change
  * @param hold whether {@code can-stop --hold} is blocking leadership moves
+ * @param availability the state that {@code can-stop} judges, which can rule out a new leader
  * @param ranking the members' longest stalls of the last day
  */
 public record Situation(
@@ -33,6 +35,7 @@ public record Situation(
     boolean probeLate,
     boolean planned,
     Hold hold,
+    ClusterAvailability availability,
     StallRanking ranking) {
 
   /**

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.protect;
 
+import io.etcdprobe.core.availability.ClusterAvailability;
 import io.etcdprobe.core.common.timing.StallRanking;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
@@ -45,12 +46,6 @@ public final class SituationReader {
   private static final Set<Cause> PROBLEMS =
       EnumSet.of(Cause.DISK_SLOW, Cause.DISK_STALL, Cause.CPU_STARVED, Cause.UNRESPONSIVE);
 
-  /**
-   * Problems that a leadership move cannot fix, because they affect the cluster equally under any
-   * leader.
-   */
-  private static final Set<Cause> IRRELEVANT = EnumSet.of(Cause.QUOTA, Cause.FRAGMENTATION);
-
   private final Facts facts;
   private final ClusterWindow cluster;
   private final List<Finding> findings;
@@ -70,11 +65,16 @@ public final class SituationReader {
    * @param time the time of the evaluation, from a clock that does not jump
    */
   public static Situation read(
-      Evaluation evaluation, Instant time, Situation.Hold hold, StallRanking ranking) {
-    return new SituationReader(evaluation).situation(time, hold, ranking);
+      Evaluation evaluation,
+      Instant time,
+      Situation.Hold hold,
+      ClusterAvailability availability,
+      StallRanking ranking) {
+    return new SituationReader(evaluation).situation(time, hold, availability, ranking);
   }
 
-  private Situation situation(Instant time, Situation.Hold hold, StallRanking ranking) {
+  private Situation situation(
+      Instant time, Situation.Hold hold, ClusterAvailability availability, StallRanking ranking) {
     List<Member> members =
         facts.members().stream()
             .filter(member -> !member.member().id().isEmpty())
@@ -95,6 +95,7 @@ public final class SituationReader {
         facts.probe().explains(now - Thresholds.FRESH_NANOS, now, 2 * lateNanos),
         !changes.isEmpty() && cluster.leaderMovesNanos().contains(changes.getLast()),
         hold,
+        availability,
         ranking);
   }
 
@@ -274,10 +275,7 @@ public final class SituationReader {
   private @Nullable String obstacle(MemberFacts state, @Nullable Delays delays) {
     MemberWindow member = state.member();
     Finding finding =
-        findingsOf(member)
-            .filter(found -> !found.cause().permanent() && !IRRELEVANT.contains(found.cause()))
-            .findFirst()
-            .orElse(null);
+        findingsOf(member).filter(found -> found.cause().bearsOnLeading()).findFirst().orElse(null);
     RaftReading raft = Lookback.fresh(member.raft(), now);
     if (finding != null) {
       return "has a finding (" + finding.cause().text() + ")";

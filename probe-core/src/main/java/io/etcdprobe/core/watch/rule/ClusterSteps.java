@@ -4,15 +4,11 @@ import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.watch.fact.Facts;
-import io.etcdprobe.core.watch.fact.MemberFacts;
-import io.etcdprobe.core.watch.fact.WalHang;
-import io.etcdprobe.core.watch.fact.WalSyncs;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 
 /** Builds steps. The commands in them contain the cluster's real endpoints and names. */
 public final class ClusterSteps {
@@ -40,34 +36,18 @@ public final class ClusterSteps {
   }
 
   /**
-   * Returns a step that moves the leadership, if the member leads and another voter is healthier.
+   * Returns a step that moves the leadership, if the member leads. {@code SafeSteps} removes it if
+   * no other voter is fit.
    */
-  public static List<Step> moveLeader(MemberWindow member, Facts facts) {
-    return successor(member, facts).isEmpty()
-        ? List.of()
-        : List.of(
+  private static List<Step> moveLeader(MemberWindow member, Facts facts) {
+    return facts.window().leads(member) && facts.window().voters() > 1
+        ? List.of(
             canStop(
                     "First move the leadership away from " + Step.name(member.name()),
                     member.name())
                 .words("--move-leader")
-                .as(Step.Action.MOVE_LEADER));
-  }
-
-  private static Optional<MemberWindow> successor(MemberWindow leader, Facts facts) {
-    ClusterWindow cluster = facts.window();
-    if (!cluster.leads(leader)) {
-      return Optional.empty();
-    }
-    double faster = Math.max(facts.of(leader).longestFsyncSeconds() / 2, WalSyncs.SLOW_SECONDS);
-    return facts.members().stream()
-        .filter(other ->
-            other.longestFsyncSeconds() <= faster
-                && !other.cutOff()
-                && WalHang.nanos(other, cluster) == 0)
-        .map(MemberFacts::member)
-        .filter(other -> !other.is(leader) && !other.learner() && !other.id().isEmpty())
-        .filter(other -> Lookback.fresh(other.raft(), cluster.nowNanos()) != null)
-        .min(Comparator.comparing(MemberWindow::name));
+                .as(Step.Action.MOVE_LEADER))
+        : List.of();
   }
 
   /**

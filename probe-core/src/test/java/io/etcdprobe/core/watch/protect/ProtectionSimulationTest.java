@@ -194,6 +194,7 @@ class ProtectionSimulationTest {
           random.nextInt(30) == 0,
           planned,
           random.nextInt(30) == 0 ? Hold.ACTIVE : Hold.NONE,
+          ProtectorTest.availability(members, IDS.get(leader), Set.of()),
           StallRanking.NONE);
     }
 

@@ -2,6 +2,11 @@ package io.etcdprobe.core.watch.protect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.availability.ClusterAvailability;
+import io.etcdprobe.core.availability.MemberAvailability;
+import io.etcdprobe.core.availability.MemberAvailability.Impairment;
+import io.etcdprobe.core.availability.MemberAvailability.Service;
+import io.etcdprobe.core.availability.ServingState;
 import io.etcdprobe.core.common.timing.StallRanking;
 import io.etcdprobe.core.finding.Protection.Mode;
 import io.etcdprobe.core.finding.ProtectionEvent;
@@ -12,6 +17,7 @@ import io.etcdprobe.core.watch.protect.Situation.Hold;
 import io.etcdprobe.core.watch.protect.Situation.Member;
 import io.etcdprobe.core.watch.protect.Situation.Problem;
 import io.etcdprobe.core.watch.protect.Situation.Symptom;
+import io.etcdprobe.testing.RecordBuilder;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,6 +64,7 @@ class ProtectorTest {
   private boolean planned;
   private StallRanking ranking = StallRanking.NONE;
   private Hold hold = Hold.NONE;
+  private Set<String> onProbation = Set.of();
   private @Nullable String local;
 
   /**
@@ -84,7 +91,17 @@ class ProtectorTest {
       Decision move =
           protector
               .update(
-                  new Situation(now, leader, term, voters, members, late, planned, hold, ranking),
+                  new Situation(
+                      now,
+                      leader,
+                      term,
+                      voters,
+                      members,
+                      late,
+                      planned,
+                      hold,
+                      availability(members, leader, onProbation),
+                      ranking),
                   local)
               .orElse(null);
       collect();
@@ -93,6 +110,40 @@ class ProtectorTest {
       }
     }
     return null;
+  }
+
+  /** Returns a cluster in which all members serve. */
+  static ClusterAvailability availability(
+      List<Member> members, String leader, Set<String> onProbation) {
+    return RecordBuilder.of(ClusterAvailability.class)
+        .with(
+            "members",
+            members.stream()
+                .map(each ->
+                    RecordBuilder.of(MemberAvailability.class)
+                        .with("id", each.id())
+                        .with("name", each.name())
+                        .with("learner", each.learner())
+                        .with("leader", each.id().equals(leader))
+                        .with("service", new Service(ServingState.SERVING, Instant.EPOCH, null))
+                        .with(
+                            "impairment",
+                            onProbation.contains(each.id())
+                                ? new Impairment("stalled", true)
+                                : null)
+                        .build())
+                .toList())
+        .build();
+  }
+
+  @Test
+  void doesNotMoveToAMemberThatCanStopWouldNotDependOn() {
+    m1.problem = SLOW;
+    onProbation = Set.of("m2", "m3");
+    assertThat(run(5)).isNull();
+
+    onProbation = Set.of("m2");
+    assertThat(run(5)).isEqualTo("m3");
   }
 
   private void collect() {

@@ -6,11 +6,22 @@ import static io.etcdprobe.core.watch.judge.Samples.follower;
 import static io.etcdprobe.core.watch.judge.Samples.leader;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.availability.ClusterAvailability;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.SafeSteps;
+import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.ReadError;
+import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.judge.AvailabilityFacts;
+import io.etcdprobe.core.watch.judge.Probation;
 import io.etcdprobe.core.watch.judge.Samples;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.Inspection;
 import io.etcdprobe.testing.Steps;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -100,16 +111,32 @@ class ClusterStepsTest {
 
   @Test
   void advisesMovingLeadershipOnlyIfAMemberHasAFasterDisk() {
-    assertThat(
-            Steps.flat(
-                Samples.judge(
-                        cluster(slow(leader()), slow(follower("m2")), follower("m3").healthy(18)))
-                    .getFirst()
-                    .advice()))
-        .contains("--move-leader");
-    assertThat(Samples.judge(cluster(slow(leader()), slow(follower("m2")), slow(follower("m3")))))
-        .isNotEmpty()
-        .noneMatch(one -> Steps.flat(one.advice()).contains("move-leader"));
+    assertThat(advisesMove(follower("m3").healthy(18))).isTrue();
+    assertThat(advisesMove(slow(follower("m3")))).isFalse();
+  }
+
+  /** Returns whether the final report advises a move if m1 leads, and m1 and m2 are slow. */
+  private static boolean advisesMove(Samples third) {
+    ClusterWindow window = cluster(slow(leader()), slow(follower("m2")), third);
+    List<Finding> findings =
+        Samples.judge(window).stream()
+            .map(it ->
+                new Finding(
+                    it.member(),
+                    it.cause(),
+                    it.severity(),
+                    window.now(),
+                    "",
+                    List.of(),
+                    it.advice()))
+            .toList();
+    ClusterAvailability availability =
+        AvailabilityFacts.of(Facts.of(window), null, findings, Inspection.NONE, new Probation());
+    assertThat(findings).isNotEmpty();
+    return new SafeSteps(WatchReport.unknown(window.now()).withFindings(findings), availability)
+        .findings().stream()
+            .flatMap(each -> each.advice().stream())
+            .anyMatch(step -> step.action() == Step.Action.MOVE_LEADER);
   }
 
   @Test

@@ -96,7 +96,11 @@ public final class SettingsRule implements Rule {
   private static List<Step> advice(String member, List<Difference> differences) {
     List<String> fixes = differences.stream().map(Difference::fix).toList();
     if (member.equals(Finding.CLUSTER)) {
-      return List.of(Step.of("Restart the members one at a time with " + WordList.of(fixes) + "."));
+      return List.of(
+          Step.of(
+              "Restart the members one at a time with "
+                  + WordList.of(fixes)
+                  + ". Ask can-stop before each restart."));
     }
     return List.of(
         ClusterSteps.canStop("Check that " + member + " can be restarted", member),
