@@ -151,9 +151,6 @@ final class LineDecoder {
       return text == null ? zap(line.substring(at), origin(prefix, member), "") : text;
     }
     at = near(line, PROBE);
-    if (at != 0 && line.startsWith("{\"")) {
-      return null;
-    }
     return at < 0 || isInJournalMessage(line.substring(0, at), line)
         ? journal(line, member, true)
         : LogRecord.of(Format.PROBE, member, line.substring(at));

@@ -121,8 +121,6 @@ class ForeignTextTest {
                 + "2026/12/01 06:30:01 WARNING: [transport] [server-transport 0x1] Failed to decode"
                 + " metadata header (\"x-bin\", \"QUOTED\"): illegal base64 data",
             "TIME m1 etcd[812]: added a new user: a\n" + " ".repeat(38) + "TEXT",
-            "{\"@timestamp\":\"TIME\",\"SYSLOG_IDENTIFIER\":\"etcd\",\"MESSAGE\":\"added"
-                + " a new user: a\\nQUOTED\"}",
             "TIME m1 k3s[812]: 2026/12/01 06:30:01 http: TLS handshake error from 192.0.2.9:4:"
                 + " TEXT",
             "TIME m1 k3s[812]: I1201 06:30:01.000000 812 httplog.go:1] \"HTTP\""
@@ -284,6 +282,16 @@ class ForeignTextTest {
 
     assertThat(Answer.of(started() + calls)).isEqualTo("QUIET");
     assertThat(Answer.of(started() + line(100, "warn", missing) + calls)).contains(": " + cause);
+  }
+
+  @Test
+  void readsOnlyTheFirstLineOfAMessageInAJournalExport() {
+    Carrier carrier =
+        new Carrier(
+            "{'@timestamp':'TIME','SYSLOG_IDENTIFIER':'etcd','MESSAGE':'added a new user: a\\nQUOTED'}"
+                .replace('\'', '"'));
+
+    assertThat(Answer.of(log(carrier, texts(), true))).isEqualTo("QUIET");
   }
 
   @Test
