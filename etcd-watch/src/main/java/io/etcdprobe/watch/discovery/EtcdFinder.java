@@ -18,7 +18,7 @@ import io.etcdprobe.watch.client.start.StartSettings;
 import io.etcdprobe.watch.client.start.StoredMembers;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryStream;
@@ -114,27 +114,36 @@ public final class EtcdFinder {
   }
 
   /**
-   * Returns why the server at an address must not answer as a sidecar, or null if it may. On this
+   * Returns why the server of a connection must not answer as a sidecar, or null if it may. On this
    * machine, it must run as a user that may run the member, or that root has given the history to.
    *
+   * @param nanos how long to wait for the server to accept the connection
    * @param history the sidecar's usual history directory
    */
-  public @Nullable String distrust(InetSocketAddress address, Path history) {
-    String host = address.getAddress().getHostAddress().replaceFirst("%.*", "");
-    ClientUrl url = new ClientUrl(false, host, address.getPort());
-    if (!LocalEndpoint.isLocal(url)) {
+  public @Nullable String distrust(Socket connection, long nanos, Path history)
+      throws InterruptedException {
+    if (!LocalEndpoint.ours(connection.getInetAddress())) {
       return null;
     }
-    LocalProcesses processes = processes();
-    OptionalLong user = processes.listener(url);
+    ServerEnd end = ServerEnd.awaitAccepted(connection, nanos);
+    if (end == null) {
+      return "the server is not trusted, because its port is forwarded or it closed the connection."
+          + " Use TLS, or look for the rule: `sudo nft list ruleset` or `sudo iptables-save`";
+    }
+    OptionalLong user = end.owner();
     if (user.isPresent()
-        && (processes.mayRunMember(user.getAsLong()) || user.equals(ForeignFiles.owner(history)))) {
+        && (processes().mayRunMember(user.getAsLong())
+            || user.equals(ForeignFiles.owner(history)))) {
       return null;
     }
-    return "the listener is not trusted, because %s. Run the sidecar as root or etcd, or with TLS. To find the process: `sudo ss -ltnp sport = :%d`"
+    return "%s. To find the process: `sudo ss -ltnp sport = :%d`"
         .formatted(
-            user.isEmpty() ? "its owner is unknown" : "it belongs to user " + user.getAsLong(),
-            url.port());
+            user.isEmpty()
+                ? "the listener did not accept the connection in time"
+                : "the listener is not trusted, because it belongs to user "
+                    + user.getAsLong()
+                    + ". Run the sidecar as root or etcd, or with TLS",
+            connection.getPort());
   }
 
   LocalProcesses processes() {

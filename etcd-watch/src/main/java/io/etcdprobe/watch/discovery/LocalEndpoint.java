@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Finds the endpoint of the member that runs on this machine. */
@@ -29,6 +30,8 @@ public final class LocalEndpoint {
 
   /** The prefix of an IPv4 address in /proc/net/tcp6, on a little-endian CPU. */
   private static final String IPV4_MAPPED = "0000000000000000FFFF0000";
+
+  private static final String LISTENING = "0A";
 
   private LocalEndpoint() {}
 
@@ -92,24 +95,37 @@ public final class LocalEndpoint {
             .map(address -> "%s:%04X".formatted(address, endpoint.port()))
             .toList();
     Map<String, Long> owners = new HashMap<>();
-    for (String table : List.of("tcp", "tcp6")) {
-      // The columns are in Documentation/networking/proc_net_tcp.rst. Listeners (0A) come first.
-      try (Stream<String> lines = Files.lines(proc.resolve("self/net").resolve(table))) {
-        lines
-            .skip(1)
-            .map(line -> line.strip().split(" +", -1))
-            .takeWhile(columns -> columns[3].equals("0A"))
-            .filter(columns -> addresses.contains(columns[1]))
-            .forEach(columns -> owners.put(columns[1], Long.valueOf(columns[7])));
-      } catch (IOException | UncheckedIOException missing) {
-        // There is no tcp6 if IPv6 is turned off.
-      }
+    for (String[] socket :
+        sockets(proc, all -> all.takeWhile(columns -> columns[3].equals(LISTENING)))) {
+      owners.put(socket[1], Long.valueOf(socket[7]));
     }
     return addresses.stream()
         .map(owners::get)
         .filter(Objects::nonNull)
         .mapToLong(uid -> uid)
         .findFirst();
+  }
+
+  /**
+   * Returns selected rows of /proc/net/tcp and tcp6. The columns are in the kernel's
+   * Documentation/networking/proc_net_tcp.rst. Listeners come first.
+   */
+  static List<String[]> sockets(Path proc, UnaryOperator<Stream<String[]>> select) {
+    List<String[]> rows = new ArrayList<>();
+    for (String table : List.of("tcp", "tcp6")) {
+      try (Stream<String> lines = Files.lines(proc.resolve("self/net").resolve(table))) {
+        select.apply(lines.skip(1).map(line -> line.strip().split(" +", -1))).forEach(rows::add);
+      } catch (IOException | UncheckedIOException missing) {
+        // There is no tcp6 if IPv6 is turned off.
+      }
+    }
+    return rows;
+  }
+
+  /** Returns the ways in which those tables can show an address and a port. */
+  static List<String> spellings(InetAddress address, int port) {
+    String plain = "%s:%04X".formatted(hex(address), port);
+    return List.of(plain, IPV4_MAPPED + plain);
   }
 
   /** Formats an address as in /proc/net/tcp, in words of 32 bits with the CPU's byte order. */
@@ -146,7 +162,7 @@ public final class LocalEndpoint {
         && new BigInteger(1, own).xor(new BigInteger(1, other)).bitLength() <= hostBits;
   }
 
-  private static boolean ours(InetAddress address) {
+  static boolean ours(InetAddress address) {
     try {
       return address.isLoopbackAddress()
           || address.isAnyLocalAddress()

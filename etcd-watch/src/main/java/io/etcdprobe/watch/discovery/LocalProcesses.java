@@ -97,6 +97,11 @@ record LocalProcesses(Path proc, Set<Long> nodeUsers) {
       return "a process of user %d listens at %s, and it is not this node's member. Find it: `sudo ss -ltnp sport = :%d`"
           .formatted(user.getAsLong(), url.authority(), url.port());
     }
+    // With TLS, the member's CA rules out other servers, and etcd would log the test connection.
+    if (!url.secure() && ServerEnd.forwarded(url)) {
+      return "connections to %s are forwarded, so they do not reach this node's member. To use that server anyway, pass --endpoints."
+          .formatted(url.authority());
+    }
     // If a container's etcd is visible, the node's member would be too. So the port is forwarded.
     boolean published =
         ofNode().isEmpty()

@@ -12,7 +12,7 @@ import io.etcdprobe.watch.client.parse.SourceException;
 import io.etcdprobe.watch.discovery.LocalMachine;
 import io.etcdprobe.watch.trace.Input;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
@@ -128,8 +128,8 @@ public final class SidecarAddress {
       }
 
       @Override
-      public @Nullable String distrust(InetSocketAddress server) {
-        return machine.finder().distrust(server, STATE_DIRECTORY);
+      public @Nullable String distrust(Socket connection, long nanos) throws InterruptedException {
+        return machine.finder().distrust(connection, nanos, STATE_DIRECTORY);
       }
     };
   }

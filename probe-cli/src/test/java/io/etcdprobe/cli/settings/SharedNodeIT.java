@@ -263,6 +263,50 @@ class SharedNodeIT {
 
   @Concurrent
   @Test
+  void aForwardedPortDoesNotAnswerForTheSidecar() throws Exception {
+    Require.programs("nft");
+    String output =
+        run(
+            """
+            own; sidecar
+            await says '"m1"'
+            answers() { ask_sidecar >status; grep Quorum status; }
+            await answers
+            # Root's sidecar keeps listening, while another user's server gets its connections.
+            member 2 $stranger ./remote --name private
+            nft 'add table ip t; add chain ip t c { type nat hook output priority -100; }
+              add rule ip t c tcp dport 9579 dnat to 127.0.0.2:2379'
+            ask_sidecar
+            nft 'flush chain ip t c; add rule ip t c tcp dport 9579 dnat to 127.0.0.1:2379'
+            stop 1; member 1 $stranger ./remote --name other
+            probe can-stop --sidecar 127.0.0.1:9579 --timeout 30s
+            """);
+
+    assertThat(output.lines())
+        .filteredOn(line -> line.contains("not trusted"))
+        .as(output)
+        .hasSize(2);
+    assertThat(output.lines()).filteredOn("exit 3"::equals).hasSize(2);
+  }
+
+  @Concurrent
+  @Test
+  void aForwardedPortDoesNotAnswerForTheMember() throws Exception {
+    Require.programs("nft");
+    String output =
+        run(
+            """
+            own; member 2 $stranger ./remote --name private
+            nft 'add table ip t; add chain ip t c { type nat hook output priority -100; }
+              add rule ip t c ip daddr 127.0.0.1 tcp dport 2379 dnat to 127.0.0.2'
+            probe check --duration 2s --timeout 30s
+            """);
+
+    assertThat(output).contains("forwarded").doesNotContain("private").endsWith("exit 3\n");
+  }
+
+  @Concurrent
+  @Test
   void aPodDoesNotAnswerForTheNode() throws Exception {
     String output =
         run(

@@ -3,6 +3,7 @@ package io.etcdprobe.watch.client.access;
 import io.etcdprobe.core.member.ReadError;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.UnknownHostException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -46,10 +47,11 @@ public interface NameService {
   }
 
   /**
-   * Returns why no HTTP request may be sent to a server if it accepts a connection, or null if it
-   * may.
+   * Returns why no HTTP request may be sent over a new connection, or null if it may.
+   *
+   * @param nanos how long to wait for the server to accept the connection
    */
-  default @Nullable String distrust(InetSocketAddress server) {
+  default @Nullable String distrust(Socket connection, long nanos) throws InterruptedException {
     return null;
   }
 }

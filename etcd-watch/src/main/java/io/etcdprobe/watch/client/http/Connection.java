@@ -265,6 +265,10 @@ final class Connection implements AutoCloseable {
     }
   }
 
+  Socket socket() {
+    return channel.socket();
+  }
+
   Stage stage() {
     return stage;
   }

@@ -357,8 +357,6 @@ public final class MemberHttp implements AutoCloseable {
     for (int i = 0; i < addresses.size(); i++) {
       long now = System.nanoTime();
       long share = (deadline - now) / (addresses.size() - i);
-      // Asked before and after, because a server can hand its port over once it has accepted.
-      String distrust = names.distrust(addresses.get(i));
       Connection connection = connections.create(identity);
       try {
         connect(connection, addresses.get(i), share, timeout.toNanos() / addresses.size());
@@ -368,7 +366,7 @@ public final class MemberHttp implements AutoCloseable {
         fault = fault == null || fault.kind() != Kind.REFUSED ? failed : fault;
         continue;
       }
-      distrust = distrust == null ? names.distrust(addresses.get(i)) : distrust;
+      String distrust = names.distrust(connection.socket(), deadline - System.nanoTime());
       if (distrust == null) {
         return connection;
       }
