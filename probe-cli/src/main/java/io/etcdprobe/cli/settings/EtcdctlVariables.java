@@ -61,16 +61,22 @@ public final class EtcdctlVariables {
   }
 
   /**
-   * Returns the user and password, or null if no user is set.
+   * Returns the user and password, or null if no user is set or {@code ETCDCTL_USER} is overridden.
    *
+   * @param given the user from an option or a file, or null
    * @throws UsageException if they are invalid; the message names the variable but not the password
    */
-  @Nullable Login login() throws UsageException {
+  @Nullable Login login(@Nullable SettingValue given) throws UsageException {
     SettingValue both = value(ClusterOptions.USER);
+    String password = environment.getOrDefault(PASSWORD, "");
+    if (given != null) {
+      return both != null || password.isEmpty()
+          ? null
+          : new Login(given, new Password(password, PASSWORD));
+    }
     if (both == null) {
       return null;
     }
-    String password = environment.getOrDefault(PASSWORD, "");
     int colon = both.text().indexOf(':');
     String user = colon < 0 ? both.text() : both.text().substring(0, colon);
     if (user.isBlank()) {

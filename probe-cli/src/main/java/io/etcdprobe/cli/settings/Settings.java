@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -123,8 +124,8 @@ public record Settings(
 
   /**
    * Completes the given values, of which later ones win, with etcdctl's variables and the defaults.
-   * The variables for the certificate and its key are used only if both settings are unset. The
-   * password is used only if the user name also comes from a variable and no password file is set.
+   * A certificate's key and a user's password come from a variable unless the variable for their
+   * other half is overridden, because they would then belong to something else.
    */
   private static Settings of(
       List<SettingValue> given, List<String> faults, Map<String, String> environment) {
@@ -133,14 +134,14 @@ public record Settings(
     EtcdctlVariables etcdctl = new EtcdctlVariables(environment);
     values.computeIfAbsent(ClusterOptions.ENDPOINTS, etcdctl::value);
     values.computeIfAbsent(ClusterOptions.CACERT, etcdctl::value);
-    if (!values.containsKey(ClusterOptions.CERT) && !values.containsKey(ClusterOptions.KEY)) {
+    if (Stream.of(ClusterOptions.CERT, ClusterOptions.KEY)
+        .noneMatch(half -> values.containsKey(half) && etcdctl.value(half) != null)) {
       values.computeIfAbsent(ClusterOptions.CERT, etcdctl::value);
       values.computeIfAbsent(ClusterOptions.KEY, etcdctl::value);
     }
     Password password = null;
     try {
-      EtcdctlVariables.Login login =
-          values.containsKey(ClusterOptions.USER) ? null : etcdctl.login();
+      EtcdctlVariables.Login login = etcdctl.login(values.get(ClusterOptions.USER));
       if (login != null) {
         values.put(ClusterOptions.USER, login.user());
         password = values.containsKey(ClusterOptions.PASSWORD_FILE) ? null : login.password();

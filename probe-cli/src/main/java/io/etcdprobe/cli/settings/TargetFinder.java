@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.fsync.ProbeException;
+import io.etcdprobe.watch.client.access.Access;
 import io.etcdprobe.watch.client.access.AccessException;
 import io.etcdprobe.watch.client.access.ClientUrl;
 import io.etcdprobe.watch.discovery.EtcdFinder;
@@ -175,7 +176,7 @@ public final class TargetFinder {
     List<MemberInfo> members =
         others.isEmpty()
             ? List.of()
-            : machine.inputs().read(MEMBERS, () -> members(local, timeout(settings)));
+            : machine.inputs().read(MEMBERS, () -> members(local, settings));
     others.removeIf(url -> members.stream().anyMatch(member -> has(member.clientUrls(), url)));
     if (others.isEmpty()) {
       return at(named, settings.withCertificatesOf(local));
@@ -196,8 +197,22 @@ public final class TargetFinder {
   }
 
   /** Requests the member list from the local member. Returns an empty list if that fails. */
-  private static List<MemberInfo> members(LocalEtcd etcd, Duration timeout) {
-    try (MemberSources sources = new MemberSources(etcd.access(), timeout);
+  private static List<MemberInfo> members(LocalEtcd etcd, Settings settings) {
+    SettingReader given = new SettingReader(settings);
+    Password password = settings.password();
+    Access found = etcd.access();
+    // Some releases list the members only for a user.
+    Access access =
+        new Access(
+            found.trustedCa(),
+            found.certificate(),
+            found.key(),
+            found.serverName(),
+            given.get(ClusterOptions.USER),
+            password == null ? null : password.text(),
+            given.get(ClusterOptions.PASSWORD_FILE),
+            found.opener());
+    try (MemberSources sources = new MemberSources(access, timeout(settings));
         MemberSource local = sources.source(etcd.endpoint())) {
       List<MemberInfo> members = local.members().answer();
       return members == null ? List.of() : members;

@@ -288,6 +288,17 @@ class SidecarOptionsTest {
   }
 
   @Test
+  void completesOptionsWithEtcdctlKeyAndPassword() throws Exception {
+    Map<String, String> environment = Map.of("ETCDCTL_KEY", "/k", "ETCDCTL_PASSWORD", "hunter2");
+    Map<Setting<?>, String> given = Map.of(ClusterOptions.USER, "me", ClusterOptions.CERT, "/c");
+
+    ClusterOptions options = ClusterOptions.of(Settings.of(null, environment, given));
+
+    assertThat(options.access().key()).isEqualTo(Path.of("/k"));
+    assertThat(options.access().password()).isEqualTo("hunter2");
+  }
+
+  @Test
   void ignoresEtcdctlPasswordWhenUserIsGivenAsAnOption() throws Exception {
     Map<String, String> environment =
         Map.of("ETCDCTL_USER", "they:hunter2", "ETCDCTL_PASSWORD", "hunter2");

@@ -2,26 +2,30 @@ package io.etcdprobe.watch.client.grpc;
 
 import io.etcd.jetcd.api.AuthGrpc;
 import io.etcd.jetcd.api.AuthenticateRequest;
+import io.etcd.jetcd.api.ClusterGrpc;
+import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcdprobe.watch.client.access.Credentials;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.Deadline;
 import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Manages the probe's authentication token for one member. The token is requested only when a call
- * needs it, and many calls do not. Requesting a token is expensive: it requires a quorum, and
- * hashing the password takes a lot of CPU time.
+ * Manages the probe's login at one member. With a password, it logs in before the first request, as
+ * etcdctl does. Otherwise etcd would take the certificate's name for the user, and log a warning.
  */
 final class AuthToken {
 
@@ -31,39 +35,85 @@ final class AuthToken {
       Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
 
   /**
-   * The delay before a rejected password is tried again. Each attempt is expensive, because the
-   * member must hash the password. A new password in the password file is tried immediately.
+   * The delay before a rejected password or certificate name is tried again. The member logs each
+   * attempt, and must hash the password. A new password in the password file is tried immediately.
    */
   private static final long REFUSAL_HOLDS_NANOS = Duration.ofSeconds(10).toNanos();
+
+  /**
+   * The requests that do not wait for a login, which needs a quorum. Many releases answer them
+   * without a user, and no release logs their refusal.
+   */
+  private static final Set<String> WITHOUT_LOGIN =
+      Set.of(
+          MaintenanceGrpc.getStatusMethod().getFullMethodName(),
+          ClusterGrpc.getMemberListMethod().getFullMethodName());
 
   private final Credentials credentials;
   private final ReentrantLock renewing = new ReentrantLock();
 
-  private volatile String token = "";
+  /** The token. It is null without a login, and empty if authentication is off. */
+  private volatile @Nullable String token;
 
-  // These fields are guarded by the lock named "renewing".
-  private @Nullable Status refusal;
-  private @Nullable String refusedPassword;
-  private long refusedAt;
+  private volatile @Nullable Refusal refusal;
+
+  /** Whether the certificate's name is known to be a user. */
+  private volatile boolean knownName;
+
+  private record Refusal(Status status, @Nullable String password, long atNanos) {}
 
   AuthToken(Credentials credentials) {
     this.credentials = credentials;
   }
 
-  /** Returns the current token, or an empty string if the probe has not authenticated. */
-  String token() {
-    return token;
+  /** Returns the current token, or an empty string if there is none. */
+  String held() {
+    return Objects.requireNonNullElse(token, "");
+  }
+
+  /**
+   * Returns the token to send with a request, or an empty string for none. Logs in if necessary.
+   *
+   * @throws StatusRuntimeException if the login fails, or was refused recently
+   */
+  String token(Channel channel, MethodDescriptor<?, ?> method, Deadline deadline) {
+    String held = token;
+    if (held != null || WITHOUT_LOGIN.contains(method.getFullMethodName())) {
+      return Objects.requireNonNullElse(held, "");
+    }
+    if (credentials.access().user() != null) {
+      return renew(channel, null, deadline);
+    }
+    repeatRefusal();
+    return "";
   }
 
   /** Returns whether a call that failed with this status could succeed with a new token. */
   boolean needsRenewal(Status status, String used) {
     return credentials.access().user() != null
-        && switch (status.getCode()) {
-          case UNAUTHENTICATED -> true;
-          case INVALID_ARGUMENT -> EtcdError.requiresUser(status) || EtcdError.outdatedUser(status);
-          case PERMISSION_DENIED -> used.isEmpty();
-          default -> false;
-        };
+        && (EtcdError.invalidToken(status)
+            || EtcdError.requiresUser(status)
+            || EtcdError.outdatedUser(status)
+            || (used.isEmpty() && (EtcdError.denied(status) || EtcdError.unknownUser(status))));
+  }
+
+  /**
+   * Returns the real reason for a failure. Most requests get "permission denied" if the
+   * certificate's name is no user. Only those that need the root role say so.
+   *
+   * @param needsRoot sends such a request, and returns its status
+   */
+  Status reason(Status failure, Supplier<Status> needsRoot) {
+    if (credentials.access().user() != null || knownName || !EtcdError.denied(failure)) {
+      return failure;
+    }
+    Status precise = needsRoot.get();
+    if (!EtcdError.unknownUser(precise)) {
+      knownName = EtcdError.denied(precise);
+      return failure;
+    }
+    refusal = new Refusal(precise, null, System.nanoTime());
+    return precise;
   }
 
   /**
@@ -72,17 +122,21 @@ final class AuthToken {
    *
    * @throws StatusRuntimeException if the member does not return a token
    */
-  String renew(Channel channel, String used, Deadline deadline) {
+  String renew(Channel channel, @Nullable String used, Deadline deadline) {
     if (!locked(deadline)) {
       throw Status.DEADLINE_EXCEEDED
           .withDescription("timed out waiting for an auth token")
           .asRuntimeException();
     }
     try {
-      if (token.equals(used)) {
-        token = authenticate(channel, deadline);
+      String held = token;
+      if (held == null || held.equals(used)) {
+        // If the login fails, the old token must not be sent again, because etcd logs it.
+        token = null;
+        held = authenticate(channel, deadline);
+        token = held;
       }
-      return token;
+      return held;
     } finally {
       renewing.unlock();
     }
@@ -97,12 +151,17 @@ final class AuthToken {
     }
   }
 
-  private String authenticate(Channel channel, Deadline deadline) {
-    if (refusal != null
-        && System.nanoTime() - refusedAt < REFUSAL_HOLDS_NANOS
-        && Objects.equals(credentials.password(), refusedPassword)) {
-      throw refusal.asRuntimeException();
+  private void repeatRefusal() {
+    Refusal last = refusal;
+    if (last != null
+        && System.nanoTime() - last.atNanos() < REFUSAL_HOLDS_NANOS
+        && Objects.equals(credentials.password(), last.password())) {
+      throw last.status().asRuntimeException();
     }
+  }
+
+  private String authenticate(Channel channel, Deadline deadline) {
+    repeatRefusal();
     String password = Objects.requireNonNullElse(credentials.reloadPassword(), "");
     String user = Objects.requireNonNullElse(credentials.access().user(), "");
     try {
@@ -116,10 +175,11 @@ final class AuthToken {
       refusal = null;
       return given;
     } catch (StatusRuntimeException fault) {
+      if (EtcdError.authenticationOff(fault.getStatus())) {
+        return "";
+      }
       if (EtcdError.refusedPassword(fault.getStatus())) {
-        refusal = fault.getStatus();
-        refusedPassword = password;
-        refusedAt = System.nanoTime();
+        refusal = new Refusal(fault.getStatus(), password, System.nanoTime());
       }
       throw fault;
     }

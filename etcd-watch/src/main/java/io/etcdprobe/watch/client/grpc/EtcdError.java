@@ -5,7 +5,8 @@ import java.util.Objects;
 
 /**
  * Identifies etcd errors by their text, because several share a gRPC status code
- * (api/v3rpc/rpctypes/error.go).
+ * (api/v3rpc/rpctypes/error.go). Some maintenance requests return the errors of auth/store.go
+ * unconverted, with other words and without a code.
  */
 final class EtcdError {
 
@@ -15,7 +16,7 @@ final class EtcdError {
    * Returns whether the error comes from the member itself rather than from a proxy or the network.
    */
   static boolean ofMember(Status status) {
-    return text(status).startsWith("etcdserver: ");
+    return text(status).startsWith("etcdserver: ") || text(status).startsWith("auth: ");
   }
 
   /** Returns whether the call failed because authentication is enabled and no token was sent. */
@@ -25,11 +26,24 @@ final class EtcdError {
 
   /** Returns whether the call failed because users or roles changed after the token was issued. */
   static boolean outdatedUser(Status status) {
-    return has(status, "revision of auth store is old");
+    return has(status, "revision of auth store is old") || has(status, "revision in header is old");
+  }
+
+  /** Returns whether the user does not exist. Without a token, that is the certificate's name. */
+  static boolean unknownUser(Status status) {
+    return has(status, "user name not found") || has(status, "auth: user not found");
+  }
+
+  static boolean invalidToken(Status status) {
+    return status.getCode() == Status.Code.UNAUTHENTICATED || has(status, "invalid auth token");
+  }
+
+  static boolean denied(Status status) {
+    return ofMember(status) && has(status, "permission denied");
   }
 
   static boolean refusedPassword(Status status) {
-    return has(status, "invalid user ID or password");
+    return has(status, "invalid user ID or password") || has(status, "for no password user");
   }
 
   static boolean authenticationOff(Status status) {

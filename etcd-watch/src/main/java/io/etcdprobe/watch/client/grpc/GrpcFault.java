@@ -86,11 +86,27 @@ final class GrpcFault {
               ? "authentication is enabled. Pass --user and --password-file"
               : "the member rejected the auth token");
     }
-    if (EtcdError.refusedPassword(status)) {
-      return unauthenticated("the user " + user + " does not exist, or the password is wrong");
+    if (EtcdError.unknownUser(status) && user == null) {
+      return unauthenticated(
+          "authentication is enabled, and the client certificate's name is not a user. Pass --user"
+              + " and --password-file");
     }
-    if (EtcdError.authenticationOff(status)) {
-      return unauthenticated("authentication is not enabled. Remove --user");
+    if (EtcdError.refusedPassword(status) || EtcdError.unknownUser(status)) {
+      return unauthenticated(
+          "the user "
+              + user
+              + " does not exist, or the password is wrong. Check --user and --password-file");
+    }
+    if (EtcdError.invalidToken(status)) {
+      return unauthenticated("the member reports: " + reason(status));
+    }
+    if (EtcdError.denied(status)) {
+      return new ReadError(
+          Kind.FORBIDDEN,
+          "permission denied"
+              + (user == null ? "" : " for the user " + user)
+              + ". Grant it to the user's role (some releases require root for status, alarms"
+              + " and members)");
     }
     if (EtcdError.full(status)) {
       return new ReadError(
@@ -106,14 +122,6 @@ final class GrpcFault {
       return unavailable(status);
     }
     return switch (status.getCode()) {
-      case UNAUTHENTICATED -> unauthenticated("the member reports: " + reason(status));
-      case PERMISSION_DENIED ->
-          new ReadError(
-              Kind.FORBIDDEN,
-              "permission denied"
-                  + (user == null ? "" : " for the user " + user)
-                  + ". Grant it to the user's role (some releases require root for status, alarms"
-                  + " and members)");
       case UNAVAILABLE, DEADLINE_EXCEEDED -> unavailable(status);
       default -> new ReadError(Kind.OTHER, "the member reports: " + reason(status));
     };

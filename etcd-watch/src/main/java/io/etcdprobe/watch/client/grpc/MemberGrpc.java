@@ -303,15 +303,30 @@ public final class MemberGrpc implements AutoCloseable {
           }
         }
         line.answered();
-        LeaderWait.await(AuthToken.withToken(line.channel(), login.token()), deadline);
+        LeaderWait.await(AuthToken.withToken(line.channel(), login.held()), deadline);
       }
     } catch (StatusRuntimeException failure) {
       long end = System.nanoTime();
       note(line, failure.getStatus());
-      return ReadResult.failed(
-          start, end, fault.explain(method.getFullMethodName(), failure.getStatus(), line));
+      Status reason = login.reason(failure.getStatus(), () -> askAsRoot(line, deadline));
+      return ReadResult.failed(start, end, fault.explain(method.getFullMethodName(), reason, line));
     } finally {
       line.release();
+    }
+  }
+
+  /** Requests the hash of a future revision. etcd checks the user, and then reads no data. */
+  private Status askAsRoot(KeptChannel.Line line, Deadline deadline) {
+    try {
+      UnaryCall.call(
+          loop,
+          line.channel(),
+          MaintenanceGrpc.getHashKVMethod(),
+          CallOptions.DEFAULT.withDeadline(deadline),
+          HashKVRequest.newBuilder().setRevision(Long.MAX_VALUE).build());
+      return Status.OK;
+    } catch (StatusRuntimeException failure) {
+      return failure.getStatus();
     }
   }
 
@@ -331,7 +346,7 @@ public final class MemberGrpc implements AutoCloseable {
       CallOptions given) {
     CallOptions options = given.withDeadline(deadline);
     Channel channel = LeaderWait.needsLeader(message) ? LeaderWait.requiringLeader(plain) : plain;
-    String token = login.token();
+    String token = login.token(LeaderWait.requiringLeader(plain), method, deadline);
     try {
       return UnaryCall.call(loop, AuthToken.withToken(channel, token), method, options, message);
     } catch (StatusRuntimeException failure) {

@@ -265,7 +265,7 @@ class MemberGrpcLoginIT {
   }
 
   @Test
-  void worksWithConfiguredUserEvenIfAuthenticationIsDisabled(@TempDir Path data) throws Exception {
+  void worksWithUserWhileAuthenticationIsTurnedOnAndOff(@TempDir Path data) throws Exception {
     try (EtcdMember open = EtcdMember.launch(build, data);
         MemberGrpc member =
             new MemberGrpc(
@@ -275,6 +275,14 @@ class MemberGrpcLoginIT {
                 threads)) {
       await("the member is the leader")
           .until(() -> !open.alive() || member.linearizableRead("a").ok());
+      answer(member.emptyWrite(KEY));
+
+      open.ctl("user", "add", "root:rootpw");
+      open.ctl("user", "add", "probe:right");
+      open.ctl("user", "grant-role", "probe", "root");
+      open.ctl("auth", "enable");
+      answer(member.emptyWrite(KEY));
+      open.ctl("--user=root:rootpw", "auth", "disable");
       answer(member.emptyWrite(KEY));
     }
   }

@@ -213,13 +213,15 @@ final class Doubts {
   }
 
   /**
-   * Returns whether the test writes or the test reads through this member keep failing. Always
-   * returns false for a learner.
+   * Returns whether the test writes or the test reads through this member keep failing, or cannot
+   * be made without a login. Always returns false for a learner.
    */
   private static boolean testsFail(MemberWindow member) {
+    List<ReadResult<Long>> reads = member.canary().linearizable();
+    ReadError error = reads.isEmpty() ? null : reads.getLast().error();
     return !member.learner()
-        && Stream.of(member.canary().puts(), member.canary().linearizable())
-            .anyMatch(Doubts::keepFailing);
+        && ((error != null && error.kind() == ReadError.Kind.UNAUTHENTICATED)
+            || Stream.of(member.canary().puts(), reads).anyMatch(Doubts::keepFailing));
   }
 
   /**
