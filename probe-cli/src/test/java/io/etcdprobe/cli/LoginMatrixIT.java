@@ -168,6 +168,8 @@ class LoginMatrixIT {
       Result result = check.join();
       assertThat(result.status()).as("%s", result).isNotZero();
       assertThat(result.json().at("/watch/members/0/errors").toString()).contains("--user");
+      assertThat(result.json().at("/watch/findings").findValuesAsText("cause"))
+          .doesNotContain("requests-fail");
       assertThat(result.json().at("/next")).isNotEmpty();
     }
   }

@@ -153,6 +153,18 @@ public final class LoadRule implements Rule {
   }
 
   /**
+   * Returns whether the member recently refused the probe's login. etcd counts some such refusals
+   * as server errors, and they can come from any of the probe's requests.
+   */
+  private static boolean recentlyRefusedLogin(MemberWindow member, ClusterWindow cluster) {
+    return Lookback.within(
+            member.canary().linearizable(), cluster.nowNanos(), Thresholds.EVENT_WINDOW_NANOS)
+        .stream()
+        .flatMap(read -> Stream.ofNullable(read.error()))
+        .anyMatch(error -> error.kind() == ReadError.Kind.UNAUTHENTICATED);
+  }
+
+  /**
    * Returns how many of the probe's own requests failed with a server error in the last 20s. The
    * member counts these failures in its metrics, but they are not evidence of overload. Permission
    * and quota errors are not included, because they have other gRPC codes.
@@ -192,6 +204,7 @@ public final class LoadRule implements Rule {
         Lookback.responses(member.metrics(), cluster.nowNanos(), Thresholds.EVENT_WINDOW_NANOS);
     if (elected
         || recentlyLearner(member, cluster)
+        || recentlyRefusedLogin(member, cluster)
         || readings.size() < 2
         || !readings.getLast().sameProcess(readings.getFirst())) {
       return;

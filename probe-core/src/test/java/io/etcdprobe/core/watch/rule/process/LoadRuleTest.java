@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.member.EtcdMetric;
+import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.judge.Samples;
 import io.etcdprobe.core.watch.rule.Suspicion;
@@ -55,6 +56,19 @@ class LoadRuleTest {
   @CsvSource({"1, 3", "2, 10"})
   void reportsFailuresThatNoElectionCanExplain(int leadersSeen, int afterSeconds) {
     assertThat(afterSixFailures(leadersSeen, afterSeconds)).containsOnly(Cause.REQUESTS_FAIL);
+  }
+
+  /** etcd counts "user name not found" as FailedPrecondition. */
+  @Test
+  void doesNotBlameTheMemberForOurRefusedLogin() {
+    Samples refusing =
+        Samples.leader()
+            .byLabel(EtcdMetric.HANDLED, Map.of("OK", 0.0, "FailedPrecondition", 0.0))
+            .refusing(ReadError.Kind.UNAUTHENTICATED, 15)
+            .byLabel(EtcdMetric.HANDLED, Map.of("OK", 7.0, "FailedPrecondition", 26.0))
+            .refusing(ReadError.Kind.UNAUTHENTICATED, 10);
+
+    assertThat(new LoadRule().suspect(Facts.of(Samples.cluster(refusing)))).isEmpty();
   }
 
   /** An MTU black hole makes a follower's requests fail at three writes per second. */
