@@ -15,12 +15,17 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,12 +54,18 @@ final class AuthToken {
           MaintenanceGrpc.getStatusMethod().getFullMethodName(),
           ClusterGrpc.getMemberListMethod().getFullMethodName());
 
+  private static final Pattern JWT =
+      Pattern.compile("[\\w-]+\\.((?:[\\w-]{4}){1,256}(?:[\\w-]{2,3})?)\\.[\\w-]+");
+  private static final Pattern EXPIRY = Pattern.compile("\"exp\":(\\d{1,12})");
+  private static final long MIN_LIFETIME_SECONDS = 10;
+
   private final Credentials credentials;
   private final ReentrantLock renewing = new ReentrantLock();
 
   /** The token. It is null without a login, and empty if authentication is off. */
   private volatile @Nullable String token;
 
+  private volatile Instant renewAt = Instant.MAX;
   private volatile @Nullable Refusal refusal;
 
   /** Whether the certificate's name is known to be a user. */
@@ -78,11 +89,12 @@ final class AuthToken {
    */
   String token(Channel channel, MethodDescriptor<?, ?> method, Deadline deadline) {
     String held = token;
-    if (held != null || WITHOUT_LOGIN.contains(method.getFullMethodName())) {
+    if ((held != null && Instant.now().isBefore(renewAt))
+        || WITHOUT_LOGIN.contains(method.getFullMethodName())) {
       return Objects.requireNonNullElse(held, "");
     }
     if (credentials.access().user() != null) {
-      return renew(channel, null, deadline);
+      return renew(channel, held, deadline);
     }
     repeatRefusal();
     return "";
@@ -134,12 +146,29 @@ final class AuthToken {
         // If the login fails, the old token must not be sent again, because etcd logs it.
         token = null;
         held = authenticate(channel, deadline);
+        renewAt = renewalTime(held, Instant.now());
         token = held;
       }
       return held;
     } finally {
       renewing.unlock();
     }
+  }
+
+  /**
+   * Returns when to replace a token, because etcd logs the use of an expired one. A JWT is replaced
+   * after three quarters of its lifetime. A simple token does not expire while it is in use.
+   */
+  static Instant renewalTime(String token, Instant now) {
+    Matcher jwt = JWT.matcher(token);
+    Matcher expiry =
+        EXPIRY.matcher(
+            jwt.matches()
+                ? new String(Base64.getUrlDecoder().decode(jwt.group(1)), StandardCharsets.UTF_8)
+                : "");
+    long seconds = expiry.find() ? Long.parseLong(expiry.group(1)) - now.getEpochSecond() : 0;
+    // If our clock is far ahead, each token looks expired, and we would log in all the time.
+    return seconds < MIN_LIFETIME_SECONDS ? Instant.MAX : now.plusSeconds(seconds * 3 / 4);
   }
 
   private boolean locked(Deadline deadline) {
