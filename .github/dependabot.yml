@@ -16,3 +16,8 @@ updates:
     groups:
       actions:
         patterns: ['*']
+
+  - package-ecosystem: docker
+    directory: /examples/docker
+    schedule:
+      interval: monthly

@@ -1,5 +1,5 @@
 # Provides the build tools: JDK 25 or later, and Maven 3.8 or later. It uses the installed ones if possible. Otherwise
-# it downloads them once into the clone's target/ directory, without installing them. Source this file and call "tools".
+# it downloads them into the clone's target/ directory, without installing them. Source this file and call "tools".
 
 # Lists possible JDK locations: the PATH, and the default and configured locations of Maven's toolchains plugin.
 java_homes() {

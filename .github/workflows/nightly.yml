@@ -30,17 +30,17 @@ jobs:
           apt-get update
           apt-get install -y --no-install-recommends ca-certificates git procps
           git config --system --add safe.directory '*'
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
         with:
           distribution: temurin
           java-version: 25
       # Debian has no actionlint, Helm or Kubernetes servers.
       - name: Install tools from conda-forge
         id: linters
-        uses: mamba-org/setup-micromamba@v2
+        uses: mamba-org/setup-micromamba@add3a49764cedee8ee24e82dfde87f5bc2914462 # v2.0.7
         with:
           environment-name: linters
           create-args: actionlint shellcheck kubernetes-server=1.34 kubernetes-helm=4.2
@@ -55,14 +55,14 @@ jobs:
           REQUIRE_TEST_TOOLS: '1'
       - name: Keep the times per class
         if: '!cancelled()'
-        uses: actions/upload-artifact@v7
+        uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
           name: test-times
           path: target/test-times
       # A successful run can have inconclusive tests.
       - name: Keep the logs and the coverage report
         if: '!cancelled()'
-        uses: actions/upload-artifact@v7
+        uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
           name: test-logs
           path: |

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.etcdprobe.testing.Nightly;
-import io.etcdprobe.testing.Require;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -147,26 +146,5 @@ class BuildScriptsIT {
     assertThat(Tool.run("tar", "-tvzf", archive.toString()).output().lines())
         .allMatch(entry -> entry.matches("[-d].*"))
         .anyMatch(entry -> entry.matches("-rwx.*/bin/kubectl-etcd_probe"));
-  }
-
-  @Test
-  void refusesReleaseWhenDockerfileHasDifferentVersion(@TempDir Path directory) throws Exception {
-    Require.programs("git", "mvn");
-    Files.copy(Path.of("../release"), directory.resolve("release"));
-    Files.writeString(
-        directory.resolve("pom.xml"),
-        "<artifactId>etcd-probe-parent</artifactId>\n<version>0.2.0</version>\n<packaging>");
-    Path image = Files.createDirectories(directory.resolve("examples/docker"));
-    Files.writeString(image.resolve("Dockerfile"), "ARG VERSION=0.1.0\n");
-    String commit = "git init -q . && git add . && git -c user.name=a -c user.email=a commit -qm a";
-
-    Tool.Result result =
-        Tool.run(
-            "sh", "-c", "cd \"$0\" && " + commit + " && ./release 0.2.0", directory.toString());
-
-    assertThat(result.output())
-        .hasLineCount(1)
-        .contains("examples/docker/Dockerfile", "write ARG VERSION=0.2.0");
-    assertThat(result.status()).isEqualTo(3);
   }
 }

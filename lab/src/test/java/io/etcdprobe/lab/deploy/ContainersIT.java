@@ -69,12 +69,16 @@ class ContainersIT {
   }
 
   private static void build(String stage, String image) throws Exception {
+    // The stand-ins for the base images have other digests.
+    String text = Files.readString(Path.of("../examples/docker/Dockerfile"));
+    Path file =
+        Files.writeString(directory.resolve("Dockerfile"), text.replaceAll("@sha256:\\w+", ""));
     podman.run(
         "build",
         "--isolation=chroot",
         "--pull=never",
         "--layers",
-        "--file=../examples/docker/Dockerfile",
+        "--file=" + file,
         "--target=" + stage,
         "--tag=" + image,
         "..");

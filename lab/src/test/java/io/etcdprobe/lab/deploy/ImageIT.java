@@ -217,11 +217,11 @@ class ImageIT {
         .orElseThrow();
   }
 
-  /** Returns the external base images that the Dockerfile uses. */
+  /** Returns the external base images that the Dockerfile uses, without their digests. */
   static List<String> images() throws IOException {
     return instructions().stream()
         .filter(line -> line.matches("FROM [^ ]+[:/].*"))
-        .map(line -> line.split(" ")[1])
+        .map(line -> line.split("[ @]")[1])
         .toList();
   }
 
