@@ -2,6 +2,7 @@ package io.etcdprobe.watch.client.grpc;
 
 import io.etcd.jetcd.api.AuthGrpc;
 import io.etcd.jetcd.api.AuthenticateRequest;
+import io.etcd.jetcd.api.AuthenticateResponse;
 import io.etcd.jetcd.api.ClusterGrpc;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcdprobe.watch.client.access.Credentials;
@@ -21,7 +22,10 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -70,6 +74,10 @@ final class AuthToken {
 
   /** Whether the certificate's name is known to be a user. */
   private volatile boolean knownName;
+
+  private volatile @Nullable Login latest;
+
+  private record Login(Future<AuthenticateResponse> response, long startNanos) {}
 
   private record Refusal(Status status, @Nullable String password, long atNanos) {}
 
@@ -193,17 +201,21 @@ final class AuthToken {
     repeatRefusal();
     String password = Objects.requireNonNullElse(credentials.reloadPassword(), "");
     String user = Objects.requireNonNullElse(credentials.access().user(), "");
+    Future<AuthenticateResponse> response =
+        ClientCalls.futureUnaryCall(
+            channel.newCall(
+                AuthGrpc.getAuthenticateMethod(), CallOptions.DEFAULT.withDeadline(deadline)),
+            AuthenticateRequest.newBuilder().setName(user).setPassword(password).build());
+    latest = new Login(response, System.nanoTime());
     try {
-      String given =
-          ClientCalls.blockingUnaryCall(
-                  channel,
-                  AuthGrpc.getAuthenticateMethod(),
-                  CallOptions.DEFAULT.withDeadline(deadline),
-                  AuthenticateRequest.newBuilder().setName(user).setPassword(password).build())
-              .getToken();
+      String given = response.get().getToken();
       refusal = null;
       return given;
-    } catch (StatusRuntimeException fault) {
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      throw Status.CANCELLED.withDescription("interrupted").asRuntimeException();
+    } catch (ExecutionException failed) {
+      StatusRuntimeException fault = Status.fromThrowable(failed).asRuntimeException();
       if (EtcdError.authenticationOff(fault.getStatus())) {
         return "";
       }
@@ -211,6 +223,25 @@ final class AuthToken {
         refusal = new Refusal(fault.getStatus(), password, System.nanoTime());
       }
       throw fault;
+    }
+  }
+
+  /**
+   * Waits for a login that is under way, until it has reached an age. etcd would count a canceled
+   * login as a failed proposal and a failed request.
+   */
+  void finishLogin(Duration maxAge) {
+    Login login = latest;
+    if (login == null) {
+      return;
+    }
+    try {
+      long left = login.startNanos() + maxAge.toNanos() - System.nanoTime();
+      var _ = login.response().get(left, TimeUnit.NANOSECONDS);
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    } catch (ExecutionException | TimeoutException over) {
+      // Nobody needs the token anymore.
     }
   }
 

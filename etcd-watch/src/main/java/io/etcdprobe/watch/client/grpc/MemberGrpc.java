@@ -70,6 +70,9 @@ public final class MemberGrpc implements AutoCloseable {
    */
   private static final Duration MOVE_TIMEOUT = Duration.ofSeconds(10);
 
+  /** Hashing a password takes about 100ms, and ten times as long on a busy member. */
+  private static final Duration LOGIN_GRACE = Duration.ofSeconds(2);
+
   private final KeptChannel kept;
   private final AuthToken login;
   private final GrpcFault fault;
@@ -266,9 +269,10 @@ public final class MemberGrpc implements AutoCloseable {
     return ByteString.copyFrom(text, StandardCharsets.UTF_8);
   }
 
-  /** Closes the connection, which fails any calls in flight. */
+  /** Closes the connection, which fails any calls in flight. A recent login may finish first. */
   @Override
   public void close() {
+    login.finishLogin(LOGIN_GRACE);
     kept.close();
   }
 
