@@ -97,8 +97,9 @@ final class AuthToken {
    */
   String token(Channel channel, MethodDescriptor<?, ?> method, Deadline deadline) {
     String held = token;
-    if ((held != null && Instant.now().isBefore(renewAt))
-        || WITHOUT_LOGIN.contains(method.getFullMethodName())) {
+    if (held == null
+        ? WITHOUT_LOGIN.contains(method.getFullMethodName())
+        : Instant.now().isBefore(renewAt)) {
       return Objects.requireNonNullElse(held, "");
     }
     if (credentials.access().user() != null) {
