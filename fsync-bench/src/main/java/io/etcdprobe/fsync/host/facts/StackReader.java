@@ -190,9 +190,10 @@ public final class StackReader {
   /** LVM also resumes devices outside of this stack, such as snapshots, so all of them count. */
   private @Nullable Boolean hasInactiveTable() {
     String all = tables.get();
-    return all.contains("Both") || all.contains("Inactive")
-        ? Boolean.TRUE
-        : all.contains("Live") ? Boolean.FALSE : null;
+    if (all.contains("Both") || all.contains("Inactive")) {
+      return true;
+    }
+    return all.contains("Live") ? Boolean.FALSE : null;
   }
 
   /** The tools that create a mapped device put their name at the start of its UUID. */
