@@ -26,7 +26,7 @@ import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.PeerReachability;
 import io.etcdprobe.core.watch.pod.PodReadings.LoggedExit;
 import io.etcdprobe.core.watch.pod.PodState.Phase;
-import io.etcdprobe.core.watch.rule.database.CompactionRule;
+import io.etcdprobe.core.watch.rule.ClusterSteps;
 import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
 import io.etcdprobe.core.watch.space.SpaceAdvice;
 import io.etcdprobe.core.watch.window.ClusterWindow;
@@ -138,7 +138,8 @@ public record PodFindings(PodReadings readings, ClusterWindow window, Duration l
     if (readings.statefulSet().isEmpty()) {
       take(findings, each -> each.cause() == Cause.NOT_COMPACTED).stream()
           .filter(each -> each.severity() != Severity.INFO)
-          .forEach(each -> findings.add(each.withAdvice(List.of(CompactionRule.CHECK_API_SERVER))));
+          .forEach(
+              each -> findings.add(each.withAdvice(List.of(ClusterSteps.apiServerCompacts()))));
     }
   }
 

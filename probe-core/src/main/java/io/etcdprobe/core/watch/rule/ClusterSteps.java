@@ -14,6 +14,13 @@ import java.util.List;
 public final class ClusterSteps {
   private ClusterSteps() {}
 
+  /** Returns the step for a history that a Kubernetes API server should have compacted. */
+  public static Step apiServerCompacts() {
+    return Step.of(
+        "The API server first compacts ten minutes after its start. If it has run longer, make"
+            + " sure that its --etcd-compaction-interval is not 0.");
+  }
+
   /** Returns a step that runs etcdctl against this member. */
   public static Step etcdctl(String text, MemberWindow member, String arguments) {
     return Step.etcdctl(text, member.endpoint(), arguments);

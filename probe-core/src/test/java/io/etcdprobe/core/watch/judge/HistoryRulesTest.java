@@ -10,6 +10,7 @@ import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.FlagsReading;
 import io.etcdprobe.core.member.RevisionRead;
 import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.rule.ClusterSteps;
 import io.etcdprobe.core.watch.rule.database.CompactionRule;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.DataComparison;
@@ -168,7 +169,7 @@ class HistoryRulesTest {
     assertThat(Samples.judge(ofKubernetes))
         .filteredOn(each -> each.cause() == Cause.NOT_COMPACTED)
         .hasSize(findings)
-        .allMatch(each -> each.advice().equals(List.of(CompactionRule.CHECK_API_SERVER)));
+        .allMatch(each -> each.advice().equals(List.of(ClusterSteps.apiServerCompacts())));
   }
 
   @Test

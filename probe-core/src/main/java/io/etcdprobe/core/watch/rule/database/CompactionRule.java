@@ -11,6 +11,7 @@ import io.etcdprobe.core.member.FlagsReading;
 import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.rule.ClusterSteps;
 import io.etcdprobe.core.watch.rule.Rule;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.ClusterWindow;
@@ -29,12 +30,6 @@ public final class CompactionRule implements Rule {
   private static final Step LOWER_RETENTION =
       Step.of("Auto-compaction is on, but has not run yet. Lower --auto-compaction-retention.");
 
-  /** The step for a cluster that a Kubernetes API server uses. */
-  public static final Step CHECK_API_SERVER =
-      Step.of(
-          "The API server first compacts ten minutes after its start. If it has run longer, make"
-              + " sure that its --etcd-compaction-interval is not 0.");
-
   @Override
   public List<Suspicion> suspect(Facts facts) {
     ClusterWindow cluster = facts.window();
@@ -46,7 +41,8 @@ public final class CompactionRule implements Rule {
                 member -> cluster.nowNanos() - member.metrics().getLast().endNanos()))
         .map(member ->
             suspect(Lookback.responses(member.metrics(), cluster.nowNanos(), Long.MAX_VALUE)))
-        .map(found -> facts.servesKubernetes() ? tooLate(found, CHECK_API_SERVER) : found)
+        .map(found ->
+            facts.servesKubernetes() ? tooLate(found, ClusterSteps.apiServerCompacts()) : found)
         .map(found -> scheduled(cluster) ? tooLate(found, LOWER_RETENTION) : found)
         .orElse(List.of());
   }
