@@ -99,6 +99,7 @@ class OwnRequestsIT {
   }
 
   @Nightly
+  @Concurrent
   @ParameterizedTest(name = "{0} {1}")
   @MethodSource("clusters")
   void twentyRunsLeaveNoWarningAndGiveOneAnswer(EtcdBuild build, Setup setup) throws Exception {
