@@ -81,6 +81,10 @@ class LoginMatrixIT {
               "role grant-permission limited --prefix=true readwrite etcd-probe/",
               "user add limited:secret",
               "user grant-role limited limited",
+              "role add reader",
+              "role grant-permission reader --prefix=true read etcd-probe/",
+              "user add reader:secret",
+              "user grant-role reader reader",
               "auth enable")) {
         etcdctl(NOBODY, command);
       }
@@ -95,6 +99,9 @@ class LoginMatrixIT {
       assertThat(refused).hasSize(used == Transport.CLIENT_CERTIFICATES ? 2 : 3);
       expectAcceptedFromOtherSources();
       expectRefused(refused);
+      assertThat(start(new Login("nobody", "reader:secret"), "check --duration=2s").join().json())
+          .asString()
+          .contains("no permission for test writes");
     }
   }
 
@@ -157,7 +164,7 @@ class LoginMatrixIT {
   private void expectRefused(List<Login> logins) throws IOException {
     List<CompletableFuture<Result>> checks =
         logins.stream().map(login -> start(login, "check")).toList();
-    for (String command : List.of("top --duration=1s", "defrag --dry-run")) {
+    for (String command : List.of("top --duration=1s", "defrag --dry-run", "can-stop m1")) {
       for (Login login : logins) {
         Result result = start(login, command).join();
         assertThat(result.status()).as("%s", result).isEqualTo(3);

@@ -216,7 +216,8 @@ public final class Handover {
                     "move-leader")
                 .reported(Objects.requireNonNull(next.id())))
         .map(step ->
-            answer.with(StopReason.no("it is a slow leader, which delays all members", step)))
+            answer.with(
+                StopReason.no(leader.name() + " is a slow leader, which delays all members", step)))
         .orElse(answer);
   }
 

@@ -267,7 +267,7 @@ public final class AccessOptions extends UsesEnvironment implements KubernetesOp
    * @param open returns the client that is already connecting to an endpoint, or null
    * @throws ProbeException if no endpoint can be reached (wrong port, TLS without certificates,
    *     stopped etcd). Also thrown if an endpoint is a peer port, or is known not to be a member of
-   *     the cluster
+   *     the cluster, and if the login is refused
    */
   public void checkConnection(
       Target target, MemberSources sources, Function<URI, @Nullable MemberSource> open)
@@ -282,8 +282,8 @@ public final class AccessOptions extends UsesEnvironment implements KubernetesOp
   }
 
   /**
-   * Works like {@link #checkConnection}, but also passes if a certificate has expired. Use it in a
-   * command that reports this as a finding.
+   * Works like {@link #checkConnection}, but also passes if a certificate has expired or the login
+   * is refused. Use it in a command that reports these itself.
    */
   public void checkConnectionUnlessExpired(
       Target target, MemberSources sources, Function<URI, @Nullable MemberSource> open)

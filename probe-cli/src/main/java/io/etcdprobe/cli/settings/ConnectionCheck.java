@@ -16,6 +16,7 @@ import io.etcdprobe.watch.client.access.ClientUrl;
 import io.etcdprobe.watch.discovery.EtcdFinder;
 import io.etcdprobe.watch.discovery.LocalEndpoint;
 import io.etcdprobe.watch.discovery.LocalEtcd;
+import io.etcdprobe.watch.live.loop.Canary;
 import io.etcdprobe.watch.live.loop.MemberSource;
 import io.etcdprobe.watch.live.loop.MemberSources;
 import io.etcdprobe.watch.trace.Input;
@@ -113,7 +114,8 @@ final class ConnectionCheck {
   /**
    * Runs the check described in {@link AccessOptions#checkConnection}.
    *
-   * @param allowExpired whether to pass if a certificate for one of the connections has expired
+   * @param allowExpired whether to pass if a certificate for one of the connections has expired, or
+   *     if the login is refused
    * @param open returns a client that is already connecting to an endpoint, or null if there is
    *     none
    */
@@ -124,7 +126,10 @@ final class ConnectionCheck {
         .request(
             PASSED,
             () -> {
-              check(allowExpired, open);
+              List<Reply> replies = check(allowExpired, open);
+              if (!allowExpired) {
+                requireLogin(replies, open);
+              }
               return true;
             });
   }
@@ -133,7 +138,7 @@ final class ConnectionCheck {
     return environment.machine().finder();
   }
 
-  private void check(boolean allowExpired, Function<URI, @Nullable MemberSource> open)
+  private List<Reply> check(boolean allowExpired, Function<URI, @Nullable MemberSource> open)
       throws ProbeException, InterruptedException {
     List<Reply> replies = query(given, open);
     if (replies.stream().noneMatch(Reply::reached) && rejected(replies.getFirst().url())) {
@@ -150,11 +155,11 @@ final class ConnectionCheck {
       if (local != null && local.running()) {
         // The local etcd is running but does not respond. So the address is correct, and the member
         // must be hanging.
-        return;
+        return replies;
       }
       if (!sources.membersAtDefaultPeerPort(given.getFirst()).isEmpty()) {
         // A member that waits for a quorum responds only at its peer port.
-        return;
+        return replies;
       }
       // Retry, because a process's first connection is slow on a busy machine.
       replies = query(given);
@@ -162,7 +167,7 @@ final class ConnectionCheck {
     if (replies.stream().noneMatch(Reply::reached)) {
       if (certificateExpired(replies)) {
         if (allowExpired) {
-          return;
+          return replies;
         }
         Step check = Step.run("To see which one, and how to renew it", "sudo etcd-probe check");
         throw new ProbeException(
@@ -181,6 +186,26 @@ final class ConnectionCheck {
       replies = query(given);
     }
     checkAgainstMembers(replies);
+    return replies;
+  }
+
+  /** Throws if etcd wants another login. Many releases give their status without one. */
+  private void requireLogin(List<Reply> replies, Function<URI, @Nullable MemberSource> open)
+      throws ProbeException {
+    for (Reply reply : replies) {
+      if (reply.status.ok() || reply.failedWith(ReadError.Kind.UNAUTHENTICATED)) {
+        MemberSource shared = open.apply(reply.endpoint);
+        ReadError error;
+        try (MemberSource own = shared == null ? sources.source(reply.endpoint) : null) {
+          error =
+              Objects.requireNonNullElse(shared, own).serializableRead(Canary.DEFAULT_KEY).error();
+        }
+        if (error != null && error.kind() == ReadError.Kind.UNAUTHENTICATED) {
+          throw new ProbeException(error.reason() + ".");
+        }
+        return;
+      }
+    }
   }
 
   /** Returns whether the local member listens at a URL, and connections are refused anyway. */

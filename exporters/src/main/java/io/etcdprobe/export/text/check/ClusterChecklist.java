@@ -333,8 +333,16 @@ public record ClusterChecklist(WatchReport watch) {
           case TESTS_SLOW -> text + "; test requests are slow";
           case TUNNEL -> "late or missing responses through the port-forward";
           case PROBE_STARVED -> "requests are slow while etcd-probe is short of CPU";
-          case null, default -> text + unwatched + margin();
+          case null, default -> text + unwatched + margin() + withoutWrites();
         });
+  }
+
+  /** A user who may only read gets a verdict, like one who passes --no-writes. */
+  private String withoutWrites() {
+    return watch.members().stream()
+            .anyMatch(each -> each.errors().getOrDefault("put", "").contains("permission denied"))
+        ? "; no permission for test writes"
+        : "";
   }
 
   /** Names the members that do not respond, and says when no further member may fail. */

@@ -17,8 +17,15 @@ record EtcdctlCall(Installation here) {
 
   /** Returns the step with a command that runs here, or with words if there is no etcdctl. */
   Step fit(Step step) {
-    List<String> words = step.command();
     List<String> arguments = step.etcdctlArguments();
+    boolean limited = !here.shell().etcdctl().getOrDefault("ETCDCTL_USER", "root").equals("root");
+    boolean looks = arguments.contains("list") || arguments.contains("status");
+    return fit(
+        step, step.text() + (limited && !looks ? " (may need the root role)" : ""), arguments);
+  }
+
+  private Step fit(Step step, String text, List<String> arguments) {
+    List<String> words = step.command();
     Map<String, String> variables = new TreeMap<>(here.shell().etcdctl());
     words.stream()
         .filter(word -> word.startsWith(Step.ENDPOINTS))
@@ -28,13 +35,12 @@ record EtcdctlCall(Installation here) {
       // A snapshot would stay in the container.
       return here.etcdctl().isEmpty() || arguments.contains("snapshot")
           ? inWords(step, arguments)
-          : new KubectlCall(here)
-              .etcdctl(step.text(), new TreeMap<>(here.shell().etcdctl()), arguments);
+          : new KubectlCall(here).etcdctl(text, new TreeMap<>(here.shell().etcdctl()), arguments);
     } else if (!here.etcdctl().isEmpty()) {
-      call = onNode(step.text(), variables);
+      call = onNode(text, variables);
     } else if (canEnter() && !arguments.contains("snapshot")) {
       // A snapshot would stay in the container.
-      call = inContainer(step.text(), variables);
+      call = inContainer(text, variables);
     } else {
       return inWords(step, arguments);
     }

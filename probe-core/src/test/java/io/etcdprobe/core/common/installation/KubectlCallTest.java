@@ -26,6 +26,20 @@ class KubectlCallTest {
   }
 
   @Test
+  void saysThatAnotherUserThanRootMayNotChangeTheCluster() {
+    Shell shell =
+        Shell.UNKNOWN
+            .connected(List.of(), Map.of("ETCDCTL_USER", "etcd-probe"))
+            .throughKubectl(new Shell.Plugin(List.of(), List.of()));
+    List<Step> steps =
+        List.of(Step.etcdctl("List", "member list"), Step.etcdctl("Disarm", "alarm disarm"));
+
+    assertThat(Installation.throughKubectl("shop/etcd", "etcd-2", shell).fit(steps))
+        .extracting(step -> step.text().contains("root role"))
+        .containsExactly(false, true);
+  }
+
+  @Test
   void runsOurCommandsThroughThePluginOnTheSameCluster() {
     assertThat(
             commands(
