@@ -224,8 +224,8 @@ record EtcdPod(
     }
     // When a node fails, only the pod's condition changes.
     boolean nodeLost =
-        condition("ContainersReady").path("status").asText().equals("True")
-            && condition("Ready").path("status").asText().equals("False");
+        condition(json, "ContainersReady").path("status").asText().equals("True")
+            && condition(json, "Ready").path("status").asText().equals("False");
     return status().path("ready").asBoolean()
             && !nodeLost
             && !json.path("metadata").has("deletionTimestamp")
@@ -233,8 +233,10 @@ record EtcdPod(
         : PodState.Phase.NOT_READY;
   }
 
-  private JsonNode condition(String type) {
-    return json.at("/status/conditions")
+  /** Returns a condition of a pod or a node, or a missing node. */
+  static JsonNode condition(JsonNode object, String type) {
+    return object
+        .at("/status/conditions")
         .valueStream()
         .filter(each -> each.path("type").asText().equals(type))
         .findFirst()
@@ -282,7 +284,7 @@ record EtcdPod(
   PodState state(URI endpoint, JsonNode claimed) {
     JsonNode waiting = status().at("/state/waiting");
     String reason =
-        condition("PodScheduled")
+        condition(json, "PodScheduled")
             .path("message")
             .asText(waiting.path("message").asText(waiting.path("reason").asText()));
     JsonNode limits =

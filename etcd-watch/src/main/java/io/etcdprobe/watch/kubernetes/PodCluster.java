@@ -9,6 +9,7 @@ import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.MemberLog;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.watch.history.History;
+import io.etcdprobe.core.watch.pod.NodeState;
 import io.etcdprobe.core.watch.pod.PodReadings;
 import io.etcdprobe.core.watch.pod.PodState;
 import io.etcdprobe.watch.client.access.Access;
@@ -79,6 +80,7 @@ public final class PodCluster implements AutoCloseable {
   private final Map<String, PodState.Exit> explained = new ConcurrentHashMap<>();
   private volatile List<EtcdPod> pods;
   private volatile boolean singleNode;
+  private volatile Map<String, NodeState> nodes = Map.of();
   private final PodSidecars sidecars;
   private volatile @Nullable PodCredentials credentials;
 
@@ -131,7 +133,7 @@ public final class PodCluster implements AutoCloseable {
               + " etcd has no metrics port without TLS, so pass --cert and --key.");
     }
 
-    List<Task> tasks = new ArrayList<>(List.of(this::readClaims, this::countNodes));
+    List<Task> tasks = new ArrayList<>(List.of(this::readClaims, this::readNodes));
     for (EtcdPod pod : pods) {
       tasks.add(() -> explainExit(pod));
       tasks.add(() -> sidecars.ask(pod, states()));
@@ -285,7 +287,17 @@ public final class PodCluster implements AutoCloseable {
         files.secrets(),
         lacking(),
         sidecars.refused(),
-        example().initialMembers());
+        example().initialMembers(),
+        nodes,
+        sidecarPods());
+  }
+
+  private Map<String, String> sidecarPods() {
+    Map<String, String> names = new TreeMap<>();
+    for (EtcdPod pod : pods) {
+      Optional.ofNullable(sidecars.target(pod)).ifPresent(its -> names.put(pod.name(), its.pod()));
+    }
+    return names;
   }
 
   private List<PodState> states() {
@@ -399,10 +411,15 @@ public final class PodCluster implements AutoCloseable {
     }
   }
 
-  private void countNodes() throws InterruptedException {
-    if (!PodReadings.onOneNode(states()).isEmpty()) {
-      singleNode = set.kubectl().get("", "nodes").path("items").size() == 1;
+  private void readNodes() throws InterruptedException {
+    JsonNode all = set.kubectl().get("", "nodes").path("items");
+    singleNode = all.size() == 1 && !PodReadings.onOneNode(states()).isEmpty();
+    Map<String, NodeState> found = new TreeMap<>();
+    for (JsonNode node : all) {
+      found.put(node.at("/metadata/name").asText(), Nodes.state(node));
     }
+    found.keySet().retainAll(pods.stream().map(EtcdPod::node).toList());
+    nodes = found;
   }
 
   private interface Task {

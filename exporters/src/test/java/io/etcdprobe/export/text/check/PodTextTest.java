@@ -41,7 +41,18 @@ class PodTextTest {
             null);
     PodReadings readings =
         new PodReadings(
-            "shop", "etcd", pods, Map.of(), Map.of(), singleNode, List.of(), "", List.of(), 0);
+            "shop",
+            "etcd",
+            pods,
+            Map.of(),
+            Map.of(),
+            singleNode,
+            List.of(),
+            "",
+            List.of(),
+            0,
+            Map.of(),
+            Map.of());
     return PodText.addTo(report, report.with(readings), readings);
   }
 

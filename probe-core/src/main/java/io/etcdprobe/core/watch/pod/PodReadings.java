@@ -24,6 +24,9 @@ import java.util.stream.Collectors;
  * @param lacking why there are no credentials although etcd needs them; empty otherwise
  * @param strangers the pods whose sidecars were ignored, because they report other members
  * @param initialMembers how many members the pods' --initial-cluster names; 0 if unknown
+ * @param nodes the pods' nodes by name; empty if they could not be read
+ * @param sidecarPods the pod in which each pod's sidecar runs, by pod name. It is in the same
+ *     namespace, and may not respond
  */
 public record PodReadings(
     String namespace,
@@ -35,7 +38,9 @@ public record PodReadings(
     List<String> secrets,
     String lacking,
     @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> strangers,
-    int initialMembers) {
+    int initialMembers,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, NodeState> nodes,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> sidecarPods) {
 
   /**
    * The reason for an exit.

@@ -97,7 +97,9 @@ class PodFindingsTest {
             List.of(),
             "",
             List.of(),
-            initialMembers);
+            initialMembers,
+            Map.of(),
+            Map.of());
     return new PodFindings(readings, window, Duration.ofHours(1)).complete(report(measured));
   }
 

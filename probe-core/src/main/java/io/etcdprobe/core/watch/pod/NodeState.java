@@ -1,0 +1,33 @@
+package io.etcdprobe.core.watch.pod;
+
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A node, as the API server describes it.
+ *
+ * @param readiness its Ready condition
+ * @param since when that condition last changed; null if unknown
+ * @param reason why it is not ready, in the kubelet's words; empty if that is not stated
+ * @param created when the node joined the cluster; null if unknown
+ * @param bootId the kernel's boot ID, as the kubelet last reported it; empty if unknown
+ * @param cordoned whether it is marked as unschedulable, as during a drain
+ */
+public record NodeState(
+    Readiness readiness,
+    @Nullable Instant since,
+    String reason,
+    @Nullable Instant created,
+    String bootId,
+    boolean cordoned) {
+
+  /** The status of a node's Ready condition. */
+  public enum Readiness {
+    /** The kubelet reports that the node is ready. */
+    READY,
+    /** The kubelet reports a problem, or that the node is shutting down. */
+    NOT_READY,
+    /** The kubelet has stopped reporting. Kubernetes notices that after about 50s. */
+    SILENT
+  }
+}
