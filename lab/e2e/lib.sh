@@ -8,10 +8,14 @@ export E2E_NODE=${E2E_NODE:-etcd-probe-e2e}
 state=/dev/shm/$E2E_NODE
 node_name=cp-1
 node_ip=192.0.2.20
+balancer_ip=192.0.2.10
+# A name that ends in -cp-N stands for a node of a cluster, which has a load balancer.
+clustered=false
+if [[ $E2E_NODE =~ -cp-([1-3])$ ]]; then clustered=true node_name=cp-${BASH_REMATCH[1]} node_ip=192.0.2.2${BASH_REMATCH[1]}; fi
 registry=registry.example.com
 archive=${E2E_ARCHIVE:-$root/probe-cli/target/etcd-probe-0.1.0-linux-$(uname -m | tr _ -).tar.gz}
 etcd=${E2E_ETCD:-$(printf '%s\n' "$root"/target/peers/etcd-3.5*/usr/bin/etcd | sort -V | tail -n 1)}
-PATH=${ETCD_PROBE_KUBERNETES_DIR:-$root/target/e2e/bin}:$PATH:/usr/sbin:/sbin
+PATH=${ETCD_PROBE_KUBERNETES_DIR:-$root/target/e2e/bin:$root/target/tools/kubernetes/bin}:$PATH:/usr/sbin:/sbin
 
 fail() {
   echo "${0##*/}: $*" >&2
@@ -39,6 +43,8 @@ prints() {
 }
 
 expect() { prints "$@" || { "${@:2}" || true; fail "expected \"$1\" in the output of: ${*:2}"; }; }
+
+remove_cgroup() { [[ ! -d $1 ]] || find "$1" -type d -delete; }
 
 # need PROGRAM:PACKAGE...: fails with the Debian packages of all programs that are missing.
 need() {
@@ -77,6 +83,27 @@ image_archive() {
   jq -n --arg name "$name" '[{Config: "config.json", RepoTags: [$name], Layers: ["layer.tar"]}]' >"$directory/manifest.json"
   tar -C "$directory" -c manifest.json config.json layer.tar
   rm -r "$directory"
+}
+
+# install_plugin HOME: unpacks the archive for a workstation.
+install_plugin() {
+  rm -rf "$1/etcd-probe"
+  mkdir -p "$1"/{etcd-probe,bin,tmp}
+  cp -u "$(type -P kubectl)" "$1/bin"
+  tar -xzf "$archive" --strip-components=1 -C "$1/etcd-probe"
+}
+
+# on_workstation NETWORK_NAMESPACE HOME USER COMMAND...: runs a command on a host that sees no node's processes or files.
+on_workstation() {
+  nsenter --net="$1" unshare --mount --uts --pid --mount-proc --kill-child sh -ec '
+    hostname workstation
+    mount --bind "$0" /home
+    [ "$1" = root ] || mount --bind /home/tmp /tmp
+    for directory in /dev/shm /run /var/lib /var/log /sys/fs/cgroup; do mount -t tmpfs empty $directory; done
+    mount --bind /dev/null /etc/resolv.conf
+    cd /home
+    exec catatonit -- setpriv --no-new-privs --clear-groups --regid=nogroup --reuid "$@"' "$2" "$3" \
+    env -i HOME=/home LANG=C.UTF-8 TERM="${TERM:-dumb}" PATH="/home/custom:/home/bin:/home/etcd-probe/bin:$PATH" "${@:4}"
 }
 
 # The rest is for the tests that add two members to the node, and run the runbook's blocks. They set `results`.

@@ -68,13 +68,6 @@ grant() {
   kubectl --namespace="$1" create rolebinding etcd-probe --role=etcd-probe --serviceaccount=default:on-call
 }
 
-# Unpacks the archive for the client.
-install_plugin() {
-  rm -rf "$client_home/etcd-probe"
-  mkdir -p "$client_home/etcd-probe"
-  tar -xzf "$archive" --strip-components=1 -C "$client_home/etcd-probe"
-}
-
 prepare_node() {
   local namespace=default
   [[ ! -e $client_home/.kube/config ]] || return 0
@@ -96,12 +89,11 @@ END
   kubectl apply --filename="$examples/nodes-role.yaml"
   kubectl create clusterrolebinding etcd-probe --clusterrole=etcd-probe --serviceaccount=default:on-call
   node beside 9 true
-  mkdir -p "$client_home"/{.kube,bin,tmp}
-  cp "$(type -P kubectl)" "$client_home/bin"
+  mkdir -p "$client_home/.kube"
   kubectl config view --raw -o json | jq --arg token "$(kubectl create token on-call --duration=24h)" \
     '.users = [{name: "on-call", user: {$token}}] | .contexts = [{name: "e2e", context: {cluster: "kubernetes", user: "on-call"}}] |
       .["current-context"] = "e2e"' >"$client_home/.kube/config"
-  install_plugin
+  install_plugin "$client_home"
   chown -R nobody "$client_home"
 }
 
@@ -109,19 +101,13 @@ END
 # node's processes or files. With E2E_PROBE, the user is root and sees the host's /tmp.
 client() {
   local user=${E2E_USER:-nobody}
-  if [[ -n ${E2E_PROBE:-} ]]; then
+  if [[ -z ${E2E_PROBE:-} ]]; then
+    rm -rf "$client_home/custom"
+  else
     user=root
     printf '#!/bin/sh\nexec %s kubectl "$@"\n' "$E2E_PROBE" | install -D /dev/stdin "$client_home/custom/kubectl-etcd_probe"
   fi
-  nsenter --net="/proc/$(<"$state/pid")/root/run/netns/m9" unshare --mount --uts --pid --mount-proc --kill-child sh -ec '
-    hostname workstation
-    mount --bind "$0" /home
-    [ "$1" = root ] || mount --bind /home/tmp /tmp
-    for directory in /dev/shm /run /var/lib /var/log /sys/fs/cgroup; do mount -t tmpfs empty $directory; done
-    mount --bind /dev/null /etc/resolv.conf
-    cd /home
-    exec catatonit -- setpriv --clear-groups --regid=nogroup --reuid "$@"' "$client_home" $user \
-    env -i HOME=/home LANG=C.UTF-8 TERM="${TERM:-dumb}" PATH="${E2E_PROBE:+/home/custom:}/home/bin:/home/etcd-probe/bin:$PATH" "$@"
+  on_workstation "/proc/$(<"$state/pid")/root/run/netns/m9" "$client_home" "$user" "$@"
 }
 
 # The variables, ports and mounts have the names that Bitnami's chart uses. Its scripts are not in the image.
