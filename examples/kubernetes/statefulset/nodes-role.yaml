@@ -1,4 +1,4 @@
-# Optional. With this, `kubectl etcd-probe` does not warn that all members share a node if the cluster has only one.
+# Optional. With this, `kubectl etcd-probe` sees whether a member's node is ready, and whether the cluster has only one.
 #   kubectl apply -f nodes-role.yaml
 #   kubectl create clusterrolebinding etcd-probe --clusterrole=etcd-probe --user=USER
 apiVersion: rbac.authorization.k8s.io/v1
@@ -8,4 +8,4 @@ metadata:
 rules:
   - apiGroups: [""]
     resources: [nodes]
-    verbs: [list]
+    verbs: [get, list]

@@ -100,6 +100,11 @@ final class KubectlPlugin {
                     : "statefulset/NAME (default: the only one in -n, or else the control plane)")
             .build());
     command.addMixin("kubernetes", CommandSpec.forAnnotatedObject(options));
+    if (explain || command.name().equals("check")) {
+      options.sidecarsSuffice();
+    } else {
+      command.remove(command.findOption(KubernetesOptions.NODES));
+    }
     introduce(command);
   }
 

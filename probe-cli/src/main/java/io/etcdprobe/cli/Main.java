@@ -182,6 +182,9 @@ public final class Main {
           Exception cause =
               root.getCommand() instanceof KubectlPlugin plugin ? plugin.cause(failed) : failed;
           audience.fail(reason(cause, err), out, err);
+          if (cause instanceof KubernetesException kubectl && !audience.monitors()) {
+            kubectl.help().forEach(err::println);
+          }
           return known(failed) || !isSidecar(arguments) ? ExitStatus.UNKNOWN : ExitStatus.TRY_AGAIN;
         });
     return audience.status(root.execute(arguments));

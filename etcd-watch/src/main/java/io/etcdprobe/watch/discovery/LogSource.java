@@ -106,7 +106,8 @@ public sealed interface LogSource {
     @Override
     public String reason(String lastLine) {
       return lastLine.contains("(Forbidden)")
-          ? "you lack the permission to get pods/log"
+          ? "you lack the permission to get pods/log. Add this rule to your Role: {apiGroups:"
+              + " [\"\"], resources: [pods/log], verbs: [get]}"
           : lastLine;
     }
   }

@@ -459,22 +459,27 @@ public final class ClusterProbe implements AutoCloseable {
       setup.pods.requireTunnels();
       ClusterWindow window = evaluation.facts().window();
       report =
-          new PodFindings(setup.pods.readings(), window, setup.podLookback.apply(window.now()))
+          new PodFindings(
+                  setup.pods.readings(),
+                  window.now(),
+                  window,
+                  setup.podLookback.apply(window.now()))
               .complete(report);
     }
-    Installation installation = installation(report);
-    ClusterAvailability cluster = report.availability();
-    report =
-        report.withFindings(
-            (cluster == null ? report.findings() : new SafeSteps(report, cluster).findings())
-                .stream()
-                    .map(found -> found.withAdvice(installation.fit(found.advice())))
-                    .toList());
+    report = withSteps(report, installation(report));
     LOG.debug(
         "{}, with findings {} and doubts {}", report.status(), report.findings(), report.doubts());
     latest = report;
     hadStatus |= report.status() != Status.UNKNOWN;
     return report;
+  }
+
+  /** Returns a report whose steps are safe in its cluster, and run in an installation. */
+  public static WatchReport withSteps(WatchReport report, Installation installation) {
+    ClusterAvailability cluster = report.availability();
+    return report.withFindings(
+        (cluster == null ? report.findings() : new SafeSteps(report, cluster).findings())
+            .stream().map(found -> found.withAdvice(installation.fit(found.advice()))).toList());
   }
 
   /** Returns how etcd is installed, with what the latest report adds to that. */

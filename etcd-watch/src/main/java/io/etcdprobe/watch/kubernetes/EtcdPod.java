@@ -132,6 +132,15 @@ record EtcdPod(
     return json.at("/spec/nodeName").asText();
   }
 
+  String nodeAddress() {
+    return json.at("/status/hostIP").asText();
+  }
+
+  /** Returns the name of the container runtime, or "" if no container has started. */
+  String runtime() {
+    return status().path("containerID").asText().replaceFirst("://.*", "");
+  }
+
   /** Returns the name of the container in which etcd runs. */
   String containerName() {
     return container.path("name").asText();

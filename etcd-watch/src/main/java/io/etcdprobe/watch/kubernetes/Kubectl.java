@@ -4,12 +4,16 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.etcdprobe.core.common.text.OneLine;
+import io.etcdprobe.watch.kubernetes.KubernetesException.Kind;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
@@ -39,16 +43,19 @@ public record Kubectl(List<String> program) {
   private static final int NOT_FOUND = 127;
 
   private static final Pattern FORBIDDEN =
-      Pattern.compile("cannot (\\w+) resource \"([^\"]+)\"(?:.* in the namespace \"([^\"]+)\")?");
+      Pattern.compile(
+          "(?:\"([^\"]+)\" is forbidden: .*)?cannot (\\w+) resource \"([^\"]+)\"(?: in API group"
+              + " \"([^\"]*)\")?(?: in the namespace \"([^\"]+)\")?");
+
+  /** Matches the API server's failure to connect to a kubelet. */
+  private static final Pattern NODE_DOWN =
+      Pattern.compile("error dialing backend|Error from server.*(dial tcp|TLS handshake timeout)");
 
   private static final Pattern API_SERVER_DOWN =
       Pattern.compile(
           "connection to the server .* was refused|Unable to connect to the server:"
               + " (dial|EOF|net/http|context|read)|\\((ServiceUnavailable|InternalError|Timeout)\\)|etcdserver:"
               + " ");
-
-  private static final String ON_A_NODE =
-      ". If it is down, run this on a control-plane node: sudo etcd-probe check";
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -83,26 +90,61 @@ public record Kubectl(List<String> program) {
    * @throws KubernetesException if it fails or takes more than 20s
    */
   JsonNode get(String namespace, String... arguments) throws InterruptedException {
-    Process process =
-        start(
-            namespace,
-            Stream.concat(Stream.of("get", "--output=json"), Stream.of(arguments))
-                .toArray(String[]::new));
+    try {
+      return JSON.readTree(
+          run(
+              namespace,
+              Stream.concat(Stream.of("get", "--output=json"), Stream.of(arguments))
+                  .toArray(String[]::new)));
+    } catch (JsonProcessingException unreadable) {
+      // The parser's message could quote a Secret.
+      throw new KubernetesException("cannot read the output of kubectl get " + arguments[0]);
+    }
+  }
+
+  /**
+   * Returns the output of a command.
+   *
+   * @throws KubernetesException if it fails or takes more than 20s
+   */
+  String run(String namespace, String... arguments) throws InterruptedException {
+    Process process = start(namespace, arguments);
     try {
       Future<String> out = read(process.getInputStream());
       Future<String> err = read(process.getErrorStream());
-      String json = out.get(TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
+      String text = out.get(TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
       if (process.waitFor() != 0) {
         throw failure(process.exitValue(), err.get(TIMEOUT.toNanos(), TimeUnit.NANOSECONDS));
       }
-      return JSON.readTree(json);
+      return text;
     } catch (TimeoutException hangs) {
       throw timedOut();
-    } catch (ExecutionException | JsonProcessingException unreadable) {
-      // The parser's message could quote a Secret.
-      throw new KubernetesException("cannot read the output of kubectl get " + arguments[0]);
+    } catch (ExecutionException unreadable) {
+      throw new KubernetesException("cannot read the output of kubectl " + arguments[0]);
     } finally {
       process.destroy();
+    }
+  }
+
+  /**
+   * Returns a hash of the address and the CA of the selected cluster, without contacting it. The
+   * address alone is the same for all clusters behind a local tunnel.
+   */
+  Optional<String> clusterKey() throws InterruptedException {
+    try {
+      String cluster =
+          run(
+              "",
+              "config",
+              "view",
+              "--minify",
+              "--flatten",
+              "--output=jsonpath={.clusters[0].cluster}");
+      return Optional.of(
+              UUID.nameUUIDFromBytes(cluster.getBytes(StandardCharsets.UTF_8)).toString())
+          .filter(_ -> !cluster.isBlank());
+    } catch (KubernetesException noConfiguration) {
+      return Optional.empty();
     }
   }
 
@@ -114,12 +156,7 @@ public record Kubectl(List<String> program) {
   }
 
   static KubernetesException timedOut() {
-    return new KubernetesException("the API server did not respond within 20s" + ON_A_NODE);
-  }
-
-  /** Returns whether kubectl's error output names a missing permission. */
-  static boolean forbidden(String errors) {
-    return FORBIDDEN.matcher(errors).find();
+    return new KubernetesException(Kind.API_SERVER, "the API server did not respond within 20s");
   }
 
   /** Explains kubectl's error output. */
@@ -130,22 +167,40 @@ public record Kubectl(List<String> program) {
       return new KubernetesException("kubectl is not installed. Add it to PATH.");
     }
     if (forbidden.find()) {
-      return new KubernetesException(
-          "you lack the permission to %s %s%s. See the role in examples/kubernetes/statefulset%s."
-              .formatted(
-                  forbidden.group(1),
-                  forbidden.group(2),
-                  forbidden.group(3) == null ? "" : " in namespace " + forbidden.group(3),
-                  forbidden.group(2).equals("secrets")
-                      ? ", and add the Secret to its resourceNames"
-                      : ""));
+      return new KubernetesException(Kind.FORBIDDEN, missingRule(forbidden));
     }
     if (last.contains("localhost:8080")) {
       return new KubernetesException("found no kubeconfig. Pass --kubeconfig, or set KUBECONFIG.");
     }
-    return new KubernetesException(
-        API_SERVER_DOWN.matcher(last).find()
-            ? "cannot reach the API server" + ON_A_NODE
-            : "kubectl failed: " + OneLine.cut(last.replaceFirst("^error: ", ""), 200));
+    String failed = "kubectl failed: " + OneLine.cut(last.replaceFirst("^error: ", ""), 200);
+    if (NODE_DOWN.matcher(last).find()) {
+      return new KubernetesException(Kind.NODE, failed);
+    }
+    return API_SERVER_DOWN.matcher(last).find()
+        ? new KubernetesException(Kind.API_SERVER, "cannot reach the API server")
+        : new KubernetesException(failed);
+  }
+
+  private static String missingRule(Matcher forbidden) {
+    String resource = forbidden.group(3);
+    String namespace = forbidden.group(5);
+    return ("you lack the permission to %s %s%s. Add this rule to your %s: {apiGroups: [\"%s\"],"
+            + " resources: [%s]%s, verbs: [%s]}.")
+        .formatted(
+            forbidden.group(2),
+            resource,
+            namespace == null ? "" : " in namespace " + namespace,
+            namespace == null ? "ClusterRole" : "Role",
+            Objects.requireNonNullElse(forbidden.group(4), ""),
+            resource,
+            resource.equals("secrets") && forbidden.group(1) != null
+                ? ", resourceNames: [" + forbidden.group(1) + "]"
+                : "",
+            // kubectl reads a pod before it forwards a port or prints the log.
+            switch (resource) {
+              case "pods/portforward" -> "get, create";
+              case "pods", "nodes" -> "get, list";
+              default -> forbidden.group(2);
+            });
   }
 }

@@ -12,11 +12,14 @@ import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.pod.NodeState;
 import io.etcdprobe.core.watch.pod.PodReadings;
 import io.etcdprobe.core.watch.pod.PodState;
+import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
 import io.etcdprobe.watch.client.access.Access;
 import io.etcdprobe.watch.client.access.ClientUrl;
 import io.etcdprobe.watch.client.access.NameService;
 import io.etcdprobe.watch.client.start.MetricsEndpoints;
 import io.etcdprobe.watch.discovery.LogSource;
+import io.etcdprobe.watch.kubernetes.Calls.Task;
+import io.etcdprobe.watch.kubernetes.KubernetesException.Kind;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -24,7 +27,6 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -36,10 +38,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -47,10 +47,9 @@ import org.jspecify.annotations.Nullable;
  * An etcd cluster that runs in pods, reached through the API server. It creates nothing there. The
  * members keep their own URLs, and connections to them go through port-forwards.
  *
- * <p>Call {@link #connect} once before polling the members. Methods throw {@link
- * KubernetesException} if kubectl fails.
+ * <p>Call {@link #connect} and then {@link #openTunnels} before polling the members.
  */
-public final class PodCluster implements AutoCloseable {
+public final class PodCluster implements Workload {
 
   private static final Duration REFRESH = Duration.ofSeconds(3);
   private static final Duration LOG_LIMIT = Duration.ofSeconds(15);
@@ -69,8 +68,7 @@ public final class PodCluster implements AutoCloseable {
   private final ExitReader exitReader;
   private final PodFiles files;
   private final Tunnels tunnels;
-  private final ExecutorService threads =
-      Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("pods").factory());
+  private final Calls calls = new Calls(Calls.GRACE);
 
   /** The URLs that are polled, by pod name. They stay the same when a pod gets another address. */
   private final Map<String, URI> endpoints = new TreeMap<>();
@@ -81,6 +79,8 @@ public final class PodCluster implements AutoCloseable {
   private volatile List<EtcdPod> pods;
   private volatile boolean singleNode;
   private volatile Map<String, NodeState> nodes = Map.of();
+  private volatile String nodesDenied = "";
+  private volatile boolean polling;
   private final PodSidecars sidecars;
   private volatile @Nullable PodCredentials credentials;
 
@@ -89,22 +89,41 @@ public final class PodCluster implements AutoCloseable {
     this.set = set;
     files = new PodFiles(set.kubectl(), set.namespace());
     tunnels = new Tunnels(set.kubectl());
-    sidecars = new PodSidecars(set, tunnels);
-    pods = list();
+    Future<List<JsonNode>> chart = calls.start(() -> PodSidecars.ofChart(set));
+    try {
+      pods = list();
+      sidecars = new PodSidecars(Calls.await(chart), tunnels);
+    } finally {
+      chart.cancel(true);
+    }
     pods.forEach(pod -> endpoints.put(pod.name(), URI.create(pod.endpoint().toString())));
   }
 
-  /**
-   * Finds a cluster and its pods.
-   *
-   * @param namespace the namespace; empty for that of the context
-   * @param statefulSet the name of a StatefulSet. If it is empty, the namespace must have exactly
-   *     one that runs etcd, and no namespace means the control plane
-   */
-  public static PodCluster find(
-      Kubectl kubectl, String namespace, String statefulSet, ExitReader exitReader)
-      throws InterruptedException {
-    return new PodCluster(PodSet.find(kubectl, namespace, statefulSet), exitReader);
+  /** Lists the pods of a cluster, which needs only the API server. */
+  static PodCluster of(PodSet set, ExitReader exitReader) throws InterruptedException {
+    return new PodCluster(set, exitReader);
+  }
+
+  /** Reads the nodes and the sidecars' reports, and finds out which nodes respond. */
+  PodCluster survey() throws InterruptedException {
+    List<Future<Boolean>> details = startAll(List.of(this::readClaims, this::readNodes));
+    contact(_ -> true);
+    awaitAll(details);
+    return this;
+  }
+
+  /** Returns what is needed to reach the sidecars without the API server. */
+  KnownNodes known() {
+    List<KnownNodes.Node> known = new ArrayList<>();
+    for (EtcdPod pod : pods) {
+      Tunnels.Target sidecar = sidecars.target(pod);
+      int port = sidecar == null ? WorkloadFinder.SIDECAR_PORT : sidecar.port();
+      String page = new ClientUrl(false, pod.nodeAddress(), port).toString();
+      if (ClientUrl.unusable(page) == null) {
+        known.add(new KnownNodes.Node(state(pod).member(), page));
+      }
+    }
+    return new KnownNodes(known, !sidecarPods().isEmpty(), example().runtime());
   }
 
   private List<EtcdPod> list() throws InterruptedException {
@@ -115,16 +134,12 @@ public final class PodCluster implements AutoCloseable {
     return List.copyOf(found);
   }
 
-  /** Returns the members' client URLs. */
+  @Override
   public List<URI> endpoints() {
     return List.copyOf(endpoints.values());
   }
 
-  /**
-   * Opens the tunnels, and starts to follow the pods and their sidecars.
-   *
-   * @param given the user's own credentials, which have precedence over the pods' Secrets
-   */
+  @Override
   public void connect(Access given) throws InterruptedException {
     credentials = PodCredentials.of(given, example(), files, new Routes());
     if (credentials().locked() && example().metrics() == null) {
@@ -133,21 +148,76 @@ public final class PodCluster implements AutoCloseable {
               + " etcd has no metrics port without TLS, so pass --cert and --key.");
     }
 
-    List<Task> tasks = new ArrayList<>(List.of(this::readClaims, this::readNodes));
+    explainExits();
     for (EtcdPod pod : pods) {
-      tasks.add(() -> explainExit(pod));
-      tasks.add(() -> sidecars.ask(pod, states()));
-      ClientUrl peer = pod.peer();
-      if (pod.phase().runs()) {
-        tasks.add(() -> tunnels.open(main(pod)));
-        if (peer != null && peer.secure() && !credentials().locked()) {
-          tasks.add(() -> tunnels.open(target(pod, peer.port())));
-        }
+      Tunnels.Target sidecar = sidecars.target(pod);
+      KubernetesException failure = sidecar == null ? null : tunnels.failure(sidecar);
+      if (failure != null && failure.kind() == Kind.FORBIDDEN) {
+        throw failure;
       }
     }
-    runAll(tasks);
+    calls.repeat(REFRESH, this::refresh);
+  }
+
+  /** Opens the tunnels to the members, and keeps them open. */
+  public void openTunnels() throws InterruptedException {
+    polling = true;
+    contact(pod -> pod.phase().runs());
     requireTunnels();
-    threads.execute(this::follow);
+  }
+
+  @Override
+  public void askSidecars() throws InterruptedException {
+    contact(pod -> sidecars.target(pod) != null);
+  }
+
+  private void contact(Predicate<EtcdPod> selected) throws InterruptedException {
+    Map<String, Callable<Boolean>> each = new HashMap<>();
+    for (EtcdPod pod : pods) {
+      if (!pod.node().isEmpty() && selected.test(pod)) {
+        each.put(pod.name(), () -> contact(pod));
+      }
+    }
+    calls.toNodes(each);
+  }
+
+  /** Does all that needs a pod's node, and returns whether that responded. */
+  private boolean contact(EtcdPod pod) throws InterruptedException {
+    boolean tunneled = polling && pod.phase().runs();
+    if (tunneled) {
+      ClientUrl peer = pod.peer();
+      if (tunnels.open(main(pod)).isEmpty()) {
+        return false;
+      }
+      if (peer != null && peer.secure() && !credentials().locked()) {
+        tunnels.open(target(pod, peer.port()));
+      }
+    }
+    if (sidecars.target(pod) != null) {
+      return sidecars.ask(pod, states());
+    }
+    return tunneled || servesLog(pod);
+  }
+
+  private boolean servesLog(EtcdPod pod) throws InterruptedException {
+    try {
+      set.kubectl()
+          .run(
+              set.namespace(),
+              "logs",
+              pod.name(),
+              "--container=" + pod.containerName(),
+              "--tail=0");
+      return true;
+    } catch (KubernetesException failed) {
+      return failed.kind() != Kind.NODE && !failed.apiServerDown();
+    }
+  }
+
+  /** Returns the pods whose nodes have responded. */
+  private List<EtcdPod> reachable() {
+    List<String> silent = calls.silent();
+    return pods.stream().filter(pod -> !silent.contains(pod.name())).toList();
   }
 
   /** Returns a pod that shows the settings, preferably a ready one. */
@@ -194,11 +264,7 @@ public final class PodCluster implements AutoCloseable {
     return endpoints.getOrDefault(pod.name(), URI.create(pod.endpoint().toString()));
   }
 
-  /**
-   * Returns the installation that steps are fitted to.
-   *
-   * @param shell the plugin's shell, with the user's own credentials as its options
-   */
+  @Override
   public Installation installation(Shell shell) {
     PodCredentials known = credentials;
     return Installation.throughKubectl(
@@ -210,10 +276,10 @@ public final class PodCluster implements AutoCloseable {
         .with(Installation.Trait.AUTO_COMPACTS, example().flags().autoCompacts());
   }
 
-  /** Returns the logs of all members, with those of their previous processes. */
+  @Override
   public List<LogSource> logs() {
     List<LogSource> logs = new ArrayList<>();
-    for (EtcdPod pod : pods) {
+    for (EtcdPod pod : reachable()) {
       if (pod.phase().runs() && pod.exit() != null) {
         logs.add(log(pod, true));
       }
@@ -246,50 +312,49 @@ public final class PodCluster implements AutoCloseable {
 
   /** Returns a sidecar that responds, or null if there is none. */
   public @Nullable Sidecar sidecar() throws InterruptedException {
-    for (EtcdPod pod : pods) {
+    for (EtcdPod pod : informed()) {
       Tunnels.Target target = sidecars.target(pod);
       URI url = sidecars.url(pod);
-      if (target != null && url != null && sidecars.verdicts().containsKey(pod.name())) {
+      if (target != null && url != null) {
         return new Sidecar(target.namespace() + "/" + target.pod(), url);
       }
     }
     return null;
   }
 
-  /**
-   * Returns a sidecar's history, or null if there is none. Each sidecar records the whole cluster,
-   * but knows the reasons only for its own member, so this is the one that explains the most.
-   */
-  public @Nullable History history() throws InterruptedException {
-    List<History> all = new ArrayList<>();
-    for (EtcdPod pod : pods) {
-      Optional.ofNullable(sidecars.history(pod)).ifPresent(all::add);
-    }
-    return all.stream()
-        .max(
-            Comparator.comparingLong(history ->
-                history.records().stream()
-                    .flatMap(each -> each.findings().stream())
-                    .filter(each -> each.finding().reason() != null)
-                    .count()))
-        .orElse(null);
+  private List<EtcdPod> informed() {
+    return reachable().stream().filter(pod -> sidecars.verdicts().containsKey(pod.name())).toList();
   }
 
-  /** Returns what is known about the pods now, without waiting. */
+  @Override
+  public List<History> histories() throws InterruptedException {
+    List<URI> urls = new ArrayList<>();
+    for (EtcdPod pod : informed()) {
+      Optional.ofNullable(sidecars.url(pod)).ifPresent(urls::add);
+    }
+    return PodSidecars.histories(urls, calls);
+  }
+
+  @Override
   public PodReadings readings() {
+    List<String> silent = calls.silent();
+    Map<String, SidecarVerdict> current = sidecars.verdicts();
+    current.keySet().removeAll(silent);
     return new PodReadings(
         set.namespace(),
         set.name(),
         states(),
         Map.copyOf(exits),
-        sidecars.verdicts(),
+        current,
         singleNode,
         files.secrets(),
         lacking(),
         sidecars.refused(),
         example().initialMembers(),
         nodes,
-        sidecarPods());
+        sidecarPods(),
+        silent,
+        nodesDenied);
   }
 
   private Map<String, String> sidecarPods() {
@@ -301,10 +366,11 @@ public final class PodCluster implements AutoCloseable {
   }
 
   private List<PodState> states() {
-    return pods.stream()
-        .map(pod ->
-            pod.state(endpoint(pod), claims.getOrDefault(pod.claim(), MissingNode.getInstance())))
-        .toList();
+    return pods.stream().map(this::state).toList();
+  }
+
+  private PodState state(EtcdPod pod) {
+    return pod.state(endpoint(pod), claims.getOrDefault(pod.claim(), MissingNode.getInstance()));
   }
 
   /**
@@ -312,24 +378,22 @@ public final class PodCluster implements AutoCloseable {
    * tunnel also fails when its node does, which is for the rules to judge.
    */
   public void requireTunnels() {
-    if (credentials == null) {
+    if (!polling) {
       return;
     }
-    List<Optional<Tunnels.Failure>> failures =
+    List<Optional<KubernetesException>> failures =
         pods.stream()
             .filter(pod -> pod.phase() == PodState.Phase.READY)
             .map(pod -> Optional.ofNullable(tunnels.failure(main(pod))))
             .toList();
     boolean all = failures.stream().allMatch(Optional::isPresent);
-    Optional<Tunnels.Failure> fatal =
-        failures.stream()
-            .flatMap(Optional::stream)
-            .filter(each -> all || each.forbidden())
-            .findFirst();
-    if (fatal.isPresent()) {
-      throw new KubernetesException(
-          (fatal.get().forbidden() ? "" : "the port-forward to etcd failed: ")
-              + fatal.get().message());
+    for (KubernetesException failure : failures.stream().flatMap(Optional::stream).toList()) {
+      if (failure.kind() == Kind.FORBIDDEN) {
+        throw new KubernetesException(String.valueOf(failure.getMessage()));
+      }
+      if (all) {
+        throw new KubernetesException("the port-forward to etcd failed: " + failure.getMessage());
+      }
     }
   }
 
@@ -343,17 +407,6 @@ public final class PodCluster implements AutoCloseable {
     return new Tunnels.Target(pod.namespace(), pod.name(), pod.uid(), port);
   }
 
-  private void follow() {
-    try {
-      while (true) {
-        Thread.sleep(REFRESH);
-        refresh();
-      }
-    } catch (InterruptedException | RejectedExecutionException closed) {
-      // The command is over.
-    }
-  }
-
   private void refresh() throws InterruptedException {
     try {
       pods = list();
@@ -362,15 +415,25 @@ public final class PodCluster implements AutoCloseable {
       return;
     }
     Set<String> running = new HashSet<>();
-    List<Task> tasks = new ArrayList<>();
     for (EtcdPod pod : pods) {
       running.add(pod.uid());
       Optional.ofNullable(sidecars.target(pod)).ifPresent(sidecar -> running.add(sidecar.uid()));
-      tasks.add(() -> explainExit(pod));
-      tasks.add(() -> sidecars.ask(pod, states()));
     }
     tunnels.retain(running);
-    runAll(tasks);
+    List<String> silent = calls.silent();
+    contact(pod -> sidecars.target(pod) != null || silent.contains(pod.name()));
+    explainExits();
+    // A node's condition matters only while a member is in trouble.
+    boolean calm =
+        pods.stream().allMatch(pod -> pod.phase() == PodState.Phase.READY)
+            && nodes.values().stream().allMatch(NodeState::ready);
+    if (!calm && nodesDenied.isEmpty()) {
+      awaitAll(startAll(List.of(this::readNodes)));
+    }
+  }
+
+  private void explainExits() throws InterruptedException {
+    awaitAll(startAll(reachable().stream().<Task>map(pod -> () -> explainExit(pod)).toList()));
   }
 
   /** Reads why a pod's last process exited, once for each exit. */
@@ -411,42 +474,54 @@ public final class PodCluster implements AutoCloseable {
     }
   }
 
+  /** Reads only the members' nodes, because a list of all can be very large. */
   private void readNodes() throws InterruptedException {
-    JsonNode all = set.kubectl().get("", "nodes").path("items");
-    singleNode = all.size() == 1 && !PodReadings.onOneNode(states()).isEmpty();
-    Map<String, NodeState> found = new TreeMap<>();
-    for (JsonNode node : all) {
-      found.put(node.at("/metadata/name").asText(), Nodes.state(node));
+    List<String> names =
+        pods.stream().map(EtcdPod::node).filter(name -> !name.isEmpty()).distinct().toList();
+    if (names.isEmpty()) {
+      return;
     }
-    found.keySet().retainAll(pods.stream().map(EtcdPod::node).toList());
-    nodes = found;
+    boolean counts = names.size() == 1 && pods.size() > 1;
+    List<String> arguments = new ArrayList<>(List.of("nodes", "--ignore-not-found"));
+    arguments.addAll(counts ? List.of() : names);
+    try {
+      JsonNode found = set.kubectl().get("", arguments.toArray(String[]::new));
+      Map<String, NodeState> states = new TreeMap<>();
+      // A single node is not printed as a list.
+      for (JsonNode node : found.has("items") ? found.path("items") : List.of(found)) {
+        states.put(node.at("/metadata/name").asText(), Nodes.state(node));
+      }
+      singleNode = counts && states.size() == 1;
+      states.keySet().retainAll(names);
+      nodes = states;
+    } catch (KubernetesException failed) {
+      nodesDenied = failed.kind() == Kind.FORBIDDEN ? String.valueOf(failed.getMessage()) : "";
+    }
   }
 
-  private interface Task {
-    void run() throws InterruptedException;
+  private List<Future<Boolean>> startAll(List<Task> tasks) {
+    return tasks.stream()
+        .map(task ->
+            calls.start(() -> {
+              task.run();
+              return true;
+            }))
+        .toList();
   }
 
-  /** Runs tasks in parallel. They only add details, so a missing permission is no error. */
-  private void runAll(List<Task> tasks) throws InterruptedException {
-    List<Callable<Boolean>> calls = new ArrayList<>();
-    for (Task task : tasks) {
-      calls.add(() -> {
-        task.run();
-        return true;
-      });
-    }
-    for (Future<Boolean> done : threads.invokeAll(calls)) {
-      if (done.state() == Future.State.FAILED
-          && done.exceptionNow() instanceof RuntimeException bug
-          && !(bug instanceof KubernetesException)) {
-        throw bug;
+  private static void awaitAll(List<Future<Boolean>> tasks) throws InterruptedException {
+    for (Future<Boolean> task : tasks) {
+      try {
+        Calls.await(task);
+      } catch (KubernetesException failed) {
+        // The tasks only add details.
       }
     }
   }
 
   @Override
   public void close() {
-    threads.shutdownNow();
+    calls.close();
     tunnels.close();
   }
 

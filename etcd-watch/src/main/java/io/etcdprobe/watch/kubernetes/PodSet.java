@@ -27,7 +27,7 @@ record PodSet(Kubectl kubectl, String namespace, JsonNode statefulSet) {
    * @throws KubernetesException if there is none or there are several
    */
   static PodSet find(Kubectl kubectl, String namespace, String name) throws InterruptedException {
-    if (name.isEmpty() && (namespace.isEmpty() || namespace.equals(SYSTEM))) {
+    if (isControlPlane(namespace, name)) {
       return new PodSet(kubectl, SYSTEM, MissingNode.getInstance());
     }
     JsonNode all = kubectl.get(namespace, "statefulsets").path("items");
@@ -62,6 +62,11 @@ record PodSet(Kubectl kubectl, String namespace, JsonNode statefulSet) {
         all.valueStream().anyMatch(set -> nameOf(set).equals(name))
             ? "statefulset/%s has no etcd container. %s".formatted(name, choice)
             : "%s has no statefulset/%s. %s".formatted(place, name, choice));
+  }
+
+  /** Returns whether the arguments of {@link #find} select the control plane. */
+  static boolean isControlPlane(String namespace, String name) {
+    return name.isEmpty() && (namespace.isEmpty() || namespace.equals(SYSTEM));
   }
 
   private static String nameOf(JsonNode object) {

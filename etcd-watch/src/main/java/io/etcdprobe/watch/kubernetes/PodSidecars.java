@@ -12,12 +12,15 @@ import io.etcdprobe.watch.client.http.SidecarHttp;
 import io.etcdprobe.watch.client.parse.SourceException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +29,6 @@ final class PodSidecars {
 
   private static final String NAME = "etcd-probe";
   private static final String CHART = "--selector=app.kubernetes.io/name=" + NAME;
-  private static final int DEFAULT_PORT = 9579;
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private final Tunnels tunnels;
@@ -37,12 +39,16 @@ final class PodSidecars {
   private final Map<String, SidecarVerdict> verdicts = new ConcurrentHashMap<>();
   private final Set<String> refused = ConcurrentHashMap.newKeySet();
 
-  PodSidecars(PodSet set, Tunnels tunnels) throws InterruptedException {
+  PodSidecars(List<JsonNode> onNodes, Tunnels tunnels) {
+    this.onNodes = onNodes;
     this.tunnels = tunnels;
-    onNodes = set.name().isEmpty() ? ofChart(set) : List.of();
   }
 
-  private static List<JsonNode> ofChart(PodSet set) throws InterruptedException {
+  /** Returns the pods of the chart, or none for a StatefulSet. */
+  static List<JsonNode> ofChart(PodSet set) throws InterruptedException {
+    if (!set.name().isEmpty()) {
+      return List.of();
+    }
     try {
       // Anyone can give a pod our label in a namespace of their own.
       return set.kubectl()
@@ -79,7 +85,7 @@ final class PodSidecars {
             pod.at("/metadata/namespace").asText(),
             pod.at("/metadata/name").asText(),
             pod.at("/metadata/uid").asText(),
-            ports.at("/0/containerPort").asInt(DEFAULT_PORT));
+            ports.at("/0/containerPort").asInt(WorkloadFinder.SIDECAR_PORT));
       }
     }
     return null;
@@ -92,36 +98,49 @@ final class PodSidecars {
     return port.isEmpty() ? null : URI.create("http://127.0.0.1:" + port.getAsInt());
   }
 
-  /** Asks a member's sidecar for its report. One that needs TLS or a password is not used. */
-  void ask(EtcdPod member, List<PodState> all) throws InterruptedException {
+  /**
+   * Asks a member's sidecar for its report. One that needs TLS or a password is not used.
+   *
+   * @return whether its node responded
+   */
+  boolean ask(EtcdPod member, List<PodState> all) throws InterruptedException {
     URI url = url(member);
-    try {
-      if (url != null) {
-        SidecarVerdict verdict =
-            SidecarHttp.lastVerdict(
-                Credentials.of(Access.PLAIN),
-                NameService.SYSTEM,
-                url,
-                TIMEOUT,
-                SidecarHttp.MAX_REPORT_AGE,
-                false);
-        if (verdict.watches(
-            all.stream().map(PodState::member).toList(),
-            all.stream()
-                .filter(pod -> pod.name().equals(member.name()))
-                .map(PodState::member)
-                .findFirst()
-                .orElse(""))) {
-          refused.remove(member.name());
-          verdicts.put(member.name(), verdict);
-          return;
-        }
-        refused.add(member.name());
-      }
-    } catch (SourceException | AccessException silent) {
-      // The result names the sidecars that were used.
+    long asked = System.nanoTime();
+    SidecarVerdict verdict = url == null ? null : verdict(url, TIMEOUT).orElse(null);
+    if (verdict == null) {
+      verdicts.remove(member.name());
+      return url != null && System.nanoTime() - asked < TIMEOUT.toNanos();
     }
-    verdicts.remove(member.name());
+    String own =
+        all.stream()
+            .filter(pod -> pod.name().equals(member.name()))
+            .map(PodState::member)
+            .findFirst()
+            .orElse("");
+    if (verdict.watches(all.stream().map(PodState::member).toList(), own)) {
+      refused.remove(member.name());
+      verdicts.put(member.name(), verdict);
+    } else {
+      refused.add(member.name());
+      verdicts.remove(member.name());
+    }
+    return true;
+  }
+
+  /** Returns a sidecar's report, or empty if it has no current one or does not respond in time. */
+  static Optional<SidecarVerdict> verdict(URI url, Duration timeout) throws InterruptedException {
+    try {
+      return Optional.of(
+          SidecarHttp.lastVerdict(
+              Credentials.of(Access.PLAIN),
+              NameService.SYSTEM,
+              url,
+              timeout,
+              SidecarHttp.MAX_REPORT_AGE,
+              false));
+    } catch (SourceException | AccessException silent) {
+      return Optional.empty();
+    }
   }
 
   /** Returns the members' pods whose sidecars do not show that they watch this cluster. */
@@ -134,15 +153,23 @@ final class PodSidecars {
     return new TreeMap<>(verdicts);
   }
 
-  /** Returns the history of a member's sidecar, or null if it is not available. */
-  @Nullable History history(EtcdPod member) throws InterruptedException {
-    URI url = url(member);
+  private static Optional<History> history(URI url) throws InterruptedException {
     try {
-      return url == null || !verdicts.containsKey(member.name())
-          ? null
-          : SidecarHttp.history(Credentials.of(Access.PLAIN), NameService.SYSTEM, url, TIMEOUT);
+      return Optional.of(
+          SidecarHttp.history(Credentials.of(Access.PLAIN), NameService.SYSTEM, url, TIMEOUT));
     } catch (SourceException | AccessException silent) {
-      return null;
+      return Optional.empty();
     }
+  }
+
+  /** Returns the histories of several sidecars, without those that are not available. */
+  static List<History> histories(List<URI> urls, Calls calls) throws InterruptedException {
+    List<Future<Optional<History>>> asked =
+        urls.stream().map(url -> calls.start(() -> history(url))).toList();
+    List<History> all = new ArrayList<>();
+    for (Future<Optional<History>> each : asked) {
+      Calls.await(each).ifPresent(all::add);
+    }
+    return all;
   }
 }

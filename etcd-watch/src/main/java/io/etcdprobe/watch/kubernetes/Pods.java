@@ -14,8 +14,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers a command's questions about a cluster in pods. The answers come from a {@link
- * PodCluster}, which describes each of them, and can be recorded and replayed.
+ * Answers a command's questions about a cluster in pods. The answers come from a {@link Workload},
+ * which describes each of them, and can be recorded and replayed.
  */
 public final class Pods {
 
@@ -37,45 +37,58 @@ public final class Pods {
 
   private final Inputs inputs;
 
-  private @Nullable PodCluster workload;
+  private @Nullable Workload workload;
 
   /** Creates an instance, and calls {@code find} unless the inputs are replayed. */
-  public <E extends Exception> Pods(Inputs inputs, Inputs.Reader<PodCluster, E> find) throws E {
+  public <E extends Exception> Pods(Inputs inputs, Inputs.Reader<Workload, E> find) throws E {
     this.inputs = inputs;
     inputs.<E>unlessReplayed(() -> workload = find.read());
   }
 
   /** Returns the workload itself, for what is not recorded. A replay has none. */
-  public PodCluster workload() {
+  public Workload workload() {
     return Objects.requireNonNull(workload, "a replay has no pods");
   }
 
-  /** See {@link PodCluster#endpoints}. */
+  /** Returns the cluster whose members can be polled. */
+  public PodCluster members() {
+    if (workload() instanceof PodCluster cluster) {
+      return cluster;
+    }
+    throw new KubernetesException("the sidecars no longer respond. Run it again.");
+  }
+
+  /** See {@link Workload#askSidecars}. */
+  public void askSidecars() throws InterruptedException {
+    inputs.unlessReplayed(() -> workload().askSidecars());
+  }
+
+  /** See {@link Workload#endpoints}. */
   public List<URI> endpoints() {
     return inputs.read(ENDPOINTS, () -> workload().endpoints());
   }
 
-  /** See {@link PodCluster#readings}. */
+  /** See {@link Workload#readings}. */
   public PodReadings readings() {
     return inputs.read(READINGS, () -> workload().readings());
   }
 
-  /** See {@link PodCluster#logs}. */
+  /** See {@link Workload#logs}. */
   public List<LogSource> logs() {
     return inputs.read(LOGS, () -> workload().logs());
   }
 
   /** See {@link PodCluster#sidecar}. */
   public PodCluster.@Nullable Sidecar sidecar() throws InterruptedException {
-    return inputs.readOrNull(SIDECAR, () -> workload().sidecar());
+    return inputs.readOrNull(SIDECAR, () -> members().sidecar());
   }
 
-  /** See {@link PodCluster#history}. */
+  /** Returns the histories of all sidecars as one, or null if there is none. */
   public @Nullable History history() throws InterruptedException {
-    return inputs.readOrNull(HISTORY, () -> workload().history());
+    return inputs.readOrNull(HISTORY, () -> History.merge(workload().histories()).orElse(null));
   }
 
-  /** See {@link PodCluster#installation}. */
+  /** See {@link Workload#installation}. */
   public Installation installation(Shell shell) {
     return inputs
         .read(INSTALLATION, () -> workload().installation(shell))
@@ -84,8 +97,8 @@ public final class Pods {
 
   /** See {@link PodCluster#requireTunnels}. */
   public void requireTunnels() {
-    if (workload != null) {
-      workload.requireTunnels();
+    if (workload instanceof PodCluster cluster) {
+      cluster.requireTunnels();
     }
   }
 

@@ -36,13 +36,6 @@ final class Tunnels implements AutoCloseable {
    */
   record Target(String namespace, String pod, String uid, int port) {}
 
-  /**
-   * Why a tunnel could not be opened.
-   *
-   * @param forbidden whether a permission is missing
-   */
-  record Failure(String message, boolean forbidden) {}
-
   private final Kubectl kubectl;
   private final Map<Target, Tunnel> tunnels = new ConcurrentHashMap<>();
   private volatile boolean closed;
@@ -57,7 +50,7 @@ final class Tunnels implements AutoCloseable {
   }
 
   /** Returns why the last attempt to open a tunnel failed, or null if it did not. */
-  @Nullable Failure failure(Target target) {
+  @Nullable KubernetesException failure(Target target) {
     Tunnel tunnel = tunnels.get(target);
     return tunnel == null ? null : tunnel.failure;
   }
@@ -76,7 +69,7 @@ final class Tunnels implements AutoCloseable {
   private final class Tunnel {
 
     final Target target;
-    volatile @Nullable Failure failure;
+    volatile @Nullable KubernetesException failure;
     private volatile @Nullable Process process;
     private long startedAt;
     private int port;
@@ -105,11 +98,14 @@ final class Tunnels implements AutoCloseable {
               "pod/" + target.pod(),
               ":" + target.port());
       process = started;
+      if (closed) {
+        end();
+      }
       failure = await(started);
       return failure == null ? OptionalInt.of(port) : OptionalInt.empty();
     }
 
-    private @Nullable Failure await(Process started) throws InterruptedException {
+    private @Nullable KubernetesException await(Process started) throws InterruptedException {
       CompletableFuture<String> first = drain(started.inputReader(), LISTENING.asPredicate());
       CompletableFuture<String> errors = drain(started.errorReader(), _ -> false);
       try {
@@ -120,12 +116,10 @@ final class Tunnels implements AutoCloseable {
           return null;
         }
         String text = errors.get(Kubectl.TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
-        return new Failure(
-            String.valueOf(Kubectl.failure(started.waitFor(), text).getMessage()),
-            Kubectl.forbidden(text));
+        return Kubectl.failure(started.waitFor(), text);
       } catch (TimeoutException | ExecutionException hangs) {
         started.destroy();
-        return new Failure(String.valueOf(Kubectl.timedOut().getMessage()), false);
+        return Kubectl.timedOut();
       }
     }
 

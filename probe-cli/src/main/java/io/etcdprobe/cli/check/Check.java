@@ -24,6 +24,7 @@ import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.explain.LookbackPeriod;
 import io.etcdprobe.core.explain.MemberLog;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.watch.pod.PodFindings;
 import io.etcdprobe.core.watch.pod.PodReadings;
 import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
 import io.etcdprobe.export.text.check.ClusterChecklist;
@@ -207,9 +208,39 @@ final class Check {
       cluster.access().announce(target);
     }
     Pods pods = target.pods();
-    CheckReport report = watch(target, PodText.place(pods.readings()), past(target));
+    PodReadings first = pods.readings();
+    boolean polls = first.bestView().isEmpty() || (request.duration() != null && !first.direct());
+    CheckReport report =
+        polls ? watch(target, PodText.place(first), past(target)) : fromSidecars(target, first);
     PodReadings readings = pods.readings();
     return PodText.addTo(report, report.with(readings), readings);
+  }
+
+  /** Gives the result of the sidecars, which have watched for longer and can see more than we. */
+  private CheckReport fromSidecars(Target.InPods target, PodReadings first)
+      throws UsageException, ProbeException, InterruptedException {
+    Pods pods = target.pods();
+    WatchReport report = complete(first);
+    // The reports may be older than the failure of a node that we have just waited for.
+    boolean outdated = !first.silent().isEmpty();
+    for (int repeat = 0; repeat < SIDECAR_REPEATS && (outdated || report.provisional()); repeat++) {
+      if (!outdated && interrupt.await(INTERVAL)) {
+        break;
+      }
+      pods.askSidecars();
+      PodReadings later = pods.readings();
+      report = later.bestView().isPresent() ? complete(later) : report;
+      outdated = false;
+    }
+    report = ClusterProbe.withSteps(report, installation(target));
+    CheckReport present = new ClusterChecklist(report).report(tool(), PodText.place(first));
+    PastCheck past = past(target);
+    return past == null ? present : past.lookBack(present, report, List.of(), "", false);
+  }
+
+  private WatchReport complete(PodReadings readings) {
+    WatchReport view = readings.bestView().orElseThrow();
+    return new PodFindings(readings, view.time(), null, request.recent(view.time())).complete(view);
   }
 
   private CheckReport onNode(Target.Running target, NodeSidecar sidecar)
@@ -441,7 +472,7 @@ final class Check {
     }
     if (withoutEngine == null) {
       withoutEngine =
-          target.local() == null
+          target.local() == null && !(target instanceof Target.InPods)
               ? machine.installationWithoutData(environment.shell())
               : target.installation(environment);
     }

@@ -17,6 +17,7 @@ import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.report.ExplainChapter;
 import io.etcdprobe.export.text.Style;
+import io.etcdprobe.export.text.check.PodText;
 import io.etcdprobe.export.text.explain.ExplainText;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.fsync.posix.Terminal;
@@ -197,14 +198,18 @@ public final class ExplainCommand extends ProbeCommand implements KubernetesOpti
       throws ProbeException, InterruptedException {
     List<LogSource> logs = pods.logs();
     List<String> problems = LocalLog.feedAll(environment().inputs(), logs, false, reader);
-    if (problems.size() == logs.size()) {
+    History recorded = pods.history();
+    if (problems.size() == logs.size() && recorded == null) {
       throw new ProbeException(
           logs.isEmpty()
               ? "no pod has started, so there is no log. Run check."
               : problems.getFirst());
     }
     problems.forEach(problem -> environment().err().println("etcd-probe: " + problem));
-    History recorded = pods.history();
+    String unseen = PodText.unread(pods.readings());
+    if (!unseen.isEmpty()) {
+      environment().err().println(OneLine.of("etcd-probe: " + unseen));
+    }
     if (recorded != null) {
       reader.read(recorded, Map.of(), "the sidecar's history");
     }

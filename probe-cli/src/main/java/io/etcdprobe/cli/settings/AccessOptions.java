@@ -209,20 +209,22 @@ public final class AccessOptions extends UsesEnvironment implements KubernetesOp
   }
 
   /** Creates the data sources for reading from members. */
-  public MemberSources sources(Target target) throws ProbeException, UsageException {
+  public MemberSources sources(Target target)
+      throws ProbeException, UsageException, InterruptedException {
     Settings settings = target.settings();
     if (!(target instanceof Target.InPods cluster)) {
       return new MemberSources(credentials(settings, true), timeout(), metricsAddresses(settings));
     }
     return environment()
         .inputs()
-        .<MemberSources, RuntimeException>open(
+        .<MemberSources, InterruptedException>open(
             "tunnels",
-            () -> sources(cluster.pods().workload()),
+            () -> sources(cluster.pods().members()),
             () -> new MemberSources(Credentials.offline(), timeout(), MetricsEndpoints.NONE));
   }
 
-  private MemberSources sources(PodCluster pods) throws ProbeException {
+  private MemberSources sources(PodCluster pods) throws ProbeException, InterruptedException {
+    pods.openTunnels();
     try {
       return new MemberSources(
           Credentials.evenIfExpired(pods.access()), timeout(), pods.metricsEndpoints());

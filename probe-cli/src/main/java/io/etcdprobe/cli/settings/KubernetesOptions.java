@@ -11,9 +11,11 @@ import io.etcdprobe.core.watch.pod.PodReadings;
 import io.etcdprobe.logs.local.LocalLog;
 import io.etcdprobe.watch.discovery.LogSource;
 import io.etcdprobe.watch.kubernetes.Kubectl;
-import io.etcdprobe.watch.kubernetes.PodCluster;
 import io.etcdprobe.watch.kubernetes.Pods;
+import io.etcdprobe.watch.kubernetes.WorkloadFinder;
 import io.etcdprobe.watch.trace.Inputs;
+import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -36,6 +38,9 @@ public final class KubernetesOptions extends UsesEnvironment implements AutoClos
     void use(KubernetesOptions kubernetes);
   }
 
+  /** The option that only commands have for which {@link #sidecarsSuffice} is called. */
+  public static final String NODES = "--nodes";
+
   private static final Pattern TARGET =
       Pattern.compile("(?:(?:sts|statefulsets?(?:\\.apps)?)/)?([a-z0-9][a-z0-9.-]*)");
 
@@ -51,12 +56,29 @@ public final class KubernetesOptions extends UsesEnvironment implements AutoClos
   @Option(names = "--kubeconfig", paramLabel = "FILE", description = "path of the kubeconfig")
   private @Nullable String kubeconfig;
 
+  @Option(
+      names = NODES,
+      paramLabel = "ADDRESS",
+      split = ",",
+      description = {
+        "ask the sidecars on these nodes, without the API server",
+        "This is for the control plane. If its API server is down, the nodes of the last run are"
+            + " used."
+      })
+  private List<String> nodes = new ArrayList<>();
+
+  private boolean sidecarsSuffice;
   private String target = "";
   private @Nullable Pods pods;
 
   /** Selects a StatefulSet, as {@code statefulset/NAME} or by its name alone. */
   public void select(String text) {
     target = text;
+  }
+
+  /** States that the command can work with only the sidecars' reports and histories. */
+  public void sidecarsSuffice() {
+    sidecarsSuffice = true;
   }
 
   /** Returns the selected cluster. The first call asks the API server. */
@@ -69,17 +91,52 @@ public final class KubernetesOptions extends UsesEnvironment implements AutoClos
       }
       List<String> program = new ArrayList<>(List.of("kubectl"));
       program.addAll(cluster());
+      List<URI> pages = pages();
+      WorkloadFinder finder =
+          new WorkloadFinder(
+              new Kubectl(program), KubernetesOptions::lastProcess, cache(), sidecarsSuffice);
       pods =
           new Pods(
               environment().inputs(),
               () ->
-                  PodCluster.find(
-                      new Kubectl(program),
-                      namespace,
-                      target.isEmpty() ? "" : name.group(1),
-                      KubernetesOptions::lastProcess));
+                  pages.isEmpty()
+                      ? finder.find(namespace, target.isEmpty() ? "" : name.group(1))
+                      : WorkloadFinder.at(pages));
     }
     return pods;
+  }
+
+  private List<URI> pages() throws UsageException {
+    if (nodes.isEmpty()) {
+      return List.of();
+    }
+    if (!target.isEmpty() || !(namespace.isEmpty() || namespace.equals("kube-system"))) {
+      throw new UsageException(NODES + " is for the control plane. Remove it, or the target.");
+    }
+    try {
+      return Endpoints.parse(nodes.stream().map(KubernetesOptions::withPort).toList(), false);
+    } catch (UsageException refused) {
+      throw new UsageException(
+          NODES + " needs distinct addresses, such as 10.0.0.1,10.0.0.2 or 10.0.0.1:9579.");
+    }
+  }
+
+  private static String withPort(String address) {
+    String bracketed =
+        address.matches("[0-9a-fA-F]*(:[0-9a-fA-F]*){2,}") ? "[" + address + "]" : address;
+    return bracketed.matches(".*:\\d+/?")
+        ? bracketed
+        : bracketed.replaceFirst("/?$", ":" + WorkloadFinder.SIDECAR_PORT);
+  }
+
+  /** Returns our directory in the user's cache, as in the XDG Base Directory Specification. */
+  private @Nullable Path cache() {
+    Map<String, String> variables = environment().variables();
+    String chosen = variables.getOrDefault("XDG_CACHE_HOME", "");
+    String home = variables.getOrDefault("HOME", "");
+    return chosen.startsWith("/")
+        ? Path.of(chosen, "etcd-probe")
+        : home.startsWith("/") ? Path.of(home, ".cache", "etcd-probe") : null;
   }
 
   private static MemberLog lastProcess(LogSource log, Duration limit) throws InterruptedException {

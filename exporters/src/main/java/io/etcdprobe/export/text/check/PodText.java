@@ -13,6 +13,7 @@ import io.etcdprobe.core.watch.pod.PodReadings;
 import io.etcdprobe.core.watch.pod.PodState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Describes the pods of a cluster that was checked through kubectl. */
@@ -22,6 +23,9 @@ public final class PodText {
 
   /** Returns where etcd was found, as in " in statefulset/etcd (namespace milvus)". */
   public static String place(PodReadings readings) {
+    if (readings.direct()) {
+      return " through its sidecars";
+    }
     return readings.statefulSet().isEmpty()
         ? " in the control plane's pods"
         : " in statefulset/%s (namespace %s)"
@@ -44,30 +48,20 @@ public final class PodText {
   public static CheckReport addTo(CheckReport report, CheckReport rated, PodReadings readings) {
     List<Risk> risks = risks(readings);
     List<Item> items = new ArrayList<>();
-    items.add(pods(readings, risks, report.status()));
-    if (!readings.strangers().isEmpty()) {
-      items.add(
-          new Item(
-              Topic.ACCESS,
-              null,
-              "ignored the sidecar of "
-                  + WordList.of(readings.strangers())
-                  + ", which reports other members"));
+    if (!readings.direct()) {
+      items.add(pods(readings, risks, report.status()));
+    }
+    String unseen = unseen(readings);
+    if (!unseen.isEmpty()) {
+      items.add(new Item(Topic.ACCESS, null, unseen));
     }
     List<Step> next = report.next();
-    if (!readings.lacking().isEmpty() && readings.sidecars().isEmpty()) {
-      items.add(
-          new Item(
-              Topic.ACCESS,
-              null,
-              readings.lacking() + " Not checked: writes, alarms and the member list"));
-      if (report.status() == Status.OK && readings.statefulSet().isEmpty()) {
-        next =
-            List.of(
-                Step.of(
-                    "To see the rest, pass --cacert, --cert and --key, or install etcd-probe's"
-                        + " chart."));
-      }
+    if (blind(readings) && report.status() == Status.OK && readings.statefulSet().isEmpty()) {
+      next =
+          List.of(
+              Step.of(
+                  "To see the rest, pass --cacert, --cert and --key, or install etcd-probe's"
+                      + " chart."));
     }
     WatchReport watch = report.watch();
     if (report.status() == Status.UNKNOWN
@@ -86,6 +80,48 @@ public final class PodText {
     }
     Risk lead = risks.getFirst();
     return full.withLead(lead.title, lead.impact, List.of(Step.of(lead.remedy)));
+  }
+
+  private static boolean blind(PodReadings readings) {
+    return !readings.lacking().isEmpty() && readings.sidecars().isEmpty();
+  }
+
+  /** Returns sentences on the API server and the nodes that did not respond, or "". */
+  public static String unread(PodReadings readings) {
+    List<String> nodes =
+        readings.direct()
+            ? readings.silent()
+            : readings.pods().stream()
+                .filter(pod -> readings.silent().contains(pod.name()))
+                .map(PodState::node)
+                .distinct()
+                .toList();
+    String silent =
+        nodes.isEmpty()
+            ? ""
+            : "No response from the %s on %s."
+                .formatted(readings.direct() ? "sidecar" : "kubelet", WordList.of(nodes));
+    return readings.direct() ? (readings.lacking() + " " + silent).strip() : silent;
+  }
+
+  /** Returns sentences on what could not be read, or "". */
+  private static String unseen(PodReadings readings) {
+    List<String> sentences = new ArrayList<>();
+    if (blind(readings)) {
+      sentences.add(readings.lacking() + " Not checked: writes, alarms and the member list.");
+    }
+    sentences.add(unread(readings));
+    if (!readings.strangers().isEmpty()) {
+      sentences.add(
+          "Ignored the sidecar of "
+              + WordList.of(readings.strangers())
+              + ", which reports other members.");
+    }
+    if (!readings.nodesDenied().isEmpty()) {
+      sentences.add("The nodes' state is unknown, because " + readings.nodesDenied());
+    }
+    sentences.removeIf(String::isEmpty);
+    return String.join(" ", sentences).replaceFirst("\\.$", "");
   }
 
   private static String secrets(PodReadings readings) {
@@ -123,6 +159,12 @@ public final class PodText {
     long ready = pods.stream().filter(pod -> pod.phase() == PodState.Phase.READY).count();
     List<String> parts = new ArrayList<>();
     parts.add(ready + " of " + pods.size() + " ready");
+    new TreeMap<>(readings.nodes())
+        .forEach((name, node) -> {
+          if (!node.ready() || node.cordoned()) {
+            parts.add("node " + name + (node.ready() ? " is cordoned" : " is NotReady"));
+          }
+        });
     risks.forEach(risk -> parts.add(risk.fact));
     if (readings.singleNode()) {
       parts.add("all on the only node");

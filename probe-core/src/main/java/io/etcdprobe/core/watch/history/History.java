@@ -16,9 +16,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -53,6 +55,40 @@ public record History(
   /** Returns a history without any record. */
   public static History empty(Instant time) {
     return new History(time, List.of(), List.of());
+  }
+
+  /**
+   * Returns the histories of a cluster's sidecars as one, or empty if there are none. It has all
+   * records, because only a member's own sidecar knows the reasons. Each sidecar counts the fsyncs
+   * of all members, so the intervals of each five minutes come from only one of them.
+   */
+  public static Optional<History> merge(List<History> all) {
+    if (all.size() < 2) {
+      return all.stream().findFirst();
+    }
+    Map<Long, List<HistoryInterval>> longest = new HashMap<>();
+    List<HistoryRecord> records = new ArrayList<>();
+    for (History one : all) {
+      one.intervals.stream()
+          .collect(
+              Collectors.groupingBy(
+                  each -> each.from().getEpochSecond() / HistoryInterval.LENGTH.toSeconds()))
+          .forEach((slot, own) ->
+              longest.merge(
+                  slot, own, BinaryOperator.maxBy(Comparator.comparing(History::length))));
+      // Only its own intervals show that a sidecar stopped, and did not continue a record.
+      one.records.forEach(
+          each -> records.add(one.lasts(each) ? each : each.closed(one.periods(each))));
+    }
+    return Optional.of(
+        new History(
+            all.stream().map(History::time).max(Comparator.naturalOrder()).orElseThrow(),
+            longest.values().stream().flatMap(List::stream).toList(),
+            records));
+  }
+
+  private static Duration length(List<HistoryInterval> intervals) {
+    return intervals.stream().map(HistoryInterval::length).reduce(Duration.ZERO, Duration::plus);
   }
 
   /** Returns the same records as a history that ends at another time. */

@@ -72,6 +72,11 @@ public record HistoryRecord(
     }
   }
 
+  /** Returns a complete copy with other periods. */
+  HistoryRecord closed(List<MemberPeriod> all) {
+    return new HistoryRecord(id, clusterId, to, true, names, all, findings, leaderChanges);
+  }
+
   /** Returns the earliest time in it. */
   public Instant from() {
     return Stream.of(

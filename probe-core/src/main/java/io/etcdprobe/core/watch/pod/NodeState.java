@@ -21,6 +21,11 @@ public record NodeState(
     String bootId,
     boolean cordoned) {
 
+  /** Returns whether the node is ready. */
+  public boolean ready() {
+    return readiness == Readiness.READY;
+  }
+
   /** The status of a node's Ready condition. */
   public enum Readiness {
     /** The kubelet reports that the node is ready. */

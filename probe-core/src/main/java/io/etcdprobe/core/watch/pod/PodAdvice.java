@@ -104,6 +104,17 @@ record PodAdvice(PodReadings readings, PodState pod) {
             : inNamespace("See its events", "describe pod", pod.name()));
   }
 
+  /** Returns the steps for a pod whose node does not respond. */
+  List<Step> lostNode() {
+    return List.of(
+        Step.of(
+                "Check the node %s in its console, and restart it if it hangs."
+                    .formatted(pod.node()))
+            .then(
+                kubectl("To see its last report", "describe node").value(new Trusted(pod.node()))),
+        Step.of("Restart or drain no other member's node until it is back."));
+  }
+
   List<Step> moreCpu() {
     return raise("cpu", "CPU", millicores(Math.max(LEAST_CPUS, 2 * pod.limits().cpus())));
   }

@@ -33,8 +33,8 @@ import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -50,10 +50,11 @@ import org.jspecify.annotations.Nullable;
  * <p>A tunnel can delay or lose any response. So a finding that rests on our own timing counts only
  * if something inside the cluster confirms it. Otherwise it is a doubt.
  *
- * @param window the members' recent responses
+ * @param window the members' recent responses; null if only the sidecars were asked
  * @param lookback for how long an OOM kill is reported after the member has come back
  */
-public record PodFindings(PodReadings readings, ClusterWindow window, Duration lookback) {
+public record PodFindings(
+    PodReadings readings, Instant now, @Nullable ClusterWindow window, Duration lookback) {
 
   /**
    * The share of its CPU limit above which a process counts as throttled. The quota applies to each
@@ -68,19 +69,16 @@ public record PodFindings(PodReadings readings, ClusterWindow window, Duration l
       Set.of(
           Impact.Effect.MEMBER_DELAYS, Impact.Effect.LEADER_DELAYS, Impact.Effect.CLUSTER_DELAYS);
 
+  /** The causes that a node shows from outside when it is off or frozen. */
+  private static final Set<Cause> MISSED =
+      Set.of(Cause.MEMBER_DOWN, Cause.NETWORK_PARTITION, Cause.UNRESPONSIVE);
+
   private static final String SOURCE = "pod status";
 
   /** Returns the completed report. */
   public WatchReport complete(WatchReport measured) {
-    // Without credentials, we see less than a sidecar does.
-    WatchReport report =
-        readings.lacking().isEmpty()
-            ? measured
-            : readings.sidecars().values().stream()
-                .map(SidecarVerdict::watch)
-                .max(Comparator.comparingInt(WatchReport::respondingCount))
-                .orElse(measured);
-    boolean tunneled = report.equals(measured);
+    WatchReport report = readings.bestView().orElse(measured);
+    boolean tunneled = readings.bestView().isEmpty();
     List<Finding> findings = new ArrayList<>(report.findings());
     List<Doubt> doubts = new ArrayList<>(report.doubts());
     for (PodState pod : readings.pods()) {
@@ -88,15 +86,17 @@ public record PodFindings(PodReadings readings, ClusterWindow window, Duration l
       String name = name(pod);
       List<Finding> own = take(findings, each -> each.member().equals(name));
       List<Doubt> open = take(doubts, each -> each.member().equals(name));
-      if (down(pod, member, own)) {
+      Response response = tunneled ? Response.of(member) : Response.of(report, name);
+      if (down(pod, response, own)) {
         findings.add(absent(pod, name, own, report));
         continue;
       }
-      if (!useSidecar(pod, own) && member != null) {
-        throttled(pod, member, own);
+      boolean explained = useSidecar(readings.sidecars().get(pod.name()), own);
+      if (window != null && member != null && !explained) {
+        throttled(pod, window, member, own);
       }
-      if (tunneled && member != null) {
-        discountTunnel(pod, member, own, open);
+      if (window != null && member != null && tunneled) {
+        discountTunnel(pod, window, member, own, open);
       }
       killedRecently(pod, name).ifPresent(own::add);
       own.forEach(each ->
@@ -104,13 +104,20 @@ public record PodFindings(PodReadings readings, ClusterWindow window, Duration l
               new PodAdvice(readings, pod).fit(tunneled ? withoutOurLatency(each) : each)));
       doubts.addAll(open);
     }
-
+    if (readings.direct()) {
+      for (SidecarVerdict sidecar : readings.sidecars().values()) {
+        List<Finding> own = take(findings, each -> each.member().equals(sidecar.member()));
+        useSidecar(sidecar, own);
+        findings.addAll(own);
+      }
+    }
     if (tunneled
         && findings.removeIf(
             each -> each.member().equals(Finding.CLUSTER) && each.cause() == Cause.SLOW_REQUESTS)) {
       doubts.add(new Doubt(Doubt.Kind.TUNNEL, Finding.CLUSTER));
     }
-    if (quorumLost(report)
+    if (!readings.direct()
+        && quorumLost(report)
         && findings.stream().noneMatch(each -> each.cause() == Cause.NO_LEADER)) {
       String text = "%d of %d members run".formatted(running(), voters(report));
       findings.add(
@@ -118,7 +125,7 @@ public record PodFindings(PodReadings readings, ClusterWindow window, Duration l
               Finding.CLUSTER,
               Cause.NO_LEADER,
               Severity.CRITICAL,
-              window.now(),
+              now,
               text,
               List.of(
                   new Evidence(Measure.MEMBERS_RESPONDING, (double) running(), SOURCE),
@@ -214,36 +221,66 @@ public record PodFindings(PodReadings readings, ClusterWindow window, Duration l
   }
 
   private @Nullable MemberWindow member(PodState pod) {
-    return window.members().stream()
+    return Stream.ofNullable(window)
+        .flatMap(polled -> polled.members().stream())
         .filter(member -> member.endpoint().equals(pod.endpoint()))
         .findFirst()
         .orElse(null);
   }
 
+  /** How the last request to a member ended. */
+  private enum Response {
+    RECEIVED,
+    PENDING,
+    NONE;
+
+    static Response of(@Nullable MemberWindow member) {
+      if (member == null) {
+        return NONE;
+      }
+      return member.raft().isEmpty() ? PENDING : member.raft().getLast().ok() ? RECEIVED : NONE;
+    }
+
+    static Response of(WatchReport report, String member) {
+      return report.of(member).respondingCount() > 0 ? RECEIVED : NONE;
+    }
+  }
+
   /** The API server learns of a start a few seconds late, so a response overrules it. */
-  private boolean down(PodState pod, @Nullable MemberWindow member, List<Finding> own) {
-    if (member != null && responds(member)) {
+  private boolean down(PodState pod, Response response, List<Finding> own) {
+    if (response == Response.RECEIVED) {
       return false;
     }
     PodState.Exit exit = pod.exit();
+    boolean missed =
+        own.stream()
+            .anyMatch(each -> MISSED.contains(each.cause()) && each.severity() != Severity.INFO);
     return !pod.phase().runs()
-        || (exit != null
-            && age(exit).compareTo(RESTARTING) < 0
-            && (member == null || failed(member)))
+        || (exit != null && age(exit).compareTo(RESTARTING) < 0 && response == Response.NONE)
+        || (missed && nodeSilent(pod))
         || (pod.phase() == Phase.NOT_READY
             && own.stream().anyMatch(each -> each.cause() == Cause.MEMBER_DOWN));
   }
 
-  private static boolean responds(MemberWindow member) {
-    return !member.raft().isEmpty() && member.raft().getLast().ok();
+  /** Returns whether the pod's kubelet does not respond to the API server, or report to it. */
+  private boolean nodeSilent(PodState pod) {
+    NodeState node = readings.nodes().get(pod.node());
+    return readings.silent().contains(pod.name())
+        || (node != null && node.readiness() == NodeState.Readiness.SILENT);
   }
 
-  private static boolean failed(MemberWindow member) {
-    return !member.raft().isEmpty() && !member.raft().getLast().ok();
+  /** Describes a node that does not respond. From outside, the three reasons look the same. */
+  private String lostNode(PodState pod) {
+    NodeState node = readings.nodes().get(pod.node());
+    Instant since = node == null || node.ready() ? null : node.since();
+    return (since == null
+            ? "its node does not respond to the API server either"
+            : "its node became NotReady " + ago(since))
+        + ", so it is off, frozen or disconnected";
   }
 
   private Duration age(PodState.Exit exit) {
-    return Duration.between(exit.time(), window.now());
+    return Duration.between(exit.time(), now);
   }
 
   /** Returns the finding for a member that is down, with the reason that Kubernetes knows. */
@@ -259,6 +296,10 @@ public record PodFindings(PodReadings readings, ClusterWindow window, Duration l
     List<Step> steps = advice.describe();
     if (pod.phase() == Phase.MISSING) {
       text = "its pod does not exist";
+    } else if (nodeSilent(pod)) {
+      // The rest of the pod's status is from before the node was lost.
+      text = lostNode(pod);
+      steps = advice.lostNode();
     } else if (pod.phase() == Phase.PENDING) {
       text = "its pod is pending" + (pod.reason().isEmpty() ? "" : " (" + pod.reason() + ")");
     } else if (exit == null || (pod.phase().runs() && age(exit).compareTo(RESTARTING) >= 0)) {
@@ -277,7 +318,7 @@ public record PodFindings(PodReadings readings, ClusterWindow window, Duration l
               + restarts(pod);
       steps = advice.afterExit(logged);
     } else {
-      text = "etcd exited with status " + exit.status() + " " + ago(exit) + restarts(pod);
+      text = "etcd exited with status " + exit.status() + " " + ago(exit.time()) + restarts(pod);
       steps = List.of(Step.readLog("Find out why", name));
     }
     Finding finding =
@@ -285,7 +326,7 @@ public record PodFindings(PodReadings readings, ClusterWindow window, Duration l
             name,
             cause,
             critical ? Severity.CRITICAL : Severity.WARNING,
-            seen.map(Finding::since).orElse(window.now()),
+            seen.map(Finding::since).orElse(now),
             text,
             List.of(new Evidence("restarts", pod.restarts(), SOURCE)),
             steps);
@@ -308,20 +349,20 @@ public record PodFindings(PodReadings readings, ClusterWindow window, Duration l
     List<MemberPeriod> periods = new ArrayList<>();
     readings
         .pods()
-        .forEach(
-            pod -> periods.add(now(pod.name(), pod.phase().runs() ? State.RUNNING : State.DOWN)));
+        .forEach(pod ->
+            periods.add(period(pod.name(), pod.phase().runs() ? State.RUNNING : State.DOWN)));
     // A member without a pod does not run.
     for (int i = readings.pods().size(); i < voters(report); i++) {
-      periods.add(now("member " + i, State.DOWN));
+      periods.add(period("member " + i, State.DOWN));
     }
     if (!report.cluster().leader().isEmpty() && !periods.isEmpty()) {
-      periods.add(now(periods.getFirst().member(), State.LED));
+      periods.add(period(periods.getFirst().member(), State.LED));
     }
-    return Timeline.quorumLost(periods, window.now());
+    return Timeline.quorumLost(periods, now);
   }
 
-  private MemberPeriod now(String member, State state) {
-    return new MemberPeriod(member, state, window.now(), window.now(), MemberPeriod.POLLED);
+  private MemberPeriod period(String member, State state) {
+    return new MemberPeriod(member, state, now, now, MemberPeriod.POLLED);
   }
 
   private Optional<Finding> killedRecently(PodState pod, String name) {
@@ -342,15 +383,16 @@ public record PodFindings(PodReadings readings, ClusterWindow window, Duration l
     long limit = pod.limits().memoryBytes();
     return "OOM-killed %s, and %s%s"
         .formatted(
-            ago(exit),
+            ago(exit.time()),
             limit == 0
                 ? "it has no memory limit"
                 : "its memory limit is now " + PodAdvice.mebibytes(limit),
             restarts(pod));
   }
 
-  private String ago(PodState.Exit exit) {
-    return LatencyText.span(age(exit).isNegative() ? Duration.ZERO : age(exit)) + " ago";
+  private String ago(Instant time) {
+    return LatencyText.span(time.isAfter(now) ? Duration.ZERO : Duration.between(time, now))
+        + " ago";
   }
 
   private static String restarts(PodState pod) {
@@ -362,8 +404,7 @@ public record PodFindings(PodReadings readings, ClusterWindow window, Duration l
    *
    * @return whether the sidecar knows the reason for a stall
    */
-  private boolean useSidecar(PodState pod, List<Finding> own) {
-    SidecarVerdict sidecar = readings.sidecars().get(pod.name());
+  private static boolean useSidecar(@Nullable SidecarVerdict sidecar, List<Finding> own) {
     List<Finding> measured = sidecar == null ? List.of() : sidecar.local().findings();
     own.removeIf(ours -> measured.stream().anyMatch(each -> replaces(each, ours)));
     List<Cause> kept = own.stream().map(Finding::cause).toList();
@@ -380,7 +421,8 @@ public record PodFindings(PodReadings readings, ClusterWindow window, Duration l
   }
 
   /** Replaces a member's stalls, which include the wait for a CPU, if it uses up its CPU limit. */
-  private void throttled(PodState pod, MemberWindow member, List<Finding> own) {
+  private void throttled(
+      PodState pod, ClusterWindow window, MemberWindow member, List<Finding> own) {
     List<ReadResult<MetricsReading>> pages =
         Lookback.within(member.metrics(), window.nowNanos(), Thresholds.WINDOW_NANOS).stream()
             .filter(ReadResult::ok)
@@ -405,7 +447,7 @@ public record PodFindings(PodReadings readings, ClusterWindow window, Duration l
             member.name(),
             Cause.CPU_STARVED,
             Finding.worst(effects) == Status.CRITICAL ? Severity.CRITICAL : Severity.WARNING,
-            worst.map(Finding::since).orElse(window.now()),
+            worst.map(Finding::since).orElse(now),
             "etcd uses %s of its CPU limit of %s"
                 .formatted(
                     ValueText.percent(Math.min(1, cpus / limit)), PodAdvice.millicores(limit)),
@@ -418,7 +460,11 @@ public record PodFindings(PodReadings readings, ClusterWindow window, Duration l
 
   /** Turns what only our own timing shows into a doubt, unless a sidecar knows better. */
   private void discountTunnel(
-      PodState pod, MemberWindow member, List<Finding> own, List<Doubt> open) {
+      PodState pod,
+      ClusterWindow window,
+      MemberWindow member,
+      List<Finding> own,
+      List<Doubt> open) {
     SidecarVerdict sidecar = readings.sidecars().get(pod.name());
     List<Finding> witnessed = sidecar == null ? List.of() : sidecar.local().findings();
     List<HealthReading> health =
@@ -440,7 +486,10 @@ public record PodFindings(PodReadings readings, ClusterWindow window, Duration l
                 doubt.kind() == Doubt.Kind.NO_RESPONSE
                     || doubt.kind() == Doubt.Kind.TESTS_SLOW
                     || (doubt.suspected() != null && Evidence.timed(doubt.suspected().evidence())));
-    boolean late = Finding.worst(dropped) != Status.OK || !unsure.isEmpty() || failed(member);
+    boolean late =
+        Finding.worst(dropped) != Status.OK
+            || !unsure.isEmpty()
+            || Response.of(member) == Response.NONE;
     if (late && (sidecar == null || sidecar.local().status() == Status.UNKNOWN)) {
       open.add(new Doubt(Doubt.Kind.TUNNEL, member.name()));
     }

@@ -2,13 +2,18 @@ package io.etcdprobe.core.watch.pod;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.quorum.Majority;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -16,17 +21,19 @@ import java.util.stream.Collectors;
  *
  * @param namespace the namespace of the pods
  * @param statefulSet the name of their StatefulSet; empty for the control plane's static pods
- * @param pods the pods, by name
+ * @param pods the pods, by name; none if the API server was not used
  * @param exits what the log of each pod's last process says about its exit, by pod name
  * @param sidecars the current report of each pod's sidecar, by pod name
  * @param singleNode whether the Kubernetes cluster is known to have only one node
  * @param secrets the names of the Secrets that the credentials come from
- * @param lacking why there are no credentials although etcd needs them; empty otherwise
+ * @param lacking why we cannot ask the members everything, as a sentence; empty if we can
  * @param strangers the pods whose sidecars were ignored, because they report other members
  * @param initialMembers how many members the pods' --initial-cluster names; 0 if unknown
  * @param nodes the pods' nodes by name; empty if they could not be read
  * @param sidecarPods the pod in which each pod's sidecar runs, by pod name. It is in the same
  *     namespace, and may not respond
+ * @param silent the pods whose nodes do not respond, or without the API server those nodes
+ * @param nodesDenied the permission that is missing to read the nodes, as a sentence; else empty
  */
 public record PodReadings(
     String namespace,
@@ -40,7 +47,48 @@ public record PodReadings(
     @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> strangers,
     int initialMembers,
     @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, NodeState> nodes,
-    @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> sidecarPods) {
+    @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> sidecarPods,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> silent,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) String nodesDenied) {
+
+  /**
+   * Returns what the sidecars of a control plane said when they were asked directly.
+   *
+   * @param reason a sentence on why the API server was not used
+   */
+  public static PodReadings withoutApiServer(
+      Map<String, SidecarVerdict> sidecars, List<String> silent, String reason) {
+    return new PodReadings(
+        "kube-system",
+        "",
+        List.of(),
+        Map.of(),
+        sidecars,
+        false,
+        List.of(),
+        reason,
+        List.of(),
+        0,
+        Map.of(),
+        Map.of(),
+        silent,
+        "");
+  }
+
+  /**
+   * Returns the report of the sidecar that sees the most, if that is more than we can see. Without
+   * credentials, we cannot send test requests or read the alarms.
+   */
+  public Optional<WatchReport> bestView() {
+    return sidecars.values().stream()
+        .filter(_ -> !lacking.isEmpty())
+        .map(SidecarVerdict::watch)
+        .max(
+            Comparator.comparing((WatchReport each) -> !each.cluster().leader().isEmpty())
+                .thenComparingInt(WatchReport::respondingCount)
+                .thenComparing(each -> Finding.worst(each.findings()), Ranked.order())
+                .thenComparing(each -> each.doubts().isEmpty()));
+  }
 
   /**
    * The reason for an exit.
@@ -49,6 +97,11 @@ public record PodReadings(
    * @param advice the steps for that error, or none if it has no known cause
    */
   public record LoggedExit(Cause cause, String text, List<Step> advice) {}
+
+  /** Returns whether the sidecars were asked directly, without the API server. */
+  public boolean direct() {
+    return pods.isEmpty();
+  }
 
   /** Returns whether a member loses its data when its pod is deleted. */
   public boolean ephemeral() {

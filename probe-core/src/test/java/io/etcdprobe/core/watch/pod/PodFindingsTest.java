@@ -42,6 +42,8 @@ class PodFindingsTest {
   private final Samples m2 = Samples.follower("m2");
   private final Map<String, SidecarVerdict> sidecars = new HashMap<>();
   private final Map<String, PodReadings.LoggedExit> exits = new HashMap<>();
+  private final Map<String, NodeState> nodes = new HashMap<>();
+  private final List<String> silent = new ArrayList<>();
   private int initialMembers = 3;
   private String statefulSet = "etcd";
   private UnaryOperator<RecordBuilder<PodState>> m2Pod = pod -> pod;
@@ -98,9 +100,12 @@ class PodFindingsTest {
             "",
             List.of(),
             initialMembers,
+            nodes,
             Map.of(),
-            Map.of());
-    return new PodFindings(readings, window, Duration.ofHours(1)).complete(report(measured));
+            silent,
+            "");
+    return new PodFindings(readings, window.now(), window, Duration.ofHours(1))
+        .complete(report(measured));
   }
 
   private static Finding only(WatchReport report) {
