@@ -62,8 +62,8 @@ def headline(answer):
 
 
 def advises_itself(answer):
-    command = re.sub(r" --since=\S+", "", answer["command"])
-    return any(re.sub(r" --since[= ]\S+", "", line.strip()) == command for line in answer["text"].partition("\nNext ")[2].splitlines() if line)
+    command = re.sub(r" --(since|from)=\S+", "", answer["command"])
+    return any(line.strip() == command for line in answer["text"].partition("\nNext ")[2].splitlines() if line)
 
 
 def minutes(seconds):
@@ -101,7 +101,7 @@ class Score:
             if not self.failed and any(episode["harm"] == "failed-requests" for episode in episodes(answer["json"] or {})):
                 self.flaws.append(("overstated", answer["name"], "reports failed requests, but no write failed"))
             if advises_itself(answer):
-                self.flaws.append(("step", answer["name"], "advises itself"))
+                self.flaws.append(("step", answer["name"], "advises the command that was just run"))
             # explain judges the past, so it may differ from check.
             if answer["source"] != "explain" and answer["expected"]["members"] and status(answer) != "unknown":
                 rounds.setdefault(answer["round"], {})[answer["source"]] = status(answer)
