@@ -192,7 +192,8 @@ class Score:
             if trace.exists() and outcome not in outcomes:
                 outcomes.add(outcome)
                 shutil.copy(trace, target)
-                lines.append(json.dumps({"recording": trace.name, "known": judge(answer), **answer["expected"]}) + "\n")
+                lines.append(json.dumps({"recording": trace.name, "known": judge(answer), **answer["expected"],
+                                         "symptoms": SYMPTOMS, "consequences": CONSEQUENCES}) + "\n")
         (target / "truth.jsonl").write_text("".join(lines))
 
 
