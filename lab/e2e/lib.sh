@@ -15,7 +15,7 @@ if [[ $E2E_NODE =~ -cp-([1-3])$ ]]; then clustered=true node_name=cp-${BASH_REMA
 registry=registry.example.com
 archive=${E2E_ARCHIVE:-$root/probe-cli/target/etcd-probe-0.1.0-linux-$(uname -m | tr _ -).tar.gz}
 etcd=${E2E_ETCD:-$(printf '%s\n' "$root"/target/peers/etcd-3.5*/usr/bin/etcd | sort -V | tail -n 1)}
-PATH=${ETCD_PROBE_KUBERNETES_DIR:-$root/target/e2e/bin:$root/target/tools/kubernetes/bin}:$PATH:/usr/sbin:/sbin
+PATH=${ETCD_PROBE_KUBERNETES_DIR:-$root/target/tools/kubernetes/bin}:$PATH:$root/target/tools/bin:/usr/sbin:/sbin
 
 fail() {
   echo "${0##*/}: $*" >&2
