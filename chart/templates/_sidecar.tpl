@@ -60,9 +60,10 @@ args:
   {{- end }}
   {{- with $settings }}{{ include "etcd-probe.options" . | trim | nindent 2 }}{{ end }}
 env:
-  # For `kubectl exec POD -- etcd-probe check`.
+  # For `kubectl exec POD -- etcd-probe check`, and for steps that name the right pod.
   - {name: SIDECAR_NAMESPACE, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}
   - {name: SIDECAR_POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
+  - {name: SIDECAR_NODE, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}
   {{- range $name, $value := $access }}
   - {name: ETCDCTL_{{ upper $name }}, value: {{ quote $value }}}
   {{- end }}

@@ -164,7 +164,8 @@ groups:
           summary: '{{ or $labels.cluster $externalLabels.cluster "etcd" }}: etcd may be down. No sidecar has reported a write for over 1m'
           description: |-
             The nodes or all their sidecars are down, or the sidecars cannot use etcd.
-            See whether etcd works (on any member): `sudo etcd-probe check`
+            On Kubernetes, see whether etcd works: `kubectl get --raw /readyz/etcd`
+            With the package (on any member): `sudo etcd-probe check`
           runbook_url: &runbook >-
             {{ with query `topk(1, etcd_probe_build_info{job="control-plane-probe"})` }}http://{{ . | first | label "instance" }}/runbook{{ else }}docs/runbook.md{{ end }}#alerts
 
@@ -203,7 +204,8 @@ groups:
           summary: '{{ or $labels.cluster $externalLabels.cluster "etcd" }}: The sidecar at {{ $labels.instance }} has not worked for 10m ({{ $labels.cause }})'
           description: |-
             Problems of its member can go unnoticed.
-            Read its pod's log, or the journal (on its node): `sudo journalctl -u etcd-probe -n 20`
+            With the chart, read the logs: `kubectl logs -n kube-system -l app.kubernetes.io/name=etcd-probe --prefix --ignore-errors`
+            With the package (on its node): `sudo journalctl -u etcd-probe -n 20`
           runbook_url: *runbook
 
       # One sidecar is enough, because only the one that requested a move knows that it failed. A dry run never alerts.

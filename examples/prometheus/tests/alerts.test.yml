@@ -371,7 +371,8 @@ tests:
               summary: "etcd: etcd may be down. No sidecar has reported a write for over 1m"
               description: |-
                 The nodes or all their sidecars are down, or the sidecars cannot use etcd.
-                See whether etcd works (on any member): `sudo etcd-probe check`
+                On Kubernetes, see whether etcd works: `kubectl get --raw /readyz/etcd`
+                With the package (on any member): `sudo etcd-probe check`
               runbook_url: docs/runbook.md#alerts
 
   - name: a sidecar that is down is reported, but no target of another job
@@ -398,7 +399,8 @@ tests:
               summary: "etcd: The sidecar at n2:9579 has not worked for 10m (scrape-fails)"
               description: |-
                 Problems of its member can go unnoticed.
-                Read its pod's log, or the journal (on its node): `sudo journalctl -u etcd-probe -n 20`
+                With the chart, read the logs: `kubectl logs -n kube-system -l app.kubernetes.io/name=etcd-probe --prefix --ignore-errors`
+                With the package (on its node): `sudo journalctl -u etcd-probe -n 20`
               runbook_url: docs/runbook.md#alerts
 
   - name: a sidecar that cannot save its history is reported

@@ -15,6 +15,8 @@ import io.etcdprobe.cli.settings.RecordingOptions;
 import io.etcdprobe.cli.usage.Help;
 import io.etcdprobe.cli.usage.Mistakes;
 import io.etcdprobe.core.common.text.OneLine;
+import io.etcdprobe.export.text.Page;
+import io.etcdprobe.export.text.Style;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.fsync.posix.Posix;
 import io.etcdprobe.watch.kubernetes.KubernetesException;
@@ -183,7 +185,7 @@ public final class Main {
               root.getCommand() instanceof KubectlPlugin plugin ? plugin.cause(failed) : failed;
           audience.fail(reason(cause, err), out, err);
           if (cause instanceof KubernetesException kubectl && !audience.monitors()) {
-            kubectl.help().forEach(err::println);
+            new Page(err, new Style(false, false, 80)).footer("Next", kubectl.help());
           }
           return known(failed) || !isSidecar(arguments) ? ExitStatus.UNKNOWN : ExitStatus.TRY_AGAIN;
         });

@@ -98,7 +98,7 @@ public final class Training {
                 cluster.endpoints(), cluster.metricsEndpoints(), cluster.credentials(), work));
     run("sidecar", "--check-config", "--config=" + config);
     Sidecar.Configuration source = () -> Settings.of(config, Map.of(), Map.of());
-    try (Sidecar sidecar = Sidecar.open(source, Environment.system().machine())) {
+    try (Sidecar sidecar = Sidecar.open(source, Environment.system())) {
       Thread stop =
           Thread.ofVirtual()
               .start(() -> {

@@ -727,6 +727,7 @@ class LayersTest {
             "Supervision", // the supervisor
             "Installations", // the supervisor
             "PodAdvice", // the Kubernetes API
+            "Remedies", // a pod's name, which is checked, and selects only a pod on that node
             "RootSettings"); // root's files
     assertThat(callers(Step.class, "<init>", "script", "withCommand"))
         .containsExactlyInAnyOrder(

@@ -488,8 +488,8 @@ public final class ClusterProbe implements AutoCloseable {
   }
 
   private Installation installation(WatchReport report) {
-    return setup
-        .installation
+    return report
+        .limit(setup.installation)
         .measuring(
             !measured || setup.memberStopped ? null : watch.localMember(),
             Optional.ofNullable(report.availability()).stream()

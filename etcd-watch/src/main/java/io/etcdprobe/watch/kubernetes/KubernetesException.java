@@ -1,6 +1,7 @@
 package io.etcdprobe.watch.kubernetes;
 
 import io.etcdprobe.core.common.text.OneLine;
+import io.etcdprobe.core.common.text.Step;
 import java.util.List;
 
 /**
@@ -24,7 +25,7 @@ public final class KubernetesException extends RuntimeException {
   }
 
   private final Kind kind;
-  private final String[] help;
+  private final transient List<Step> help;
 
   KubernetesException(String message) {
     this(message, List.of());
@@ -33,13 +34,13 @@ public final class KubernetesException extends RuntimeException {
   KubernetesException(Kind kind, String message) {
     super(OneLine.of(message));
     this.kind = kind;
-    help = new String[0];
+    help = List.of();
   }
 
-  KubernetesException(String message, List<String> help) {
+  KubernetesException(String message, List<Step> help) {
     super(OneLine.of(message));
     kind = Kind.OTHER;
-    this.help = help.stream().map(line -> line.replaceAll("\\p{C}", "?")).toArray(String[]::new);
+    this.help = List.copyOf(help);
   }
 
   Kind kind() {
@@ -50,8 +51,8 @@ public final class KubernetesException extends RuntimeException {
     return kind == Kind.API_SERVER;
   }
 
-  /** Returns lines to print after the message, with the addresses and commands to try. */
-  public List<String> help() {
-    return List.of(help);
+  /** Returns the steps to print after the message, with the addresses and commands to try. */
+  public List<Step> help() {
+    return help;
   }
 }

@@ -1,5 +1,7 @@
 package io.etcdprobe.watch.kubernetes;
 
+import io.etcdprobe.core.common.installation.ContainerRuntime;
+import io.etcdprobe.core.common.installation.ControlPlane;
 import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.installation.Shell;
 import io.etcdprobe.core.watch.history.History;
@@ -99,7 +101,11 @@ final class NodeSidecars implements Workload {
 
   @Override
   public Installation installation(Shell shell) {
-    return Installation.throughKubectl("", "", shell);
+    return Installation.throughKubectl(
+        "",
+        "",
+        shell.withControlPlane(
+            ControlPlane.withoutApiServer(ContainerRuntime.named(known.runtime()))));
   }
 
   @Override

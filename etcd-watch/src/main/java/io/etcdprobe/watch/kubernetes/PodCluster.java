@@ -2,6 +2,7 @@ package io.etcdprobe.watch.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.etcdprobe.core.common.installation.ControlPlane;
 import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.installation.Shell;
 import io.etcdprobe.core.common.limit.Ranked;
@@ -270,10 +271,23 @@ public final class PodCluster implements Workload {
     return Installation.throughKubectl(
             set.name().isEmpty() ? "" : set.namespace() + "/" + set.name(),
             example().phase().runs() ? example().name() : "",
-            shell.connected(shell.options(), known == null ? Map.of() : known.etcdctl()))
+            shell
+                .connected(shell.options(), known == null ? Map.of() : known.etcdctl())
+                .withControlPlane(set.name().isEmpty() ? controlPlane() : null))
         .with(Installation.Trait.NO_CREDENTIALS, !lacking().isEmpty())
         .with(Installation.Trait.HAS_ARGUMENTS, example().hasArguments())
         .with(Installation.Trait.AUTO_COMPACTS, example().flags().autoCompacts());
+  }
+
+  private ControlPlane controlPlane() {
+    Map<String, String> nodeOfMember = new HashMap<>();
+    Map<String, String> sidecarOfNode = new HashMap<>();
+    pods.forEach(pod -> nodeOfMember.put(state(pod).member(), pod.node()));
+    for (EtcdPod pod : reachable()) {
+      Optional.ofNullable(sidecars.target(pod))
+          .ifPresent(target -> sidecarOfNode.put(pod.node(), target.pod()));
+    }
+    return ControlPlane.throughApiServer(nodeOfMember, sidecarOfNode);
   }
 
   @Override

@@ -1,18 +1,21 @@
 package io.etcdprobe.watch.kubernetes;
 
 import io.etcdprobe.core.common.installation.ContainerRuntime;
+import io.etcdprobe.core.common.installation.InstallationKind;
 import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.common.text.Where.Role;
 import io.etcdprobe.core.common.text.WordList;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -127,45 +130,48 @@ public record WorkloadFinder(
   }
 
   private KubernetesException withHelp(KubernetesException failed, @Nullable KnownNodes known) {
-    List<String> help = new ArrayList<>();
-    String more = ".";
+    String problem = String.valueOf(failed.getMessage());
     if (!sidecarsSuffice) {
-      more = ", and this command needs it. Run check, which also works without it.";
-    } else if (known == null) {
-      help.add("If etcd-probe's chart is installed, ask the control-plane nodes directly:");
-      help.add("  kubectl etcd-probe check --nodes ADDRESS1,ADDRESS2,ADDRESS3");
-      help.add("Or run this on one of them:");
-      help.add("  " + ContainerRuntime.CONTAINERD.check());
-      help.addAll(withoutChart("Without the chart, read"));
-    } else if (known.chart()) {
-      more = ", and no sidecar responds at its node's address.";
-      help.addAll(onNodes(known));
-    } else {
-      help.addAll(
-          withoutChart(
-              "The chart is not installed, so log in to %s, and read"
-                  .formatted(
-                      String.join(
-                          " or ", known.nodes().stream().map(KnownNodes.Node::name).toList()))));
+      return new KubernetesException(
+          problem + ", and this command needs it. Run check, which also works without it.");
     }
-    return new KubernetesException(failed.getMessage() + more, help);
+    if (known == null) {
+      return new KubernetesException(
+          problem + ".",
+          List.of(
+              Step.run(
+                  "If etcd-probe's chart is installed, ask the control-plane nodes directly",
+                  "kubectl etcd-probe check --nodes ADDRESS1,ADDRESS2,ADDRESS3"),
+              ContainerRuntime.CONTAINERD.check("Or ask a node's sidecar").on(Role.CONTROL_PLANE),
+              readLog("Without the chart, read etcd's log").on(Role.CONTROL_PLANE)));
+    }
+    return known.chart()
+        ? new KubernetesException(
+            problem + ", and no sidecar responds at its node's address.", onNodes(known))
+        : new KubernetesException(
+            problem + ".",
+            List.of(
+                readLog("The chart is not installed, so read etcd's log").on(Role.CONTROL_PLANE),
+                Step.of(
+                    "The nodes are %s. For a diagnosis, unpack etcd-probe's archive on one, and run its check as root."
+                        .formatted(
+                            WordList.of(
+                                known.nodes().stream()
+                                    .map(node -> Step.name(node.name()))
+                                    .toList())))));
   }
 
-  private static List<String> onNodes(KnownNodes known) {
-    List<String> lines = new ArrayList<>();
-    lines.add("From a machine that reaches the nodes, open a sidecar's page:");
-    for (KnownNodes.Node node : known.nodes()) {
-      lines.add(("  " + node.page() + "/  " + node.member()).stripTrailing());
-    }
-    lines.add("Or run this on a control-plane node that is up:");
-    lines.add("  " + ContainerRuntime.named(known.runtime()).check());
-    return lines;
-  }
-
-  private static List<String> withoutChart(String start) {
+  private static List<Step> onNodes(KnownNodes known) {
+    String pages =
+        known.nodes().stream().map(node -> node.page() + "/").collect(Collectors.joining(" or "));
     return List.of(
-        start + " etcd's log there:",
-        "  sudo sh -c 'tail -n 50 /var/log/pods/kube-system_etcd-*/etcd/*.log'",
-        "For a diagnosis, unpack etcd-probe's archive there, and run its check as root.");
+        Step.of("From a machine that reaches the nodes, open " + pages + " in a browser."),
+        ContainerRuntime.named(known.runtime())
+            .check("Or ask a sidecar through the container runtime")
+            .on(Role.CONTROL_PLANE));
+  }
+
+  private static Step readLog(String text) {
+    return InstallationKind.readPodLog(Step.of(text));
   }
 }

@@ -3,6 +3,7 @@ package io.etcdprobe.watch.trace;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.etcdprobe.core.common.installation.ControlPlane;
 import io.etcdprobe.core.common.installation.FlagFile;
 import io.etcdprobe.core.common.installation.Shell;
 import io.etcdprobe.core.common.latency.LatencyProfile;
@@ -211,7 +212,8 @@ final class ValueCodecs {
       List<String> options,
       Map<String, String> etcdctl,
       List<String> enter,
-      Shell.@Nullable Plugin plugin) {
+      Shell.@Nullable Plugin plugin,
+      @Nullable ControlPlane controlPlane) {
 
     static StoredShell of(Shell shell) {
       return new StoredShell(
@@ -221,7 +223,8 @@ final class ValueCodecs {
           shell.options(),
           shell.etcdctl(),
           shell.enter(),
-          shell.plugin());
+          shell.plugin(),
+          shell.controlPlane());
     }
 
     Shell restore() {
@@ -233,7 +236,8 @@ final class ValueCodecs {
           options,
           etcdctl,
           enter,
-          Objects.requireNonNullElse(plugin, Shell.Plugin.NONE));
+          Objects.requireNonNullElse(plugin, Shell.Plugin.NONE),
+          controlPlane);
     }
   }
 

@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** The words of a notification. It is read later, without other context, and away from the node. */
 record ProblemText(Problem problem) {
@@ -106,7 +107,13 @@ record ProblemText(Problem problem) {
                 .reported(worst.plus(AROUND).toString())
                 .on(there)
             : Step.check("Measure again, and see what to do", there);
-    return OneLine.of(StepText.line(installation.fit(List.of(step))));
+    Installation limited =
+        problem.id().kind() == Problem.Kind.UNAVAILABLE
+            ? installation.during(Set.of(), true)
+            : problem.id().kind() == Problem.Kind.AT_RISK
+                ? installation.during(Set.of(), false)
+                : problem.report().limit(installation);
+    return OneLine.of(StepText.line(limited.fit(List.of(step))));
   }
 
   /** Returns the runbook's entry for the main cause, or for the alerts if none is known. */

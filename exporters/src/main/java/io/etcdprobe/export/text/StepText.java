@@ -4,6 +4,7 @@ import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.common.text.Step;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -13,6 +14,9 @@ public final class StepText {
 
   private static final Pattern PLAIN = Pattern.compile("[\\w@%+=:,./-]+");
   private static final Pattern NAME = Pattern.compile("[\\w-]+=");
+
+  private static final Set<String> OPENING = Set.of("$(", "\"$(");
+  private static final Set<String> CLOSING = Set.of(";", ")", ")\"");
 
   private StepText() {}
 
@@ -59,11 +63,11 @@ public final class StepText {
   /** Quotes the words of a command. A line may be broken between any two of the results. */
   static List<String> quoted(List<String> words) {
     List<String> quoted = new ArrayList<>();
+    boolean opened = false;
     for (String word : words) {
-      quoted.add(
-          word.equals(";") && !quoted.isEmpty()
-              ? quoted.removeLast() + word
-              : quoted(Page.printable(word)));
+      boolean attached = opened || (CLOSING.contains(word) && !quoted.isEmpty());
+      quoted.add((attached ? quoted.removeLast() : "") + quoted(Page.printable(word)));
+      opened = OPENING.contains(word);
     }
     return quoted;
   }

@@ -1,8 +1,12 @@
 package io.etcdprobe.cli.common;
 
+import io.etcdprobe.core.common.installation.ContainerRuntime;
+import io.etcdprobe.core.common.installation.ControlPlane;
 import io.etcdprobe.core.common.installation.Shell;
 import io.etcdprobe.fsync.host.ProcessOwner;
 import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,17 +30,38 @@ final class UserShell {
         ProcessOwner.of(Path.of("/proc/self")).uid() != 0
             ? Shell.User.ORDINARY
             : variables.get("SUDO_USER") == null ? Shell.User.ROOT : Shell.User.SUDO;
+    ControlPlane plane = controlPlane(variables);
     return new Shell(
         user,
         program -> has(program, variables),
         launcher == null || has(Shell.PROGRAM, variables)
             ? Shell.PROGRAM
             : variables.getOrDefault("ETCD_PROBE_COMMAND", launcher.toString()),
-        home == null ? Shell.RUNBOOK : runbook(home),
+        home == null || plane != null ? Shell.RUNBOOK : runbook(home),
         List.of(),
         Map.of(),
-        enter(variables),
-        Shell.Plugin.NONE);
+        plane == null ? enter(variables) : List.of(),
+        Shell.Plugin.NONE,
+        plane);
+  }
+
+  /** Returns the control plane if this is a pod of the chart, which names the pod's node. */
+  private static @Nullable ControlPlane controlPlane(Map<String, String> variables) {
+    String namespace = variables.get("SIDECAR_NAMESPACE");
+    String pod = variables.get("SIDECAR_POD");
+    String node = variables.getOrDefault("SIDECAR_NODE", "");
+    return namespace == null || pod == null || node.isEmpty()
+        ? null
+        : ControlPlane.inPod(namespace, pod, node, runtime());
+  }
+
+  private static ContainerRuntime runtime() {
+    try {
+      return ContainerRuntime.ofMounts(
+          Files.readString(Path.of("/proc/self/mountinfo"), StandardCharsets.ISO_8859_1));
+    } catch (IOException unreadable) {
+      return ContainerRuntime.CONTAINERD;
+    }
   }
 
   /** Finds the runbook of an archive or a package. */
@@ -49,7 +74,7 @@ final class UserShell {
         .orElse(Shell.RUNBOOK);
   }
 
-  /** The chart and the examples name the sidecar's pod, which has no shell of its own. */
+  /** The examples name the sidecar's pod, which has no shell of its own. */
   private static List<String> enter(Map<String, String> variables) {
     String namespace = variables.get("SIDECAR_NAMESPACE");
     String pod = variables.get("SIDECAR_POD");

@@ -11,6 +11,7 @@ import io.etcdprobe.cli.common.Version;
 import io.etcdprobe.cli.settings.HistoryOption;
 import io.etcdprobe.cli.settings.KubernetesOptions;
 import io.etcdprobe.cli.settings.TimingOptions;
+import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.watch.history.History;
@@ -181,7 +182,8 @@ public final class ExplainCommand extends ProbeCommand implements KubernetesOpti
   private Style style() {
     Style style = display.style();
     if (kubernetes != null) {
-      return style.fittedTo(kubernetes.installation(List.of()));
+      return style.fittedTo(
+          kubernetes.installation(List.of()).with(Installation.Trait.EXPLAINED, true));
     }
     if (!sources.isEmpty() || prometheus.given()) {
       return style;

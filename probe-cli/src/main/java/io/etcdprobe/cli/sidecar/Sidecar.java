@@ -1,5 +1,6 @@
 package io.etcdprobe.cli.sidecar;
 
+import io.etcdprobe.cli.common.Environment;
 import io.etcdprobe.cli.common.ExitStatus;
 import io.etcdprobe.cli.common.FaultsException;
 import io.etcdprobe.cli.common.StopSignals;
@@ -12,6 +13,7 @@ import io.etcdprobe.cli.settings.Setting;
 import io.etcdprobe.cli.settings.Settings;
 import io.etcdprobe.cli.settings.SidecarOptions;
 import io.etcdprobe.cli.settings.Target;
+import io.etcdprobe.core.common.installation.ControlPlane;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.ReadResult;
@@ -25,7 +27,6 @@ import io.etcdprobe.export.log.LineSink;
 import io.etcdprobe.export.prometheus.SidecarMetrics;
 import io.etcdprobe.fsync.host.SelfReader;
 import io.etcdprobe.watch.discovery.LocalEtcd;
-import io.etcdprobe.watch.discovery.LocalMachine;
 import io.etcdprobe.watch.engine.ClusterProbe;
 import io.etcdprobe.watch.engine.LocalHost;
 import java.io.FileDescriptor;
@@ -71,13 +72,18 @@ public final class Sidecar implements AutoCloseable {
   private List<String> credentialProblems = List.of();
 
   private Sidecar(
-      Configuration source, FollowedMember followed, Target target, SidecarOptions options)
+      Configuration source,
+      FollowedMember followed,
+      Target target,
+      SidecarOptions options,
+      @Nullable ControlPlane nodes)
       throws UsageException {
     this.source = source;
     this.target = target;
     this.followed = followed;
     metrics = new SidecarMetrics(options.cluster().timing().timing());
-    components = new SidecarComponents(followed.machine(), options, log, metrics, loop.timer);
+    components =
+        new SidecarComponents(followed.machine(), nodes, options, log, metrics, loop.timer);
     self = new SelfReader(components.host().pauses());
   }
 
@@ -88,11 +94,17 @@ public final class Sidecar implements AutoCloseable {
    * @throws FaultsException if the configuration is invalid
    * @throws UsageException if a resource named in the configuration is unavailable
    */
-  public static Sidecar open(Configuration source, LocalMachine machine)
+  public static Sidecar open(Configuration source, Environment environment)
       throws FaultsException, UsageException {
-    FollowedMember followed = new FollowedMember(machine);
+    FollowedMember followed = new FollowedMember(environment.machine());
     Target target = followed.complete(source.read());
-    Sidecar sidecar = new Sidecar(source, followed, target, SidecarOptions.of(target.settings()));
+    Sidecar sidecar =
+        new Sidecar(
+            source,
+            followed,
+            target,
+            SidecarOptions.of(target.settings()),
+            environment.shell().controlPlane());
     try {
       sidecar.components.listen(sidecar::latest);
       return sidecar;

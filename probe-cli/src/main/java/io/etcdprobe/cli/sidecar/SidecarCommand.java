@@ -83,7 +83,7 @@ public final class SidecarCommand extends ProbeCommand {
       return check(source);
     }
     awaitConfiguration();
-    try (Sidecar sidecar = Sidecar.open(source, environment().machine())) {
+    try (Sidecar sidecar = Sidecar.open(source, environment())) {
       sidecar.run();
     } catch (FaultsException refused) {
       throw new UsageException(String.valueOf(refused.getMessage()));

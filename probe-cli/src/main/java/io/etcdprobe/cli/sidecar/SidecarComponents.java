@@ -9,6 +9,7 @@ import io.etcdprobe.cli.settings.OutputOptions;
 import io.etcdprobe.cli.settings.ProbeOptions;
 import io.etcdprobe.cli.settings.ProtectSettings;
 import io.etcdprobe.cli.settings.SidecarOptions;
+import io.etcdprobe.core.common.installation.ControlPlane;
 import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.installation.Shell;
 import io.etcdprobe.core.watch.sidecar.DiskSample;
@@ -59,6 +60,7 @@ final class SidecarComponents implements AutoCloseable {
   private static final int PROBE_BYTES = 2300;
 
   private final LocalMachine machine;
+  private final @Nullable ControlPlane nodes;
 
   private final NoticeLog log;
   private final SidecarMetrics metrics;
@@ -85,12 +87,14 @@ final class SidecarComponents implements AutoCloseable {
    */
   SidecarComponents(
       LocalMachine machine,
+      @Nullable ControlPlane nodes,
       SidecarOptions options,
       NoticeLog log,
       SidecarMetrics metrics,
       EvaluationTimer timer)
       throws UsageException {
     this.machine = machine;
+    this.nodes = nodes;
     this.options = options;
     this.log = log;
     this.metrics = metrics;
@@ -312,7 +316,7 @@ final class SidecarComponents implements AutoCloseable {
         .ifPresent(file -> certificates.put("ETCDCTL_CERT", file.toString()));
     Optional.ofNullable(access.key())
         .ifPresent(file -> certificates.put("ETCDCTL_KEY", file.toString()));
-    Shell shell = Shell.UNKNOWN.connected(List.of(), certificates);
+    Shell shell = Shell.UNKNOWN.connected(List.of(), certificates).withControlPlane(nodes);
     ClientUrl url = ClientUrl.of(local(options));
     EtcdFinder.Found found = machine.at(url);
     return found == null && LocalEndpoint.isLocal(url)

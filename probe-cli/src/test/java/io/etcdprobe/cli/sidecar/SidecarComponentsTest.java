@@ -48,6 +48,7 @@ class SidecarComponentsTest {
   private SidecarComponents open(SidecarOptions options) throws Exception {
     return new SidecarComponents(
         LocalMachine.SYSTEM,
+        null,
         options,
         new NoticeLog(line -> {}, Instant::now, System::nanoTime),
         new SidecarMetrics(ElectionTiming.DEFAULT),

@@ -4,15 +4,67 @@ import io.etcdprobe.core.common.stall.LimitOwner;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.WaitDetail;
 import io.etcdprobe.core.common.storage.LayerSteps;
+import io.etcdprobe.core.common.text.Argument.Trusted;
 import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.Where.Role;
+import io.etcdprobe.core.finding.Contributor.Use;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Builds the steps that remove the measured reason for a stall. */
 public final class Remedies {
+
+  private static final Step SEPARATE_DISK =
+      Step.of("Move etcd's data to a disk that the container runtime does not use.");
+
+  /** Matches a pod as namespace/name. */
+  private static final Pattern POD =
+      Pattern.compile("([a-z0-9][a-z0-9-]{0,62})/([a-z0-9][a-z0-9.-]{0,252})");
+
   private Remedies() {}
+
+  /** Returns what keeps a load on a member's node from coming back. There must be a load. */
+  public static List<Step> load(String member, List<Contributor> contributors) {
+    if (contributors.stream()
+        .anyMatch(each -> each.use() == Use.IMAGE_PULL || each.use() == Use.CONTAINER_REMOVAL)) {
+      return List.of(SEPARATE_DISK);
+    }
+    Contributor first = contributors.getFirst();
+    if ("etcd".equals(first.process())) {
+      return List.of(
+          Step.of(
+              "The load comes from "
+                  + first.name(Step::name)
+                  + ", so reduce its clients' requests."));
+    }
+    String text =
+        switch (first.use()) {
+          case CPU -> "On %s, reduce the CPU use of %s, or reserve CPUs for etcd.";
+          case MEMORY -> "On %s, reduce the memory use of %s, or add memory.";
+          case DISK_WRITES, DISK_READS, IMAGE_PULL, CONTAINER_REMOVAL ->
+              "On %s, reduce the disk I/O of %s, or give etcd its own disk.";
+        };
+    return Step.concat(
+        List.of(Step.of(text.formatted(member, first.name(Step::name)))),
+        seePod("To see the pod", first).map(see -> see.as(Step.Action.MOVE_POD).on(member)).stream()
+            .toList());
+  }
+
+  /** Returns the step that shows the pod of a load, if that has a valid name. */
+  public static Optional<Step> seePod(String text, Contributor load) {
+    return Optional.ofNullable(load.pod())
+        .map(POD::matcher)
+        .filter(Matcher::matches)
+        .map(pod ->
+            Step.run(text, "kubectl describe pod -n")
+                .value(new Trusted(pod.group(1)))
+                .value(new Trusted(pod.group(2)))
+                .optional());
+  }
 
   /** Returns the steps for a member's stall, or none if the reason is too general. */
   public static List<Step> of(String member, StallReason reason) {

@@ -3,16 +3,19 @@ package io.etcdprobe.core.finding;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.etcdprobe.core.availability.ClusterAvailability;
+import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.json.MaybeUnknown;
 import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.timing.StallRanking;
 import io.etcdprobe.core.member.ApiServer;
+import io.etcdprobe.core.timeline.Harm;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -296,6 +299,16 @@ public record WatchReport(
       }
     }
     return new StallRanking(stalls, heartbeatNanos);
+  }
+
+  /** Returns an installation whose steps do not depend on what this report finds to be down. */
+  public Installation limit(Installation installation) {
+    return installation.during(
+        members.stream()
+            .filter(member -> !member.reachable())
+            .map(MemberReport::name)
+            .collect(Collectors.toSet()),
+        findings.stream().anyMatch(each -> each.harm().filter(Harm.Kind::outage).isPresent()));
   }
 
   /** Returns the number of watched members that respond. */

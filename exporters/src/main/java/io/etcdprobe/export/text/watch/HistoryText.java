@@ -11,6 +11,7 @@ import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Contributor;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Measure;
+import io.etcdprobe.core.finding.Remedies;
 import io.etcdprobe.core.watch.history.RecordedFinding;
 import io.etcdprobe.core.watch.history.RecordedStall;
 import io.etcdprobe.core.watch.history.Risk;
@@ -240,15 +241,15 @@ public final class HistoryText {
           : Cause.DATA_DIVERGED.advice(finding.member());
     }
     if (!finding.contributors().isEmpty()) {
-      return List.of(
-          Step.of(
-              "Limit %s, or move it to another %s."
-                  .formatted(
-                      finding.contributors().getFirst().name(Step::name),
-                      finding.contributors().getFirst().use() == Contributor.Use.DISK_WRITES
-                              || Resource.of(finding) == Resource.DISK
-                          ? "disk"
-                          : "node")));
+      Contributor load = finding.contributors().getFirst();
+      boolean disk =
+          load.use() == Contributor.Use.DISK_WRITES || Resource.of(finding) == Resource.DISK;
+      return Step.concat(
+          List.of(
+              Step.of(
+                  "Limit %s, or move it to another %s."
+                      .formatted(load.name(Step::name), disk ? "disk" : "node"))),
+          Remedies.seePod("If the pod still exists, see what it is", load).stream().toList());
     }
     String owner = reason == null ? "" : new WaitText(reason).limitOwner();
     if (!owner.isEmpty()) {

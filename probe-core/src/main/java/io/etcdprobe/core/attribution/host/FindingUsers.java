@@ -14,6 +14,7 @@ import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Culprit.Kind;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Measure;
+import io.etcdprobe.core.finding.Remedies;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.StallPeriod;
 import io.etcdprobe.core.finding.WatchReport;
@@ -70,9 +71,6 @@ public final class FindingUsers {
 
   /** Matches the name of etcd's process, unit or container. */
   private static final Pattern ETCD = Pattern.compile("^(container )?etcd(\\.service| |$)");
-
-  private static final Step SEPARATE_DISK =
-      Step.of("Move etcd's data to a disk that the container runtime does not use.");
 
   private final List<UsageHistory> histories;
   private final Function<String, Place> places;
@@ -241,6 +239,7 @@ public final class FindingUsers {
         || Measure.FILL_BYTES_PER_SECOND.isIn(finding.evidence())) {
       return completed;
     }
+    List<Step> lasting = Remedies.load(finding.member(), culprit.contributors());
     List<Step> remedy =
         Step.concat(
             Optional.ofNullable(result.throttle()).stream()
@@ -248,7 +247,7 @@ public final class FindingUsers {
                     each.step(culprit.contributors().getFirst(), result.achieved()).stream())
                 .map(step -> step.on(finding.member()))
                 .toList(),
-            List.of(remedy(finding.member(), culprit.contributors())));
+            lasting);
     StallReason reason = finding.reason();
     if (reason != null && !"etcd".equals(culprit.contributors().getFirst().process())) {
       reason = reason.withBusyDevice(result.baseline());
@@ -257,7 +256,7 @@ public final class FindingUsers {
     if (reason != null && reason.kind() != WaitReason.DISK) {
       if (reason.kind() == WaitReason.CPU_WAIT && reason.detail() != null) {
         // With its low weight, etcd would lose against the next process too.
-        return completed.withAdvice(Step.concat(finding.advice(), List.of(remedy.getLast())));
+        return completed.withAdvice(Step.concat(finding.advice(), lasting));
       }
       // A limit or a slow device remains without the process.
       boolean remains = reason.kind() == WaitReason.IO_LIMIT || reason.kind() == WaitReason.DEVICE;
@@ -274,27 +273,6 @@ public final class FindingUsers {
     List<Step> failover =
         finding.advice().stream().filter(step -> step.action() == Step.Action.FAIL_OVER).toList();
     return completed.withAdvice(Step.leastDrasticFirst(remedy, Step.concat(before, failover)));
-  }
-
-  /** Returns what keeps the load from coming back. */
-  private static Step remedy(String member, List<Contributor> contributors) {
-    if (contributors.stream()
-        .anyMatch(each -> each.use() == Use.IMAGE_PULL || each.use() == Use.CONTAINER_REMOVAL)) {
-      return SEPARATE_DISK;
-    }
-    Contributor first = contributors.getFirst();
-    if ("etcd".equals(first.process())) {
-      return Step.of(
-          "The load comes from " + first.name(Step::name) + ", so reduce its clients' requests.");
-    }
-    String text =
-        switch (first.use()) {
-          case CPU -> "On %s, reduce the CPU use of %s, or reserve CPUs for etcd.";
-          case MEMORY -> "On %s, reduce the memory use of %s, or add memory.";
-          case DISK_WRITES, DISK_READS, IMAGE_PULL, CONTAINER_REMOVAL ->
-              "On %s, reduce the disk I/O of %s, or give etcd its own disk.";
-        };
-    return Step.of(text.formatted(member, first.name(Step::name)));
   }
 
   /**

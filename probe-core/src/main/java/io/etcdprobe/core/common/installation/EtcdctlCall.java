@@ -91,7 +91,10 @@ record EtcdctlCall(Installation here) {
       case DOCKER -> here.shell().has().test("docker");
       case POD -> here.shell().has().test("kubectl");
       // Root would have found etcdctl in the container, unless that is down.
-      case KUBEADM -> !here.shell().privileged() && here.shell().has().test("kubectl");
+      case KUBEADM ->
+          here.controlPlane()
+              .map(plane -> !plane.apiServerDown())
+              .orElse(!here.shell().privileged() && here.shell().has().test("kubectl"));
       case K3S, RKE2, SYSTEMD, OTHER -> false;
     };
   }

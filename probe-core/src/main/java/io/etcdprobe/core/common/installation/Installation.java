@@ -56,7 +56,9 @@ public record Installation(
     /** The member is stopped, and its account runs another process named etcd. */
     STRAY_PROCESS,
     /** The cluster has only one member. */
-    SINGLE_MEMBER
+    SINGLE_MEMBER,
+    /** The plugin's explain has just read the logs of all members. */
+    EXPLAINED
   }
 
   /** An installation about which nothing is known. */
@@ -99,17 +101,31 @@ public record Installation(
 
   /** Returns a copy whose shell has another test for installed programs. */
   public Installation withPrograms(Predicate<String> has) {
+    return with(shell.withPrograms(has));
+  }
+
+  private Installation with(Shell other) {
     return new Installation(
-        kind,
-        member,
-        service,
-        log,
-        flags,
-        dataDirectory,
-        etcdctl,
-        measured,
-        shell.withPrograms(has),
-        traits);
+        kind, member, service, log, flags, dataDirectory, etcdctl, measured, other, traits);
+  }
+
+  /**
+   * Returns a copy whose steps do not depend on what has failed with etcd.
+   *
+   * @param absent the members that do not respond
+   * @param outage whether no write succeeds, so that the control plane's API servers are down
+   */
+  public Installation during(Set<String> absent, boolean outage) {
+    ControlPlane plane = shell.controlPlane();
+    return plane == null ? this : with(shell.withControlPlane(plane.during(absent, outage)));
+  }
+
+  /** Returns the nodes, if the reader reaches them only through kubectl. */
+  Optional<ControlPlane> controlPlane() {
+    return Optional.ofNullable(shell.controlPlane())
+        .or(() ->
+            Optional.of(ControlPlane.BARE)
+                .filter(_ -> shell.remote() && kind == InstallationKind.KUBEADM));
   }
 
   /** Returns the installation of a machine that has no member. */
@@ -161,7 +177,7 @@ public record Installation(
     if (shell.user() == Shell.User.KUBECTL) {
       return this;
     }
-    if (!member.isEmpty()) {
+    if (!member.isEmpty() || shell.controlPlane() != null) {
       String known = Objects.requireNonNullElse(name, member);
       return new Installation(
           kind,
@@ -191,16 +207,22 @@ public record Installation(
     List<Step> fitted = new ArrayList<>();
     for (Step step : steps) {
       for (Step each : lookUp(forClusterSize(step))) {
-        (shell.user() == Shell.User.KUBECTL
-                ? new KubectlCall(this).fit(each)
-                : shell.fit(locate(each)))
+        (shell.remote()
+                ? new KubectlCall(this).fit(each).stream()
+                : shell.fit(locate(each)).stream())
             .filter(next -> fitted.stream().noneMatch(earlier -> repeats(next, earlier)))
-            .ifPresent(fitted::add);
+            .forEach(fitted::add);
       }
     }
-    return fitted.isEmpty() && !steps.isEmpty() && !log.isEmpty()
-        ? shell.fit(new Step("Read etcd's log", log)).stream().toList()
-        : List.copyOf(fitted);
+    if (!fitted.isEmpty() || steps.isEmpty()) {
+      return List.copyOf(fitted);
+    }
+    if (controlPlane().filter(ControlPlane::inPod).isPresent()) {
+      return new KubectlCall(this).fit(Step.readLog("Read etcd's log", null));
+    }
+    return log.isEmpty()
+        ? List.of()
+        : shell.fit(new Step("Read etcd's log", log)).stream().toList();
   }
 
   private Step forClusterSize(Step step) {
@@ -217,8 +239,8 @@ public record Installation(
   private static boolean repeats(Step step, Step earlier) {
     return step.command().isEmpty()
         ? step.equals(earlier)
-        : step.action() == Step.Action.CHECK
-            && earlier.action() == Step.Action.CHECK
+        : (KubectlCall.runs(step) || step.action() == Step.Action.CHECK)
+            && step.action() == earlier.action()
             && step.command().equals(earlier.command())
             && Objects.equals(step.node(), earlier.node());
   }
@@ -238,6 +260,7 @@ public record Installation(
               ? List.of(Step.of("If the history grows back, lower --auto-compaction-retention."))
               : new FlagChange(this, step).steps();
       case LIFT_POD_LIMITS -> List.of(liftPodLimits(step));
+      case MOVE_POD -> movePod(step);
       case START -> List.of(start(step));
       case STOP -> List.of(stop(step));
       case RENEW_CERTIFICATES -> renew(step);
@@ -271,6 +294,9 @@ public record Installation(
   }
 
   private List<Step> check(Step step) {
+    if (KubectlCall.runs(step)) {
+      return List.of(step);
+    }
     if (isInPod(step)) {
       return List.of(readLog(step.withText("Read the log of " + memberOf(step))));
     }
@@ -278,6 +304,33 @@ public record Installation(
       return List.of(step.on(Role.EACH_OTHER_MEMBER));
     }
     return measured && isHere(step) ? List.of() : List.of(step);
+  }
+
+  /** The selector protects pods on other nodes, in case the name is wrong. */
+  private List<Step> movePod(Step step) {
+    Step see = step.as(null).here();
+    String pod = step.command().getLast();
+    String space = step.command().get(step.command().size() - 2);
+    Optional<String> node =
+        controlPlane()
+            .map(plane -> plane.node(memberOf(step), member))
+            .orElse(Optional.of(memberOf(step)).filter(_ -> kind == InstallationKind.KUBEADM))
+            .filter(ControlPlane.NAME.asMatchPredicate());
+    if (node.isEmpty() || space.equals(ControlPlane.SYSTEM)) {
+      return List.of(see);
+    }
+    return List.of(
+        see,
+        Step.run("To move it (only a controller recreates it)", "kubectl cordon")
+            .value(new Trusted(node.get()))
+            .words("&& kubectl delete pod -n")
+            .value(new Trusted(space))
+            .words("--field-selector")
+            .value(new Trusted("metadata.name=%s,spec.nodeName=%s".formatted(pod, node.get())))
+            .optional(),
+        Step.run("When its workload no longer selects this node", "kubectl uncordon")
+            .value(new Trusted(node.get()))
+            .optional());
   }
 
   private List<Step> renew(Step step) {
@@ -300,7 +353,9 @@ public record Installation(
           step.text(),
           List.of("kubectl", "logs", "--tail", "50", "--namespace", namespace(), pod(step)));
     }
-    return isHere(step) && !log.isEmpty() ? step.withCommand(log).as(null) : step;
+    return isHere(step) && !log.isEmpty() && !shell.remote()
+        ? step.withCommand(log).as(null)
+        : step;
   }
 
   private Step liftPodLimits(Step step) {

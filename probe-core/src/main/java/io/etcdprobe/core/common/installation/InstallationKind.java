@@ -1,5 +1,7 @@
 package io.etcdprobe.core.common.installation;
 
+import io.etcdprobe.core.common.text.Step;
+
 /**
  * The commands that differ between the ways to install etcd. {@code docs/development/steps.md}
  * shows them, and says which ones a test runs.
@@ -53,6 +55,11 @@ public enum InstallationKind {
     this.restart = restart;
     this.enter = enter;
     this.renew = renew;
+  }
+
+  /** Appends the command that prints the log of etcd's static pod on its node. */
+  public static Step readPodLog(Step step) {
+    return step.words("sudo sh -c 'tail -n 50 /var/log/pods/kube-system_etcd-*/etcd/*.log'");
   }
 
   /** Returns the command that starts a member, or restarts it with its current settings. */

@@ -4,11 +4,9 @@ import io.etcdprobe.core.common.installation.Call.Subcommand;
 import io.etcdprobe.core.common.text.Argument.Trusted;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.Where;
-import io.etcdprobe.core.common.text.Where.Role;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -18,35 +16,60 @@ record KubectlCall(Installation here) {
 
   private static final String KUBECTL = "kubectl";
 
-  /** Returns the step as it runs there. Returns empty if nothing useful is left of it. */
-  Optional<Step> fit(Step given) {
+  /** Returns whether a step's command starts with kubectl. */
+  static boolean runs(Step step) {
+    return step.command().indexOf(KUBECTL) == 0;
+  }
+
+  /** Returns the steps that replace one. Returns none if nothing useful is left of it. */
+  List<Step> fit(Step given) {
     Step step = here.shell().fillRunbook(given);
     List<Call> calls = Call.parse(step.command());
+    ControlPlane plane = here.controlPlane().orElse(null);
     if (calls.isEmpty()) {
-      return Optional.of(step)
-          .filter(_ ->
-              here.kind() != InstallationKind.POD || step.action() != Step.Action.RERUN_ON_NODE);
+      return plane == null && step.action() == Step.Action.RERUN_ON_NODE
+          ? List.of()
+          : List.of(step);
     }
     Call first = calls.getFirst();
     if (first.program().equals(KUBECTL)) {
-      return Optional.of(everyCall(step, this::inCluster).here());
+      return plane != null && plane.apiServerDown() && !first.has(Shell.PROGRAM)
+          ? step.withoutCommand().stream().toList()
+          : List.of(withContext(step));
     }
     boolean denied =
         here.traits().contains(Installation.Trait.NO_CREDENTIALS) && needsCredentials(first);
-    boolean needsNode =
-        step.action() == Step.Action.CHECK
-            || step.action() == Step.Action.FAIL_OVER
-            || (denied && here.kind() == InstallationKind.KUBEADM);
-    if (first.subcommand().isPresent() && !needsNode) {
+    if (first.subcommand().isPresent() && pluginSuffices(step, plane, denied)) {
       String text = step.text() + (denied ? " (add your credentials)" : "");
       Step bare = new Step(text, step.command()).as(step.action());
-      return Optional.of(everyCall(bare, call -> inPlugin(call, step.node())));
+      return List.of(everyCall(bare, call -> inPlugin(call, step.node())));
     }
     // The control plane's nodes can be logged in to, but those of an application often cannot.
-    if (here.kind() == InstallationKind.KUBEADM) {
-      return Optional.of(step.node() == null ? step.on(Role.CONTROL_PLANE) : step);
+    if (plane == null) {
+      return step.withoutCommand().stream().toList();
     }
-    return step.withoutCommand();
+    ControlPlaneCall nodes = new ControlPlaneCall(here, plane);
+    return calls.stream().allMatch(Call::isProbe)
+        ? nodes.fit(step).stream().map(each -> runs(each) ? withContext(each) : each).toList()
+        : List.of(nodes.onNode(step));
+  }
+
+  private static boolean pluginSuffices(Step step, @Nullable ControlPlane plane, boolean denied) {
+    if (step.action() == Step.Action.CHECK || step.action() == Step.Action.FAIL_OVER) {
+      return false;
+    }
+    if (plane == null) {
+      return true;
+    }
+    return !plane.inPod()
+        && step.action() != Step.Action.READ_LOG
+        && (plane.apiServerDown()
+            ? step.action() == Step.Action.SHOW_TIMELINE
+            : !denied || plane.sidecars().isEmpty());
+  }
+
+  private Step withContext(Step step) {
+    return everyCall(step, this::inCluster).here();
   }
 
   private static Step everyCall(Step step, UnaryOperator<Call> change) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The shell in which the user will paste the steps.
@@ -16,8 +17,10 @@ import java.util.function.Predicate;
  * @param options the connection options that the user gave, which the next command needs too
  * @param etcdctl the variables with which etcdctl connects as etcd-probe did, such as {@code
  *     ETCDCTL_CACERT}
- * @param enter the words with which the user reaches the container that etcd-probe runs in, if any
+ * @param enter the words with which the user reaches the container that etcd-probe runs in, if that
+ *     is in a StatefulSet's pod
  * @param plugin how the user of the kubectl plugin selected the cluster
+ * @param controlPlane the nodes, if the reader reaches them only through kubectl; otherwise null
  */
 public record Shell(
     User user,
@@ -27,7 +30,8 @@ public record Shell(
     List<String> options,
     Map<String, String> etcdctl,
     List<String> enter,
-    Plugin plugin) {
+    Plugin plugin,
+    @Nullable ControlPlane controlPlane) {
 
   /**
    * The arguments that select a cluster in pods.
@@ -83,22 +87,34 @@ public record Shell(
       String runbook,
       List<String> options,
       Map<String, String> etcdctl) {
-    this(user, has, program, runbook, options, etcdctl, List.of(), Plugin.NONE);
+    this(user, has, program, runbook, options, etcdctl, List.of(), Plugin.NONE, null);
   }
 
   /** Returns a copy that knows how etcd-probe connected. */
   public Shell connected(List<String> given, Map<String, String> variables) {
-    return new Shell(user, has, program, runbook, given, variables, enter, plugin);
+    return new Shell(user, has, program, runbook, given, variables, enter, plugin, controlPlane);
   }
 
   /** Returns a copy with another test for installed programs. */
   public Shell withPrograms(Predicate<String> installed) {
-    return new Shell(user, installed, program, runbook, options, etcdctl, enter, plugin);
+    return new Shell(
+        user, installed, program, runbook, options, etcdctl, enter, plugin, controlPlane);
   }
 
   /** Returns the shell of a user of the kubectl plugin. */
   public Shell throughKubectl(Plugin selected) {
-    return new Shell(User.KUBECTL, has, program, runbook, options, etcdctl, List.of(), selected);
+    return new Shell(
+        User.KUBECTL, has, program, runbook, options, etcdctl, List.of(), selected, null);
+  }
+
+  /** Returns a copy with another {@link #controlPlane}. */
+  public Shell withControlPlane(@Nullable ControlPlane nodes) {
+    return new Shell(user, has, program, runbook, options, etcdctl, enter, plugin, nodes);
+  }
+
+  /** Returns whether the reader has kubectl, and is not on a member's node. */
+  boolean remote() {
+    return user == User.KUBECTL || controlPlane != null;
   }
 
   /** Returns whether the user reads the steps on the machine where etcd-probe ran. */

@@ -69,6 +69,8 @@ public record Step(
     AUTO_COMPACT,
     /** Removes the resource limits of a member's pod. */
     LIFT_POD_LIMITS,
+    /** Shows a pod that slows its node's member. Adapting it adds the steps that move the pod. */
+    MOVE_POD,
     /** Starts a member that is down. */
     START,
     /** Stops a member. */
@@ -78,7 +80,8 @@ public record Step(
   }
 
   /** The only words that a shell may interpret. All other words are literal. */
-  public static final Set<String> OPERATORS = Set.of("|", "&&", ";", "</dev/null", "2>/dev/null");
+  public static final Set<String> OPERATORS =
+      Set.of("|", "&&", ";", "</dev/null", "2>/dev/null", "$(", ")", "\"$(", ")\"", "$$");
 
   /** The start of the word that gives etcdctl its endpoint. */
   public static final String ENDPOINTS = "ETCDCTL_ENDPOINTS=";

@@ -36,8 +36,25 @@ record PodAdvice(PodReadings readings, PodState pod) {
 
   /** Replaces the advice for a stall, which is written for someone on the node. */
   Finding fit(Finding finding) {
-    if (readings.statefulSet().isEmpty() || finding.severity() == Severity.INFO) {
+    if (finding.severity() == Severity.INFO) {
       return finding;
+    }
+    if (!finding.contributors().isEmpty() && finding.cause().stalls()) {
+      return finding.withAdvice(
+          Step.concat(
+              leaderMoves(finding), Remedies.load(finding.member(), finding.contributors())));
+    }
+    boolean disk = finding.cause() == Cause.DISK_SLOW || finding.cause() == Cause.DISK_STALL;
+    if (readings.statefulSet().isEmpty()) {
+      return disk && !readings.sidecars().containsKey(pod.name())
+          ? finding.withAdvice(
+              Step.concat(
+                  leaderMoves(finding),
+                  List.of(
+                      Step.of("Check the storage of %s for throttling.".formatted(pod.node())),
+                      Step.of("Only etcd-probe's chart can name a pod that keeps the disk busy."),
+                      neighbors())))
+          : finding;
     }
     StallReason reason = finding.reason();
     if (reason != null && reason.detail() != null && reason.detail().shared()) {
@@ -66,16 +83,12 @@ record PodAdvice(PodReadings readings, PodState pod) {
               List.of(Step.readLog("See what it logs", finding.member())),
               sidecar("what etcd waits for")));
     }
-    if ((finding.cause() != Cause.DISK_SLOW && finding.cause() != Cause.DISK_STALL)
-        || !finding.contributors().isEmpty()) {
+    if (!disk) {
       return finding;
     }
     PodState.Volume volume = pod.volume();
     String storage = volume == null ? "" : volume.storageClass();
-    List<Step> steps = new ArrayList<>();
-    finding.advice().stream()
-        .filter(step -> step.action() == Step.Action.MOVE_LEADER)
-        .forEach(steps::add);
+    List<Step> steps = new ArrayList<>(leaderMoves(finding));
     steps.add(
         Step.of(
             "Check the volume%s for throttling, or use a faster storage class%s."
@@ -83,10 +96,20 @@ record PodAdvice(PodReadings readings, PodState pod) {
                     volume == null || volume.claim().isEmpty() ? "" : " of " + volume.claim(),
                     storage.isEmpty() ? "" : " than " + storage)));
     steps.addAll(sidecar("why the disk is slow"));
-    steps.add(
-        kubectl("To see what else runs on its node", "get pods --all-namespaces --field-selector")
-            .value(new Trusted("spec.nodeName=" + pod.node())));
+    steps.add(neighbors());
     return finding.withAdvice(steps);
+  }
+
+  private static List<Step> leaderMoves(Finding finding) {
+    return finding.advice().stream()
+        .filter(step -> step.action() == Step.Action.MOVE_LEADER)
+        .toList();
+  }
+
+  private Step neighbors() {
+    return kubectl(
+            "To see what else runs on its node", "get pods --all-namespaces --field-selector")
+        .value(new Trusted("spec.nodeName=" + pod.node()));
   }
 
   private List<Step> sidecar(String question) {
