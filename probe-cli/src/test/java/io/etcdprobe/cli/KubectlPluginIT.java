@@ -44,7 +44,8 @@ class KubectlPluginIT {
       #!/bin/sh
       cd "${0%/*}"
       while case $1 in --context | --kubeconfig) shift ;; --*) ;; *) false ;; esac; do shift; done
-      case $1 in get | port-forward) name=${3#*/} ;; logs) name=$2.log ;; esac
+      case $1 in get | port-forward) name=${3#*/} ;; logs) name=$2.log ;; config) name=$1 ;; esac
+      [ ! -e "$1-$name.hangs" ] || exec sleep 600
       [ ! -e "$1-$name.error" ] || { cat "$1-$name.error" >&2; exit 1; }
       [ "$1" = port-forward ] || exec cat "$name"
       echo $$ >>tunnels
@@ -78,16 +79,21 @@ class KubectlPluginIT {
   private final List<String> states = new ArrayList<>(List.of(READY, READY, READY));
   private String variables = "";
 
-  @BeforeEach
-  void installKubectl() throws Exception {
+  /** Writes the script into a directory, from which it also reads its responses. */
+  static void installKubectl(Path directory) throws Exception {
     // If this process wrote the file, a concurrent fork could keep it open, and it would not run.
     Programs.run(
         new ProcessBuilder(
             "sh",
             "-c",
             "printf %s \"$1\" | install /dev/stdin \"$0\"",
-            scratch + "/kubectl",
+            directory + "/kubectl",
             KUBECTL));
+  }
+
+  @BeforeEach
+  void describeTheStatefulSet() throws Exception {
+    installKubectl(scratch);
     statefulSets("etcd");
     for (int i = 0; i < 3; i++) {
       write("etcd-" + i + ".port", "1");
@@ -243,7 +249,7 @@ class KubectlPluginIT {
           """
           get-pods            | Error from server (Forbidden): pods is forbidden: User "a" cannot list resource "pods" in API group "" in the namespace "shop" | permission to list pods in namespace shop
           port-forward-etcd-1 | error: error upgrading connection: pods "etcd-1" is forbidden: User "a" cannot create resource "pods/portforward" in API group "" in the namespace "shop" | permission to create pods/portforward
-          get-statefulsets    | The connection to the server 192.0.2.1:6443 was refused - did you specify the right host or port? | on a control-plane node: sudo etcd-probe check
+          get-statefulsets    | The connection to the server 192.0.2.1:6443 was refused - did you specify the right host or port? | cannot reach the API server
           """)
   void explainsAFailureOfKubectlInOneLine(String request, String error, String expected)
       throws Exception {
@@ -342,7 +348,8 @@ class KubectlPluginIT {
             "\"$@\"; exit",
             "sh",
             "env",
-            "PATH=" + scratch + ":" + System.getenv("PATH")),
+            "PATH=" + scratch + ":" + System.getenv("PATH"),
+            "XDG_CACHE_HOME=" + scratch),
         Stream.concat(Stream.of("kubectl"), Stream.of(arguments)).toArray(String[]::new));
   }
 

@@ -632,7 +632,7 @@ class LayersTest {
         // These open what the user named, what only root can write, or their own files.
         .and()
         .haveNameNotMatching(
-            ".*\\.(EvidenceReader|TraceReader|Recording|FileOpener|LogSource\\$Pods|Holds|BundleOutput|LocalEndpoint|HistoryWriter|ProtectionFile|TraceWriter)")
+            ".*\\.(EvidenceReader|TraceReader|Recording|KnownNodes|FileOpener|LogSource\\$Pods|Holds|BundleOutput|LocalEndpoint|HistoryWriter|ProtectionFile|TraceWriter)")
         // These have checks of their own.
         .and()
         .haveNameNotMatching(".*\\.(EtcdFinder\\$OwnerFiles|StoredMembers)")

@@ -18,7 +18,6 @@ import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.report.ExplainChapter;
 import io.etcdprobe.export.text.Style;
-import io.etcdprobe.export.text.check.PodText;
 import io.etcdprobe.export.text.explain.ExplainText;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.fsync.posix.Terminal;
@@ -208,7 +207,7 @@ public final class ExplainCommand extends ProbeCommand implements KubernetesOpti
               : problems.getFirst());
     }
     problems.forEach(problem -> environment().err().println("etcd-probe: " + problem));
-    String unseen = PodText.unread(pods.readings());
+    String unseen = pods.readings().unread();
     if (!unseen.isEmpty()) {
       environment().err().println(OneLine.of("etcd-probe: " + unseen));
     }

@@ -86,31 +86,13 @@ public final class PodText {
     return !readings.lacking().isEmpty() && readings.sidecars().isEmpty();
   }
 
-  /** Returns sentences on the API server and the nodes that did not respond, or "". */
-  public static String unread(PodReadings readings) {
-    List<String> nodes =
-        readings.direct()
-            ? readings.silent()
-            : readings.pods().stream()
-                .filter(pod -> readings.silent().contains(pod.name()))
-                .map(PodState::node)
-                .distinct()
-                .toList();
-    String silent =
-        nodes.isEmpty()
-            ? ""
-            : "No response from the %s on %s."
-                .formatted(readings.direct() ? "sidecar" : "kubelet", WordList.of(nodes));
-    return readings.direct() ? (readings.lacking() + " " + silent).strip() : silent;
-  }
-
   /** Returns sentences on what could not be read, or "". */
   private static String unseen(PodReadings readings) {
     List<String> sentences = new ArrayList<>();
     if (blind(readings)) {
       sentences.add(readings.lacking() + " Not checked: writes, alarms and the member list.");
     }
-    sentences.add(unread(readings));
+    sentences.add(readings.unread());
     if (!readings.strangers().isEmpty()) {
       sentences.add(
           "Ignored the sidecar of "

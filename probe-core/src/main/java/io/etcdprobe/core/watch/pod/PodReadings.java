@@ -6,6 +6,7 @@ import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.quorum.Majority;
 import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.WatchReport;
@@ -101,6 +102,24 @@ public record PodReadings(
   /** Returns whether the sidecars were asked directly, without the API server. */
   public boolean direct() {
     return pods.isEmpty();
+  }
+
+  /** Returns sentences on the API server and the nodes that did not respond, or "". */
+  public String unread() {
+    List<String> names =
+        direct()
+            ? silent
+            : pods.stream()
+                .filter(pod -> silent.contains(pod.name()))
+                .map(PodState::node)
+                .distinct()
+                .toList();
+    String missing =
+        names.isEmpty()
+            ? ""
+            : "No response from the %s on %s."
+                .formatted(direct() ? "sidecar" : "kubelet", WordList.of(names));
+    return direct() ? (lacking + " " + missing).strip() : missing;
   }
 
   /** Returns whether a member loses its data when its pod is deleted. */

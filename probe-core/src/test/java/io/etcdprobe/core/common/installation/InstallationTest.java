@@ -95,7 +95,8 @@ class InstallationTest {
             List.of(),
             Map.of(),
             List.of("kubectl", "exec", "p", "--"),
-            Shell.Plugin.NONE);
+            Shell.Plugin.NONE,
+            null);
     Installation here = Installation.without(pod);
 
     assertThat(Steps.flat(here.fit(here.fit(List.of(Step.run("Look", "sudo etcd-probe top"))))))

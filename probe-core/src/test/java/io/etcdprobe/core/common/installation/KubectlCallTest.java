@@ -82,7 +82,8 @@ class KubectlCallTest {
 
     assertThat(commands("shop/etcd", space)).containsExactly("");
     assertThat(commands("", space, Step.check("Measure it", "cp-1")))
-        .containsExactly("df -h on etcd-1", "sudo etcd-probe check on cp-1");
+        .containsExactly(
+            "df -h on etcd-1", "kubectl etcd-probe explain --context prod -n shop", "");
   }
 
   @Test

@@ -164,6 +164,34 @@ class PodFindingsTest {
         .contains("patch pvc", "data-m2", "16Gi");
   }
 
+  @ParameterizedTest
+  @CsvSource({"true, false", "false, true"})
+  void callsAMemberDownWhoseNodeIsLostToo(boolean notReady, boolean noResponse) {
+    m2.healthy(10).silent(ReadError.Kind.TIMEOUT, 20);
+    if (notReady) {
+      nodes.put(
+          "node-m2", new NodeState(NodeState.Readiness.SILENT, Instant.EPOCH, "", null, "", false));
+    }
+    if (noResponse) {
+      silent.add("m2");
+    }
+
+    Finding found = only(judge(finding(Cause.NETWORK_PARTITION, "peers")));
+
+    assertThat(found.cause()).isEqualTo(Cause.MEMBER_DOWN);
+    assertThat(commands(found)).contains("describe node node-m2");
+  }
+
+  @Test
+  void findsNoFaultInAMemberWhoseKubeletIsDown() {
+    m2.healthy(30);
+    nodes.put(
+        "node-m2", new NodeState(NodeState.Readiness.SILENT, Instant.EPOCH, "", null, "", false));
+    silent.add("m2");
+
+    assertThat(judge().findings()).isEmpty();
+  }
+
   @Test
   void addsNothingToAHealthySet() {
     m2.healthy(30);
