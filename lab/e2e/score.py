@@ -100,6 +100,8 @@ class Score:
                 self.flaws.append((", ".join(wrong), answer["name"], headline(answer) + (f" [{named}]" if named else "")))
             if not self.failed and any(episode["harm"] == "failed-requests" for episode in episodes(answer["json"] or {})):
                 self.flaws.append(("overstated", answer["name"], "reports failed requests, but no write failed"))
+            if answer["source"] != "explain" and self.replay_differs(answer):
+                self.flaws.append(("replay", answer["name"], "the replay fails, or has another status"))
             if advises_itself(answer):
                 self.flaws.append(("step", answer["name"], "advises the command that was just run"))
             # explain judges the past, so it may differ from check.
@@ -108,6 +110,9 @@ class Score:
         for name, statuses in rounds.items():
             if len(set(statuses.values())) > 1:
                 self.flaws.append(("disagreement", name, ", ".join(" ".join(each) for each in statuses.items())))
+
+    def replay_differs(self, answer):
+        return (self.directory / f"{answer['name']}.trace.xz").exists() and (answer["json"] or {}).get("status", "unknown") != status(answer)
 
     def judge_notifications(self):
         fault = self.journal["kind"] == "fault"
@@ -189,7 +194,8 @@ class Score:
             trace = self.directory / f"{answer['name']}.trace.xz"
             # Of the repeated runs, only one is kept for each outcome.
             outcome = (re.sub(r"\d+", "", answer["round"]), answer["source"], status(answer))
-            if trace.exists() and outcome not in outcomes:
+            # A run that ended with an error cannot be replayed.
+            if trace.exists() and answer["json"] and outcome not in outcomes:
                 outcomes.add(outcome)
                 shutil.copy(trace, target)
                 lines.append(json.dumps({"recording": trace.name, "known": judge(answer), **answer["expected"],

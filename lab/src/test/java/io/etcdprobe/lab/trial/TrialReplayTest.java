@@ -55,7 +55,7 @@ class TrialReplayTest {
 
   private record Claim(String member, String cause) {}
 
-  private record Run(String out, String err, int exit) {}
+  private record Run(String out, int exit) {}
 
   @TestFactory
   List<DynamicTest> hasTheRightStatusMemberAndCause() throws IOException {
@@ -75,9 +75,6 @@ class TrialReplayTest {
 
   private static void judge(Path recording, Truth truth) throws IOException {
     Run run = replay(recording, "json");
-    assertThat(run.err())
-        .as("check reads more than was recorded. Run: sudo lab/run e2e trials --record")
-        .doesNotContain(recording.toString());
     List<Claim> claims = claims(JSON.readTree(run.out()));
     String status = STATUSES.get(run.exit());
 
@@ -149,6 +146,9 @@ class TrialReplayTest {
             new String[] {"check", "--replay=" + recording, "--format=" + format},
             new PrintStream(out, true, UTF_8),
             new PrintStream(err, true, UTF_8));
-    return new Run(out.toString(UTF_8), err.toString(UTF_8), exit);
+    assertThat(err.toString(UTF_8))
+        .as("check reads more than was recorded. Run: sudo lab/run e2e trials --record")
+        .doesNotContain(recording.toString());
+    return new Run(out.toString(UTF_8), exit);
   }
 }
