@@ -64,6 +64,7 @@ env:
   - {name: SIDECAR_NAMESPACE, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}
   - {name: SIDECAR_POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
   - {name: SIDECAR_NODE, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}
+  - {name: SIDECAR_PROBE_DIR, value: {{ $probeDir | default "/probe" }}}
   {{- range $name, $value := $access }}
   - {name: ETCDCTL_{{ upper $name }}, value: {{ quote $value }}}
   {{- end }}

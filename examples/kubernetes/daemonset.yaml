@@ -86,9 +86,11 @@ spec:
             - --history=/var/lib/etcd-probe/history
             - --listen=:9579
           env:
-            # For `kubectl exec POD -- etcd-probe check`.
+            # For `kubectl exec POD -- etcd-probe check`, and for steps that name the right pod.
             - {name: SIDECAR_NAMESPACE, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}
             - {name: SIDECAR_POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
+            - {name: SIDECAR_NODE, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}
+            - {name: SIDECAR_PROBE_DIR, value: /probe}
             - {name: ETCDCTL_CACERT, value: "/etc/kubernetes/pki/etcd/ca.crt"}
             - {name: ETCDCTL_CERT, value: "/etc/kubernetes/pki/etcd/healthcheck-client.crt"}
             - {name: ETCDCTL_ENDPOINTS, value: "https://127.0.0.1:2379"}

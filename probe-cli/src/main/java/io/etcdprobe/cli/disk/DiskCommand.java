@@ -220,7 +220,7 @@ public final class DiskCommand extends ProbeCommand {
     boolean live = false;
     DefaultDirectory found =
         target == null
-            ? DefaultDirectory.find(environment().machine().finder())
+            ? defaultDirectory()
             : DefaultDirectory.insteadOf(target, environment().machine().finder());
     if (found != null && target != null && deniesWrites(found.path())) {
       throw new UsageException(
@@ -249,6 +249,13 @@ public final class DiskCommand extends ProbeCommand {
         limits.bounds(used),
         !noBurst && !live && ratePerSecond() != RateText.MAX,
         files.savesResult());
+  }
+
+  private DefaultDirectory defaultDirectory() {
+    String mounted = environment().variables().getOrDefault("SIDECAR_PROBE_DIR", "");
+    return mounted.startsWith("/")
+        ? DefaultDirectory.inPod(Path.of(mounted))
+        : DefaultDirectory.find(environment().machine().finder());
   }
 
   private static boolean deniesWrites(Path directory) throws IOException {

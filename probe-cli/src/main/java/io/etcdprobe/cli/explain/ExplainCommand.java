@@ -248,6 +248,9 @@ public final class ExplainCommand extends ProbeCommand implements KubernetesOpti
    * @return the end of a sentence that says why there is no log, or null if there is one
    */
   private @Nullable String readLocalLog(EvidenceReader reader) throws InterruptedException {
+    if (environment().shell().controlPlane() != null) {
+      return ", because this pod cannot read etcd's log";
+    }
     LocalMachine machine = environment().machine();
     EtcdFinder.Found found;
     try {

@@ -58,6 +58,12 @@ public record DefaultDirectory(
                 + ". Run with sudo, or pass a directory");
   }
 
+  /** Returns the directory on etcd's disk that the chart gives to a sidecar's pod. */
+  public static DefaultDirectory inPod(Path directory) {
+    return new DefaultDirectory(
+        directory, true, null, OneLine.of("Testing " + directory + ", which is on etcd's disk"));
+  }
+
   /**
    * Returns the directory that stands in for etcd's data directory before that exists. Returns null
    * for any other path, because a typo or a missing mount must not test another disk.

@@ -242,7 +242,8 @@ public record Headline(String title, Optional<Finding> finding) {
                 .reversed()
                 .thenComparing(finding -> finding.member().equals(Finding.CLUSTER))
                 .thenComparing(Finding::onlySteal)
-                .thenComparing(finding -> finding.cause().permanent()));
+                .thenComparing(finding -> finding.cause().permanent())
+                .thenComparing(finding -> finding.contributors().isEmpty()));
   }
 
   /**

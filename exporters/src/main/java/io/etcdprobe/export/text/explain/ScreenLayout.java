@@ -115,6 +115,9 @@ final class ScreenLayout {
    */
   void next(List<Step> general) {
     List<Step> steps = page.style().installation().fit(general);
+    if (steps.isEmpty()) {
+      return;
+    }
     List<Consumer<Page>> variants = new ArrayList<>();
     for (int count = steps.size(); count > 0; count--) {
       List<Step> kept = steps.subList(0, count);

@@ -39,6 +39,9 @@ public record ControlPlane(
   /** What k3s and RKE2 append to the node's name to name its member. */
   private static final String SUFFIX = "-[0-9a-f]{8}$";
 
+  /** The names that a member has until it has responded. */
+  private static final Set<String> UNKNOWN = Set.of("", "default");
+
   public ControlPlane {
     nodes = Map.copyOf(nodes);
     sidecars = Map.copyOf(sidecars);
@@ -78,7 +81,7 @@ public record ControlPlane(
    * Returns the node of a member. A sidecar cannot ask the API server, so it assumes that all
    * members are named after their nodes in the same way as its own.
    *
-   * @param local the member of {@link #home}; empty if it is unknown
+   * @param local the member of {@link #home}
    */
   Optional<String> node(String member, String local) {
     if (!inPod()) {
@@ -87,7 +90,7 @@ public record ControlPlane(
     if (member.equals(local)) {
       return Optional.of(home);
     }
-    boolean same = local.isEmpty() || local.equals(home);
+    boolean same = UNKNOWN.contains(local) || local.equals(home);
     return Optional.of(same ? member : member.replaceFirst(SUFFIX, ""))
         .filter(_ -> same || local.replaceFirst(SUFFIX, "").equals(home))
         .filter(NAME.asMatchPredicate());

@@ -105,6 +105,7 @@ class ControlPlaneCallTest {
   @CsvSource({
     "a-0a1b2c3d, b-4e5f6a7b, spec.nodeName=b )",
     "a,          b-4e5f6a7b, spec.nodeName=b-4e5f6a7b )",
+    "default,    b,          spec.nodeName=b )",
     "etcd1,      etcd2,      xargs",
     "a,          b=c,        xargs"
   })
