@@ -325,7 +325,10 @@ public final class HistoryStore implements AutoCloseable {
     if (closing) {
       open.markStopped();
     } else if (!marked) {
-      if (open.markRunning() && !everMarked) {
+      HistoryWriter.Previous previous = open.markRunning();
+      if (previous == HistoryWriter.Previous.REBOOTED || previous == HistoryWriter.Previous.RESET) {
+        recorder.booted(previous == HistoryWriter.Previous.REBOOTED);
+      } else if (previous == HistoryWriter.Previous.CRASHED && !everMarked) {
         afterCrash = true;
         notices.accept("the previous sidecar crashed or was killed, so the history has a gap");
       }

@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.history;
 
+import java.nio.charset.StandardCharsets;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.HistoryInterval;
 import io.etcdprobe.core.watch.history.HistoryRecord;
@@ -103,29 +104,47 @@ final class HistoryWriter implements Closeable {
     }
   }
 
-  /**
-   * Marks this sidecar as running, and returns whether one since the last boot has not {@linkplain
-   * #markStopped stopped}.
-   */
-  boolean markRunning() throws IOException {
+  /** How the previous sidecar in the directory ended. */
+  enum Previous {
+    /** There was none, or it was stopped and the node has kept running. */
+    STOPPED,
+    /** It crashed or was killed, and the node has kept running. */
+    CRASHED,
+    /** It was stopped, and the node has booted since. */
+    REBOOTED,
+    /** It was not stopped, and the node has booted since. */
+    RESET
+  }
+
+  /** Marks this sidecar as running, and returns how the previous one ended. */
+  Previous markRunning() throws IOException {
     ByteBuffer boot = ByteBuffer.wrap(Files.readAllBytes(BOOT_ID));
-    try (FileChannel mark = open(runningFile(), StandardOpenOption.CREATE)) {
-      ByteBuffer earlier = ByteBuffer.allocate(boot.remaining());
+    ByteBuffer earlier = ByteBuffer.allocate(boot.remaining() + 1);
+    try (FileChannel mark = open(bootFile(), StandardOpenOption.CREATE)) {
       mark.read(earlier, 0);
-      if (earlier.flip().equals(boot)) {
-        return true;
-      }
-      mark.write(boot, 0);
-      return false;
+      mark.write(boot.duplicate(), 0);
+      mark.truncate(boot.remaining());
+    }
+    if (earlier.position() < boot.remaining()) {
+      return Previous.STOPPED;
+    }
+    boolean stopped = !earlier.hasRemaining();
+    if (earlier.slice(0, boot.remaining()).equals(boot)) {
+      return stopped ? Previous.STOPPED : Previous.CRASHED;
+    }
+    return stopped ? Previous.REBOOTED : Previous.RESET;
+  }
+
+  /** Adds a line to the boot ID in the mark, which says that this sidecar was stopped. */
+  void markStopped() throws IOException {
+    try (FileChannel mark = open(bootFile(), StandardOpenOption.CREATE)) {
+      String boot = Files.readString(BOOT_ID);
+      mark.write(StandardCharsets.US_ASCII.encode(boot + "stopped\n"), 0);
     }
   }
 
-  void markStopped() throws IOException {
-    Files.deleteIfExists(runningFile());
-  }
-
-  private Path runningFile() {
-    return files.directory().resolve("running");
+  private Path bootFile() {
+    return files.directory().resolve("boot");
   }
 
   private Path lockFile() {

@@ -215,7 +215,7 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
     boolean onlySymptom =
         recorded.disrupted() && !recorded.explains() && finding.member().equals(Finding.CLUSTER);
     Confidence confidence =
-        finding.reason() != null || !recorded.disrupted() ? Confidence.HIGH : Confidence.MEDIUM;
+        recorded.measured() || !recorded.disrupted() ? Confidence.HIGH : Confidence.MEDIUM;
     return new Claim(
         time,
         finding.cause() == Cause.NO_LEADER ? Incident.Kind.LEADERSHIP : Incident.Kind.SLOW,

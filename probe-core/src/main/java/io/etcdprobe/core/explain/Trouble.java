@@ -140,7 +140,7 @@ final class Trouble {
       return Support.NONE;
     }
     if (recorded != null) {
-      return culprit.reason() != null
+      return recorded.measured()
           ? Support.MEASURED
           : recorded.explains() ? Support.RULE : Support.SYMPTOM;
     }

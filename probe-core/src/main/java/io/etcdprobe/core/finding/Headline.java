@@ -151,7 +151,8 @@ public record Headline(String title, Optional<Finding> finding) {
     if (reason != null && reason.kind() != WaitReason.DISK) {
       return finding.member() + ": " + why(finding.cause(), reason);
     }
-    if (finding.cause() == Cause.UNRESPONSIVE) {
+    if (finding.cause() == Cause.UNRESPONSIVE
+        && !Measure.NODE_FROZEN_SECONDS.isIn(finding.evidence())) {
       boolean silent =
           Measure.SILENT_SECONDS.isIn(finding.evidence())
               || Measure.PEER_SILENT_SECONDS.isIn(finding.evidence());
@@ -164,6 +165,9 @@ public record Headline(String title, Optional<Finding> finding) {
   public static String detailed(Finding finding) {
     Cause cause = finding.cause();
     List<Evidence> evidence = finding.evidence();
+    if (Measure.NODE_FROZEN_SECONDS.isIn(evidence)) {
+      return "its node was frozen";
+    }
     if (Measure.SWAPPED_BYTES.isIn(evidence)) {
       return "etcd is in swap";
     }

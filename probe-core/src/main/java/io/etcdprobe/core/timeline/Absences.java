@@ -95,7 +95,7 @@ final class Absences {
 
   /** A member's own log has the best times, because its peers notice both ends late. */
   private Restart time(List<MemberPeriod> absence) {
-    List<MemberPeriod> clean = absence.stream().filter(each -> each.is(State.STOPPED)).toList();
+    List<MemberPeriod> clean = absence.stream().filter(Absences::isLoggedStop).toList();
     List<MemberPeriod> own =
         clean.stream().filter(each -> each.seenBy().equals(each.member())).toList();
     List<MemberPeriod> best = !own.isEmpty() ? own : !clean.isEmpty() ? clean : absence;
@@ -105,13 +105,24 @@ final class Absences {
     boolean witnessed =
         absence.stream()
             .filter(each -> !each.seenBy().equals(each.member()) && !each.is(State.NOT_SERVING))
+            .filter(each -> isLoggedStop(each) || !each.is(State.STOPPED))
             .anyMatch(each -> each.ended() && each.to().plus(Timeline.GAP).isAfter(to));
     return new Restart(
         best.getFirst().member(),
         from,
         to,
-        !clean.isEmpty(),
+        !clean.isEmpty() || announced(absence),
         witnessed || sweep.majorityRan(from, to));
+  }
+
+  private static boolean isLoggedStop(MemberPeriod period) {
+    return period.is(State.STOPPED) && !period.seenBy().equals(MemberPeriod.POLLED);
+  }
+
+  /** Returns whether a sidecar saw an absence begin with a shutdown, and not end with one. */
+  private static boolean announced(List<MemberPeriod> absence) {
+    Instant begun = absence.getFirst().from().plus(UNNOTICED);
+    return absence.stream().anyMatch(each -> each.is(State.STOPPED) && !each.from().isAfter(begun));
   }
 
   private static MemberPeriod last(List<MemberPeriod> absence) {
@@ -121,10 +132,11 @@ final class Absences {
   /** A log would show a clean shutdown, so an absence that it shows without one was a crash. */
   private boolean cameBack(List<MemberPeriod> absence, Restart time) {
     boolean back =
-        time.clean()
-            ? absence.stream().anyMatch(each -> each.is(State.STOPPED) && each.ended())
+        absence.stream().anyMatch(Absences::isLoggedStop)
+            ? absence.stream().anyMatch(each -> isLoggedStop(each) && each.ended())
             : last(absence).ended()
-                && absence.stream().allMatch(each -> each.seenBy().equals(MemberPeriod.POLLED));
+                && (time.clean()
+                    || absence.stream().allMatch(each -> each.seenBy().equals(MemberPeriod.POLLED)));
     return back
         && !sweep.removed(time.member(), time.from(), time.to().plus(UNNOTICED))
         && !time.from().plus(Restart.LONGEST).isBefore(time.to());

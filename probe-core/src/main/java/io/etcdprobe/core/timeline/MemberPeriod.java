@@ -57,7 +57,17 @@ public record MemberPeriod(
     /** It was away after a clean shutdown. Only {@link #DOWN} says when it did not vote. */
     STOPPED,
     /** Its process did not run. */
-    DOWN
+    DOWN,
+    /** It had just started with a newer version of etcd. */
+    UPGRADED,
+    /** It had just started, for the first time since its node booted. */
+    BOOTED,
+    /** It had just started in a new pod. */
+    REPLACED,
+    /** It had just been removed from the member list. */
+    LEFT,
+    /** It had just started as a new member. */
+    JOINED
   }
 
   /**
@@ -74,6 +84,11 @@ public record MemberPeriod(
   /** Creates a period whose end was seen. */
   public MemberPeriod(String member, State state, Instant from, Instant to, String seenBy) {
     this(member, state, from, to, seenBy, true);
+  }
+
+  /** Returns a state that etcd-probe saw at one moment. */
+  public static MemberPeriod at(String member, State state, Instant time) {
+    return new MemberPeriod(member, state, time, time, POLLED);
   }
 
   /** Returns the periods oldest first, with one for each run of equal ones with short gaps. */

@@ -119,7 +119,7 @@ public record Timeline(
             case FAILING -> Kind.FAILED_REQUESTS;
             case REFUSING -> Kind.WRITES_REFUSED;
             case NOT_SERVING, HUNG, DOWN -> Kind.MEMBER_OUT;
-            case VOTER, LED, RUNNING, STALLED, LEADERLESS, ELECTED, UNREACHABLE, STOPPED -> null;
+            default -> null;
           };
       if (kind != null) {
         harms.add(harm(kind, List.of(period.member()), period));

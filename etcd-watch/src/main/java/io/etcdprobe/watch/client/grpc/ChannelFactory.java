@@ -23,6 +23,7 @@ final class ChannelFactory {
   private final Duration timeout;
   private final GrpcThreads threads;
   private final GrpcNameResolver addresses;
+  private volatile @Nullable Long shutdownNanos;
 
   ChannelFactory(
       ClientUrl url,
@@ -99,6 +100,12 @@ final class ChannelFactory {
     NioSocketChannel channel = new NioSocketChannel();
     long millis = timeout.toMillis() / addresses.count();
     channel.config().setConnectTimeoutMillis(Math.clamp(millis, 1, Integer.MAX_VALUE));
+    channel.pipeline().addFirst(new ShutdownNotice(() -> shutdownNanos = System.nanoTime()));
     return channel;
+  }
+
+  /** Returns when the member last announced a shutdown, or null if it has not. */
+  @Nullable Long shutdownNanos() {
+    return shutdownNanos;
   }
 }

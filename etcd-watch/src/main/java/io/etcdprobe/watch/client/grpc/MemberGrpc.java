@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.client.grpc;
 
+import org.jspecify.annotations.Nullable;
 import com.google.protobuf.ByteString;
 import io.etcd.jetcd.api.AlarmMember;
 import io.etcd.jetcd.api.AlarmRequest;
@@ -73,6 +74,7 @@ public final class MemberGrpc implements AutoCloseable {
   /** Hashing a password takes about 100ms, and ten times as long on a busy member. */
   private static final Duration LOGIN_GRACE = Duration.ofSeconds(2);
 
+  private final ChannelFactory channels;
   private final KeptChannel kept;
   private final AuthToken login;
   private final GrpcFault fault;
@@ -103,15 +105,17 @@ public final class MemberGrpc implements AutoCloseable {
       throw new IllegalArgumentException("the timeout must be longer than 0");
     }
     ClientUrl url = ClientUrl.of(endpoint);
-    this.kept =
-        new KeptChannel(
-            new ChannelFactory(url, credentials, timeout, threads, names),
-            threads.loops(),
-            timeout);
+    this.channels = new ChannelFactory(url, credentials, timeout, threads, names);
+    this.kept = new KeptChannel(channels, threads.loops(), timeout);
     this.login = new AuthToken(credentials);
     this.fault = new GrpcFault(url, credentials, timeout);
     this.timeout = timeout;
     this.loop = threads.loops();
+  }
+
+  /** Returns the monotonic time at which the member last announced a shutdown, or null. */
+  public @Nullable Long shutdownNanos() {
+    return channels.shutdownNanos();
   }
 
   /**

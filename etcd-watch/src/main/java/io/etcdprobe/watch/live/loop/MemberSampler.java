@@ -423,6 +423,7 @@ final class MemberSampler implements AutoCloseable {
     ReadResult<T> outcome = guarded(clock, request);
     long minLatency = history.minLatency();
     boolean answered = history.answers();
+    member.shutdownNanos = source.shutdownNanos();
     ReadResult<T> previous = history.latest();
     history.add(outcome); // Store the result before waking threads that read it.
     if (minLatency == Long.MAX_VALUE) {

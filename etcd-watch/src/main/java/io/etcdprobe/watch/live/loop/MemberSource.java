@@ -100,6 +100,12 @@ public interface MemberSource extends AutoCloseable {
   /** Reads the certificate files of the member at an endpoint, which must run on this machine. */
   ReadResult<List<CertificateChain>> certificateFiles(URI endpoint) throws InterruptedException;
 
+  /**
+   * Returns the monotonic time at which the member last announced a shutdown, or null if it has
+   * not. This sends no request.
+   */
+  @Nullable Long shutdownNanos();
+
   /** Returns the client certificate in use, or null if there is none. This sends no request. */
   @Nullable CertificateChain clientCertificate();
 

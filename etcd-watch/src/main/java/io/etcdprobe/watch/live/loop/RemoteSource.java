@@ -379,6 +379,11 @@ final class RemoteSource implements MemberSource {
   }
 
   @Override
+  public @Nullable Long shutdownNanos() {
+    return grpc.shutdownNanos();
+  }
+
+  @Override
   public @Nullable CertificateChain clientCertificate() {
     List<Certificate> path = credentials.identity().ownPath();
     String file = String.valueOf(credentials.access().certificate());

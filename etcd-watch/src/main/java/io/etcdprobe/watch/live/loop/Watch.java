@@ -721,7 +721,8 @@ public final class Watch implements AutoCloseable {
             member.start,
             here ? local.waits() : List.of(),
             here ? local.trend() : List.of()),
-        member.sizes.all());
+        member.sizes.all(),
+        member.shutdownNanos);
   }
 
   @Override

@@ -64,6 +64,9 @@ final class WatchedMember {
   /** The member's startup flags, or null if they are not readable. */
   volatile @Nullable FlagsReading start;
 
+  /** When the member last announced a shutdown, or null if it has not. */
+  volatile @Nullable Long shutdownNanos;
+
   /** Whether an attempt was made to read the startup flags. */
   volatile boolean triedStart;
 

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.history;
 
+import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.stall.StallOrigin;
 import io.etcdprobe.core.finding.Cause;
@@ -71,6 +72,17 @@ public final class HistoryRecorder {
   private final Map<String, Long> counted = new HashMap<>();
 
   private final WriteTimes.Counter writes = new WriteTimes.Counter();
+  private final MemberChanges memberChanges = new MemberChanges();
+
+  /** The members' metrics at the latest report, by ID. */
+  private Map<String, MetricsReading> pages = Map.of();
+
+  /** The latest gap, until it is proven to be a freeze of the node or it is too late for that. */
+  private @Nullable NodeFreeze freeze;
+
+  /** The end of what an earlier process recorded. */
+  private @Nullable Instant restoredUntil;
+
   private Duration tested = Duration.ZERO;
   private @Nullable RecordBuffer open;
 
@@ -104,6 +116,11 @@ public final class HistoryRecorder {
     if (before != null) {
       Duration elapsed = Duration.ofNanos(window.nowNanos() - latestNanos);
       Duration step = Duration.between(before.time(), report.time()).minus(elapsed);
+      // The monotonic clock of a paused virtual machine may have stood still.
+      if (before.time().plus(GAP).isBefore(report.time())) {
+        freeze = new NodeFreeze(before.time(), report.time(), pages);
+        memberChanges.forget();
+      }
       if (step.abs().compareTo(GAP) > 0) {
         interrupt();
         listener.clockJumped(step);
@@ -119,6 +136,7 @@ public final class HistoryRecorder {
     addTransfers(window);
     addRecord(window, report);
     latest = report;
+    pages = NodeFreeze.pages(window);
     latestNanos = window.nowNanos();
   }
 
@@ -235,15 +253,17 @@ public final class HistoryRecorder {
   /** Keeps a record open while anything is wrong. A few slow requests alone do not begin one. */
   private void addRecord(ClusterWindow window, WatchReport report) {
     Instant now = report.time();
+    List<MemberPeriod> periods = memberChanges.see(window);
     List<Finding> findings =
-        report.findings().stream().filter(HistoryRecorder::isRecorded).toList();
+        new ArrayList<>(report.findings().stream().filter(HistoryRecorder::isRecorded).toList());
+    addFreeze(window, findings, periods);
     List<LeaderChange> changes =
         leaderChanges.stream().filter(each -> each.time().plus(Timeline.GAP).isAfter(now)).toList();
-    boolean wrong = !findings.isEmpty() || !changes.isEmpty();
+    boolean wrong = !findings.isEmpty() || !changes.isEmpty() || !periods.isEmpty();
     if (open == null && !wrong && !PolledPeriods.unusual(window)) {
       return;
     }
-    List<MemberPeriod> periods = PolledPeriods.of(Facts.of(window));
+    periods.addAll(PolledPeriods.of(Facts.of(window)));
     if (wrong || periods.stream().anyMatch(each -> !each.is(State.SLOW, State.LED))) {
       wrongAt = now;
     }
@@ -261,6 +281,22 @@ public final class HistoryRecorder {
     if (buffer.due()) {
       save(buffer.record(false));
     }
+  }
+
+  /** Adds the latest gap once, if the node was frozen in it. */
+  private void addFreeze(ClusterWindow window, List<Finding> findings, List<MemberPeriod> periods) {
+    NodeFreeze gap = freeze;
+    Finding frozen = gap == null ? null : gap.finding(window).orElse(null);
+    if (gap != null && frozen != null) {
+      // A record has one finding for each member and cause.
+      findings.removeIf(
+          each -> each.member().equals(frozen.member()) && each.cause() == frozen.cause());
+      findings.add(frozen);
+      periods.add(
+          new MemberPeriod(
+              frozen.member(), State.NOT_SERVING, gap.from(), gap.to(), MemberPeriod.POLLED));
+    }
+    freeze = gap == null || frozen != null || gap.expired(window.now()) ? null : gap;
   }
 
   private void close(boolean ended) {
@@ -333,6 +369,18 @@ public final class HistoryRecorder {
         0, earlier.intervals().stream().filter(each -> !known.contains(each.from())).toList());
     earlier.records().forEach(record -> records.putIfAbsent(record.id(), record));
     trim(earlier.time());
+    restoredUntil = earlier.intervals().isEmpty() ? null : earlier.intervals().getLast().to();
+  }
+
+  /**
+   * Notes that the node has booted since the {@linkplain #restore earlier process} ran.
+   *
+   * @param orderly whether that process was stopped first
+   */
+  public synchronized void booted(boolean orderly) {
+    if (!orderly || restoredUntil != null) {
+      memberChanges.booted(orderly ? restoredUntil : null);
+    }
   }
 
   /** Returns for how long this process has seen writes succeed and fail. */

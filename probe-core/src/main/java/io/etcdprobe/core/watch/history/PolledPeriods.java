@@ -1,5 +1,7 @@
 package io.etcdprobe.core.watch.history;
 
+import io.etcdprobe.core.timeline.Timeline;
+import java.time.Duration;
 import io.etcdprobe.core.common.quorum.Majority;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.MetricsReading;
@@ -32,6 +34,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PolledPeriods {
 
+  /** A member that shuts down closes its port at once, and is polled within this time. */
+  private static final Duration SHUTDOWN = Timeline.GAP;
+
   private final Facts facts;
   private final ClusterWindow window;
   private final List<MemberPeriod> periods = new ArrayList<>();
@@ -50,6 +55,7 @@ public final class PolledPeriods {
       if (start != null) {
         all.add(member, State.DOWN, start, start);
       }
+      all.shutdown(member);
       all.requests(member);
     }
     all.stalled();
@@ -139,6 +145,24 @@ public final class PolledPeriods {
           hung ? State.HUNG : State.NOT_SERVING,
           since(member, each -> !each.ok()),
           last.endNanos());
+    }
+  }
+
+  /**
+   * Marks the beginning of an absence as a clean shutdown. A proxy also announces it when it closes
+   * a connection, so that alone shows nothing.
+   */
+  private void shutdown(MemberWindow member) {
+    Long announced = member.shutdownNanos();
+    if (announced == null) {
+      return;
+    }
+    Instant at = window.instantAt(announced);
+    if (periods.stream()
+        .filter(each -> each.member().equals(member.name()))
+        .filter(each -> each.is(State.DOWN, State.NOT_SERVING))
+        .anyMatch(each -> Duration.between(at, each.from()).abs().compareTo(SHUTDOWN) <= 0)) {
+      add(member, State.STOPPED, announced, announced);
     }
   }
 

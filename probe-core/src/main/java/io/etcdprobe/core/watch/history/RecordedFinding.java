@@ -65,6 +65,7 @@ public record RecordedFinding(Finding finding, Instant from, Instant to) {
   /** The evidence that says how long something has not responded. */
   private static final Set<Measure> SILENCE =
       Set.of(
+          Measure.NODE_FROZEN_SECONDS,
           Measure.SILENT_SECONDS,
           Measure.UNREACHED_SECONDS,
           Measure.UNANSWERED_SECONDS,
@@ -218,10 +219,15 @@ public record RecordedFinding(Finding finding, Instant from, Instant to) {
   public boolean explains() {
     return disrupted()
         && !background()
-        && (finding.reason() != null
+        && (measured()
             || finding.cause() == Cause.SHARED_STALL
             || finding.cause() == Cause.ALARM
             || !(SYMPTOMS.contains(finding.cause()) || finding.member().equals(Finding.CLUSTER)));
+  }
+
+  /** Returns whether the member's own sidecar has measured the reason. */
+  public boolean measured() {
+    return finding.reason() != null || Measure.NODE_FROZEN_SECONDS.isIn(finding.evidence());
   }
 
   /** Returns whether this is steal or CPU pressure, which can go on beside anything else. */

@@ -36,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  *     interval are included
  * @param local the data that can be read only on the member's machine
  * @param sizes the database sizes since the process started, for {@link QuotaForecast}
+ * @param shutdownNanos when the member last told its clients that it shuts down; null if it has not
  */
 public record MemberWindow(
     String name,
@@ -51,7 +52,8 @@ public record MemberWindow(
     CanaryResults canary,
     List<WalStall> stalls,
     LocalReadings local,
-    List<DatabaseSize> sizes) {
+    List<DatabaseSize> sizes,
+    @Nullable Long shutdownNanos) {
 
   /**
    * The probe's writes and reads of its own test key (the canary key).

@@ -73,6 +73,7 @@ public final class Samples {
   private double commitSum;
   private long now;
   private long writeWaitingNanos;
+  private Long shutdownNanos;
   private long aheadNanos;
   private String version = "3.5.30";
   private String state;
@@ -588,7 +589,14 @@ public final class Samples {
         new MemberWindow.CanaryResults(puts, linearizable, serializable, writeWaitingNanos, 0),
         stalls,
         new MemberWindow.LocalReadings(host, peers, probe, null, waits),
-        metrics.stream().map(DatabaseSize::of).filter(Objects::nonNull).toList());
+        metrics.stream().map(DatabaseSize::of).filter(Objects::nonNull).toList(),
+        shutdownNanos);
+  }
+
+  /** Lets the member announce its shutdown now. */
+  public Samples shutsDown() {
+    shutdownNanos = now;
+    return this;
   }
 
   /**

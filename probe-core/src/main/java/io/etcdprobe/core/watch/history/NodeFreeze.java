@@ -1,0 +1,96 @@
+package io.etcdprobe.core.watch.history;
+
+import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Evidence;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Measure;
+import io.etcdprobe.core.finding.StallPeriod;
+import io.etcdprobe.core.member.EtcdMetric;
+import io.etcdprobe.core.member.MetricsReading;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * A time in which the sidecar did not run, although it was not restarted. That alone says nothing
+ * about etcd. The whole node was frozen if its member also lost its connections to all peers, while
+ * no process restarted.
+ *
+ * @param before each member's last metrics before the gap, by ID
+ */
+record NodeFreeze(Instant from, Instant to, Map<String, MetricsReading> before) {
+
+  /** A member that runs again notices its dead connections within this time. */
+  private static final Duration NOTICED = Duration.ofSeconds(30);
+
+  /** Returns each member's latest metrics, by ID. */
+  static Map<String, MetricsReading> pages(ClusterWindow window) {
+    return window.members().stream()
+        .flatMap(member -> Optional.ofNullable(Lookback.last(member.metrics())).stream())
+        .collect(Collectors.toMap(MetricsReading::memberId, page -> page, (first, _) -> first));
+  }
+
+  /** Returns whether it is too late for a proof. */
+  boolean expired(Instant now) {
+    return now.isAfter(to.plus(NOTICED));
+  }
+
+  /** Returns the finding about this node's member, if the readings prove the freeze. */
+  Optional<Finding> finding(ClusterWindow window) {
+    return window.members().stream()
+        .filter(member -> !member.local().host().isEmpty() && lostAllPeers(member, window))
+        .findFirst()
+        .map(this::finding);
+  }
+
+  private boolean lostAllPeers(MemberWindow member, ClusterWindow window) {
+    MetricsReading then = before.get(member.id());
+    MetricsReading now = Lookback.last(member.metrics());
+    if (then == null || now == null || restarted(member, window)) {
+      return false;
+    }
+    Map<String, Double> lost = now.growthByLabel(EtcdMetric.DISCONNECTED_PEERS, then);
+    List<MemberWindow> peers = window.members().stream().filter(each -> !each.is(member)).toList();
+    return !peers.isEmpty()
+        && peers.stream().allMatch(peer -> lost.getOrDefault(peer.id(), 0.0) > 0)
+        && peers.stream().anyMatch(peer -> !restarted(peer, window));
+  }
+
+  /** Returns whether a member has restarted in the gap, or that is not known yet. */
+  private boolean restarted(MemberWindow member, ClusterWindow window) {
+    MetricsReading then = before.get(member.id());
+    MetricsReading now = Lookback.fresh(member.metrics(), window.nowNanos());
+    // The start time also changes with the clock, but then the CPU time goes on.
+    return then == null
+        || now == null
+        || now.equals(then)
+        || (!now.sameProcess(then)
+            && now.value(EtcdMetric.CPU_SECONDS) < then.value(EtcdMetric.CPU_SECONDS));
+  }
+
+  private Finding finding(MemberWindow member) {
+    Duration length = Duration.between(from, to);
+    return new Finding(
+            member.name(),
+            Cause.UNRESPONSIVE,
+            Severity.WARNING,
+            from,
+            "its sidecar did not run for %s, and etcd lost all its peers"
+                .formatted(LatencyText.span(length)),
+            List.of(
+                new Evidence(
+                    Measure.NODE_FROZEN_SECONDS,
+                    length.toMillis() / 1e3,
+                    EtcdMetric.DISCONNECTED_PEERS)),
+            List.of())
+        .withLatestStall(new StallPeriod(from, to));
+  }
+}
