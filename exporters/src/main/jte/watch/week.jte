@@ -46,6 +46,9 @@
       @for(var card : listed)
         <li>@template.watch.incidentLine(card)</li>
       @endfor
+      @for(var line : week.planned())
+        <li><span class="muted">Planned</span> <bdi>${line}</bdi></li>
+      @endfor
       @if(listed.size() < week.size())
         <li><a href="?${Week.ALL}#week">List all ${week.size()}, including short stalls</a></li>
       @endif

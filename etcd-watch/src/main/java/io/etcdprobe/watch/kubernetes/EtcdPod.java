@@ -318,6 +318,9 @@ record EtcdPod(
         OneLine.cut(
             OneLine.of(reason.replaceFirst("\\.? (no new claims|preemption:).*|\\.$", "")), 200),
         status().path("restartCount").asInt(),
+        Optional.ofNullable(status().at("/state/running/startedAt").textValue())
+            .map(Instant::parse)
+            .orElse(null),
         exit(),
         new PodState.Limits(
             quantity(limits.path("cpu").asText()),

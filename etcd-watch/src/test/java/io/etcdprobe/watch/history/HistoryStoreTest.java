@@ -277,12 +277,20 @@ class HistoryStoreTest {
   void tellsACrashFromAStopAndAReboot() throws IOException {
     recordAStall();
     try (HistoryWriter writer = new HistoryWriter(new HistoryFiles(directory()))) {
-      assertThat(writer.markRunning()).as("after a stop").isFalse();
-      Files.writeString(directory().resolve("running"), "another boot");
-      assertThat(writer.markRunning()).as("after a reboot").isFalse();
+      assertThat(writer.markRunning()).isEqualTo(HistoryWriter.Previous.STOPPED);
+      writer.markStopped();
+      changeBootId();
+      assertThat(writer.markRunning()).isEqualTo(HistoryWriter.Previous.REBOOTED);
+      changeBootId();
+      assertThat(writer.markRunning()).isEqualTo(HistoryWriter.Previous.RESET);
     }
 
     Waits.await("the crash is noticed").until(open(directory())::afterCrash);
+  }
+
+  private void changeBootId() throws IOException {
+    Path mark = directory().resolve("boot");
+    Files.writeString(mark, "x" + Files.readString(mark).substring(1));
   }
 
   @Test

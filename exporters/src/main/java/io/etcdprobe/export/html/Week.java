@@ -1,5 +1,6 @@
 package io.etcdprobe.export.html;
 
+import io.etcdprobe.export.text.watch.HistoryText;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.text.Plural;
 import io.etcdprobe.core.common.text.WordList;
@@ -134,6 +135,14 @@ public final class Week {
         : cards.stream().filter(card -> !card.minor()).limit(LISTED).toList();
   }
 
+  /** Returns a line for each of the latest planned restarts, or for all if the URL says so. */
+  public List<String> planned() {
+    return assessment.planned().reversed().stream()
+        .limit(query.equals(ALL) ? Long.MAX_VALUE : LISTED)
+        .map(each -> HistoryText.restart(each, now()))
+        .toList();
+  }
+
   /** Returns the number of incidents and short stalls. */
   public int size() {
     return cards.size();
@@ -148,6 +157,9 @@ public final class Week {
     parts.add(major == 0 ? "No incident" : Plural.of(major, "incident"));
     if (restarts > 0) {
       parts.add(Plural.of(restarts, "restart"));
+    }
+    if (!assessment.planned().isEmpty()) {
+      parts.add(Plural.of(assessment.planned().size(), "planned restart"));
     }
     if (minor > 0) {
       parts.add(Plural.of(minor, "short stall"));

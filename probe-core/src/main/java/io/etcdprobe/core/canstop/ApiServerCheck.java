@@ -90,6 +90,17 @@ final class ApiServerCheck {
     return reasons;
   }
 
+  /** Returns a note if the member's node has a live API server. */
+  static Optional<StopReason> note(ClusterAvailability cluster, MemberAvailability member) {
+    return Optional.ofNullable(cluster.kubernetes())
+        .map(kubernetes -> on(member, kubernetes.apiServers()))
+        .filter(ApiServer::alive)
+        .map(_ ->
+            StopReason.note(
+                "with kubeadm, the API server on its node uses only this member, so it stops"
+                    + " serving too"));
+  }
+
   /**
    * Returns a reason against the stop if no other API server is proven to be alive. An API server
    * proves this by renewing its key in etcd. The key alone is no proof, because it remains for a

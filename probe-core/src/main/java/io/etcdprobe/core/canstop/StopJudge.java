@@ -131,6 +131,7 @@ public final class StopJudge {
         reasons.stream().map(StopReason::verdict).max(Ranked.order()).orElse(StopVerdict.YES);
     if (verdict == StopVerdict.YES) {
       reasons.addFirst(StopReason.note(quorum.margin()));
+      ApiServerCheck.note(cluster, member).ifPresent(reasons::add);
     }
     return new StopAnswer(
         time,

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.timeline;
 
+import java.util.stream.Collectors;
 import static java.util.function.Predicate.not;
 
 import io.etcdprobe.core.timeline.MemberPeriod.State;
@@ -23,11 +24,17 @@ final class Absences {
   /** A shutdown begins up to this long before a source notices it. */
   private static final Duration UNNOTICED = Duration.ofSeconds(3);
 
+  /** A sidecar sees a change of the member list within this time. */
+  private static final Duration LISTED = Duration.ofSeconds(15);
+
   /** Shorter waits are normal when a leader hands over. */
   private static final Duration NOTICEABLE = Duration.ofSeconds(1);
 
   /** The periods that can make a restart harmful. */
   private final List<MemberPeriod> periods;
+
+  /** The signs of planned work. */
+  private final List<MemberPeriod> changes;
 
   private final QuorumSweep sweep;
   private final List<Harm> outages;
@@ -39,6 +46,11 @@ final class Absences {
   /** Takes periods that are sorted by their start, and the harm that they show. */
   Absences(List<MemberPeriod> periods, List<Harm> harms, QuorumSweep sweep) {
     this.sweep = sweep;
+    changes =
+        periods.stream()
+            .filter(each ->
+                each.is(State.UPGRADED, State.BOOTED, State.REPLACED, State.LEFT, State.JOINED))
+            .toList();
     this.periods =
         periods.stream()
             .filter(each ->
@@ -99,7 +111,8 @@ final class Absences {
     List<MemberPeriod> own =
         clean.stream().filter(each -> each.seenBy().equals(each.member())).toList();
     List<MemberPeriod> best = !own.isEmpty() ? own : !clean.isEmpty() ? clean : absence;
-    Instant from = best.getFirst().from();
+    // etcd closes its client ports up to 7s apart, and only then the connections to its peers.
+    Instant from = (announced(absence) && own.isEmpty() ? absence : best).getFirst().from();
     Instant to = last(best).to();
     // A sidecar that stopped with its member has seen only the beginning.
     boolean witnessed =
@@ -111,8 +124,28 @@ final class Absences {
         best.getFirst().member(),
         from,
         to,
+        kind(best.getFirst().member(), from, to),
         !clean.isEmpty() || announced(absence),
         witnessed || sweep.majorityRan(from, to));
+  }
+
+  /** Returns the most specific work that a source saw at the end of an absence. */
+  private Restart.Kind kind(String member, Instant from, Instant to) {
+    Set<State> seen =
+        changes.stream()
+            .filter(each -> each.member().equals(member) && each.overlaps(from, to.plus(LISTED)))
+            .map(MemberPeriod::state)
+            .collect(Collectors.toSet());
+    if (seen.contains(State.JOINED)) {
+      return Restart.Kind.REJOIN;
+    }
+    if (seen.contains(State.UPGRADED)) {
+      return Restart.Kind.UPGRADE;
+    }
+    if (seen.contains(State.BOOTED)) {
+      return Restart.Kind.REBOOT;
+    }
+    return seen.contains(State.REPLACED) ? Restart.Kind.NEW_POD : Restart.Kind.RESTART;
   }
 
   private static boolean isLoggedStop(MemberPeriod period) {

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.timeline;
 
+import io.etcdprobe.core.common.json.Keyed;
 import io.etcdprobe.core.common.latency.LatencyText;
 import java.time.Duration;
 import java.time.Instant;
@@ -10,10 +11,31 @@ import java.time.Instant;
  * @param member the member's name
  * @param from when it went away, in UTC
  * @param to when it was back, in UTC
- * @param clean whether a log shows a clean shutdown. Otherwise it may have crashed
+ * @param kind the work that the sources show
+ * @param clean whether a source shows a clean shutdown or a removal. Otherwise it may have crashed
  * @param witnessed whether a source shows the other members in that time. Its own log does not
  */
-public record Restart(String member, Instant from, Instant to, boolean clean, boolean witnessed) {
+public record Restart(String member, Instant from, Instant to, Kind kind, boolean clean, boolean witnessed) {
+
+  /** The work during a restart (decision 0092). */
+  public enum Kind implements Keyed {
+    /** No source shows more than the restart. */
+    RESTART("restarted"),
+    /** Its pod was replaced, as after a change of its manifest. */
+    NEW_POD("restarted in a new pod"),
+    /** It came back with a newer version of etcd. */
+    UPGRADE("was upgraded"),
+    /** Its node booted. */
+    REBOOT("rebooted"),
+    /** It was removed from the cluster, and came back as a new member. */
+    REJOIN("left and rejoined");
+
+    private final String text;
+
+    Kind(String text) {
+      this.text = text;
+    }
+  }
 
   /** The longest time for which a member may be away. It is long enough for a reboot. */
   public static final Duration LONGEST = Duration.ofMinutes(10);
@@ -27,7 +49,8 @@ public record Restart(String member, Instant from, Instant to, boolean clean, bo
   /** Returns a phrase such as {@code restarted, 48s, quorum kept}. */
   public String text() {
     Duration away = Duration.between(from, to);
-    return "restarted"
+    return kind.text
+        + (kind == Kind.REBOOT && !clean ? " without a shutdown" : "")
         + (away.toSeconds() == 0 ? "" : ", " + LatencyText.span(away))
         + (witnessed ? ", quorum kept" : "");
   }

@@ -93,6 +93,18 @@ class ApiServerCheckTest {
   }
 
   @Test
+  void notesThatTheApiServerOfTheNodeStopsToo() {
+    ClusterAvailability cluster = cluster(live(1), live(2));
+
+    assertThat(StopJudge.all(NOW, cluster, StopPurpose.RESTART, StallRanking.NONE))
+        .allMatch(StopAnswer::allowed)
+        .filteredOn(
+            answer -> answer.reasons().stream().anyMatch(each -> each.text().contains("API server")))
+        .extracting(StopAnswer::member)
+        .containsExactly("m1", "m2");
+  }
+
+  @Test
   void letsTheDefragCommandPauseAnApiServerOnlyIfItIsTheOnlyOneOrAnotherLives() {
     ClusterAvailability alone = cluster(live(1));
     ClusterAvailability degraded = cluster(live(1), server(2, 0, NOW));

@@ -477,7 +477,7 @@ class AssessmentTest {
 
     assertThat(assess(300).incidents()).isEmpty();
     assertThat(assess(300).planned())
-        .containsExactly(new Restart("m3", at(100), at(148), true, true));
+        .containsExactly(new Restart("m3", at(100), at(148), Restart.Kind.RESTART, true, true));
     assertThat(assess(300).availability().unavailable()).isZero();
   }
 

@@ -182,12 +182,7 @@ public record PastText(CheckReport present) {
         Stream.concat(
                 past.episodes().stream().map(each -> text(each).title()),
                 past.planned().reversed().stream()
-                    .map(each ->
-                        each.member()
-                            + " "
-                            + each.text()
-                            + ", at "
-                            + HistoryText.time(each.from(), present.time())))
+                    .map(each -> HistoryText.restart(each, present.time())))
             .limit(MAX_LISTED)
             .collect(Collectors.joining("; "));
     if (past.episodes().stream()

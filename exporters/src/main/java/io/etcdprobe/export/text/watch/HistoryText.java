@@ -1,5 +1,6 @@
 package io.etcdprobe.export.text.watch;
 
+import io.etcdprobe.core.timeline.Restart;
 import io.etcdprobe.core.attribution.host.Resource;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.latency.ValueText;
@@ -227,6 +228,11 @@ public final class HistoryText {
     return steps;
   }
 
+  /** Returns a phrase such as {@code m1 rebooted, 48s, quorum kept, at 03:15:02 UTC}. */
+  public static String restart(Restart restart, Instant now) {
+    return restart.member() + " " + restart.text() + ", at " + time(restart.from(), now);
+  }
+
   /**
    * Returns what keeps a problem that is over from coming back.
    *
@@ -259,6 +265,10 @@ public final class HistoryText {
     }
     if (finding.cause().ofLink()) {
       return linkSteps(finding, local);
+    }
+    if (Measure.NODE_FROZEN_SECONDS.isIn(finding.evidence())) {
+      return List.of(
+          Step.of("Find what paused the node at that time, such as a migration or a VM snapshot."));
     }
     if (!local && (finding.stallNanos() > 0 || finding.cause() != Cause.CPU_STARVED)) {
       return List.of(Step.check("Only its own node sees the reason", finding.member()));

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param phase the state of that container
  * @param reason why it does not run, in Kubernetes' words; empty if that is not stated
  * @param restarts how often the container has restarted
+ * @param started when its present process started; null if it has none
  * @param exit how its last process ended; null if none has
  * @param limits the container's limits
  * @param volume where the data directory is; null if unknown
@@ -30,6 +31,7 @@ public record PodState(
     Phase phase,
     String reason,
     int restarts,
+    @Nullable Instant started,
     @Nullable Exit exit,
     Limits limits,
     @Nullable Volume volume) {

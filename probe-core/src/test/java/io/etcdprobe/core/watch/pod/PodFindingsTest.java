@@ -84,6 +84,7 @@ class PodFindingsTest {
               "",
               0,
               null,
+              null,
               LIMITS,
               CLAIM);
       pods.add(name.equals("m2") ? m2Pod.apply(RecordBuilder.from(pod)).build() : pod);
