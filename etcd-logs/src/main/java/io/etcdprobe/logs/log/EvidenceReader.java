@@ -1,5 +1,6 @@
 package io.etcdprobe.logs.log;
 
+import io.etcdprobe.core.timeline.MemberPeriod;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import io.etcdprobe.core.common.json.Tool;
@@ -106,6 +107,7 @@ public final class EvidenceReader {
   private final List<SourceFacts> sources = new ArrayList<>();
   private final MetricsSources metrics = new MetricsSources();
   private final HistorySources histories = new HistorySources();
+  private final List<MemberPeriod> reported = new ArrayList<>();
 
   /** The directories and archives that have no etcd log. */
   private final Set<SourceFacts> withoutEtcd = new HashSet<>();
@@ -549,6 +551,11 @@ public final class EvidenceReader {
     sources.add(metrics.server(server, selector, from, to));
   }
 
+  /** Adds what Kubernetes reports about the members. It can only name a restart. */
+  public void add(List<MemberPeriod> periods) {
+    reported.addAll(periods);
+  }
+
   /**
    * Adds a sidecar's history that has already been read.
    *
@@ -689,7 +696,8 @@ public final class EvidenceReader {
         Assessment.of(
             logged
                 .withCounters(totals, LookbackPeriod.DEFAULT.recent())
-                .and(Observations.of(history.history(), reports)),
+                .and(Observations.of(history.history(), reports))
+                .and(new Observations(reported, List.of(), 0)),
             now);
     // A record can reach into the time range with only a part of its trouble.
     List<Incident> all =

@@ -1,5 +1,6 @@
 package io.etcdprobe.cli.check;
 
+import io.etcdprobe.core.timeline.MemberPeriod;
 import io.etcdprobe.cli.common.Environment;
 import io.etcdprobe.cli.common.Interrupt;
 import io.etcdprobe.cli.common.StopSignals;
@@ -193,10 +194,15 @@ final class Check {
 
   /** Starts to read the history. Returns null if only the present is checked. */
   private @Nullable PastCheck past(Target target) throws UsageException, ProbeException {
+    return past(target, List.of());
+  }
+
+  private @Nullable PastCheck past(Target target, List<MemberPeriod> replaced)
+      throws UsageException, ProbeException {
     Function<Instant, LookbackPeriod> period = request.past();
     return period == null
         ? null
-        : PastCheck.of(environment, target, history, cluster.access(), period, request);
+        : PastCheck.of(environment, target, replaced, history, cluster.access(), period, request);
   }
 
   private CheckReport inPods(Target.InPods target)
@@ -211,7 +217,7 @@ final class Check {
     PodReadings first = pods.readings();
     boolean polls = first.bestView().isEmpty() || (request.duration() != null && !first.direct());
     CheckReport report =
-        polls ? watch(target, PodText.place(first), past(target)) : fromSidecars(target, first);
+        polls ? watch(target, PodText.place(first), past(target, first.replacements())) : fromSidecars(target, first);
     PodReadings readings = pods.readings();
     return PodText.addTo(report, report.with(readings), readings);
   }
@@ -234,7 +240,7 @@ final class Check {
     }
     report = ClusterProbe.withSteps(report, installation(target));
     CheckReport present = new ClusterChecklist(report).report(tool(), PodText.place(first));
-    PastCheck past = past(target);
+    PastCheck past = past(target, first.replacements());
     return past == null ? present : past.lookBack(present, report, List.of(), "", false);
   }
 

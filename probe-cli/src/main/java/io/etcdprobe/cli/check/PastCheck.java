@@ -1,5 +1,6 @@
 package io.etcdprobe.cli.check;
 
+import io.etcdprobe.core.timeline.MemberPeriod;
 import io.etcdprobe.cli.common.Environment;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.settings.AccessOptions;
@@ -45,6 +46,7 @@ import org.jspecify.annotations.Nullable;
  * @param history the history on this machine, which is being read
  * @param local the member on this machine, or null
  * @param podLogs the logs of all members, if they run in pods
+ * @param replaced the starts of pods that Kubernetes has replaced
  * @param period how far to look back from the end of the check
  * @param localOnly whether to leave out what the other members caused
  * @param scrubbed whether to remove keys and credentials from the log first
@@ -54,6 +56,7 @@ record PastCheck(
     HistoryOption.Reading history,
     @Nullable LocalEtcd local,
     List<LogSource> podLogs,
+    List<MemberPeriod> replaced,
     Function<Instant, LookbackPeriod> period,
     boolean localOnly,
     boolean scrubbed) {
@@ -64,6 +67,7 @@ record PastCheck(
   static PastCheck of(
       Environment environment,
       Target target,
+      List<MemberPeriod> replaced,
       HistoryOption files,
       AccessOptions access,
       Function<Instant, LookbackPeriod> period,
@@ -87,6 +91,7 @@ record PastCheck(
         history,
         target.local(),
         podLogs,
+        replaced,
         period,
         request.localOnly(),
         request.bundle());
@@ -182,7 +187,8 @@ record PastCheck(
             log,
             all.findings(),
             period.apply(present.time()),
-            all.flappedInterface().isPresent() ? Set.of(member) : Set.of());
+            all.flappedInterface().isPresent() ? Set.of(member) : Set.of(),
+            replaced);
     ElectionTiming timing =
         all.members().stream()
             .flatMap(each -> Stream.ofNullable(each.timing()))

@@ -1,5 +1,6 @@
 package io.etcdprobe.cli.explain;
 
+import io.etcdprobe.core.watch.pod.PodReadings;
 import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.common.Display;
 import io.etcdprobe.cli.common.ExitStatus;
@@ -208,7 +209,9 @@ public final class ExplainCommand extends ProbeCommand implements KubernetesOpti
               : problems.getFirst());
     }
     problems.forEach(problem -> environment().err().println("etcd-probe: " + problem));
-    String unseen = PodText.unread(pods.readings());
+    PodReadings readings = pods.readings();
+    reader.add(readings.replacements());
+    String unseen = PodText.unread(readings);
     if (!unseen.isEmpty()) {
       environment().err().println(OneLine.of("etcd-probe: " + unseen));
     }

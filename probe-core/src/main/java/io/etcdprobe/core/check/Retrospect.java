@@ -1,5 +1,6 @@
 package io.etcdprobe.core.check;
 
+import io.etcdprobe.core.timeline.MemberPeriod;
 import io.etcdprobe.core.check.Episode.Basis;
 import io.etcdprobe.core.check.PastReport.Coverage;
 import io.etcdprobe.core.check.PastReport.Source;
@@ -48,13 +49,15 @@ import org.jspecify.annotations.Nullable;
  * @param log the local member's log, or those of all pods; null if there is none
  * @param present the findings of the check itself
  * @param flapped the members whose network link went down at some time
+ * @param replaced the starts of pods that Kubernetes has replaced
  */
 public record Retrospect(
     History history,
     @Nullable MemberLog log,
     List<Finding> present,
     LookbackPeriod period,
-    Set<String> flapped) {
+    Set<String> flapped,
+    List<MemberPeriod> replaced) {
 
   /** The part of a period that a history must cover to show that nothing happened in it. */
   private static final double MOSTLY = 0.9;
@@ -67,10 +70,10 @@ public record Retrospect(
             .toList();
   }
 
-  /** Creates a view that knows nothing about network interfaces. */
+  /** Creates a view that knows nothing about network interfaces and pods. */
   public Retrospect(
       History history, @Nullable MemberLog log, List<Finding> present, LookbackPeriod period) {
-    this(history, log, present, period, Set.of());
+    this(history, log, present, period, Set.of(), List.of());
   }
 
   /**
@@ -92,7 +95,7 @@ public record Retrospect(
             .withCounters(totals, period.length())
             .and(Observations.of(history))
             .and(Observations.of(present, now()))
-            .and(new Observations(List.of(), List.of(), members));
+            .and(new Observations(replaced, List.of(), members));
     // A follower's log shows a transfer like any election. The counters tell them apart, but they
     // also excuse one election for each restart, which may not have had one.
     boolean requested =

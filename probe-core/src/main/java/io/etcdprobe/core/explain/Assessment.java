@@ -78,7 +78,7 @@ public record Assessment(
     }
 
     timeline.loops().stream()
-        .filter(round -> !round.clean() && claims.stream().noneMatch(each -> shows(each, round)))
+        .filter(round -> claims.stream().noneMatch(each -> shows(each, round)))
         .map(Observations::claim)
         .toList()
         .forEach(claims::add);

@@ -1,6 +1,5 @@
 package io.etcdprobe.core.timeline;
 
-import java.util.stream.Collectors;
 import static java.util.function.Predicate.not;
 
 import io.etcdprobe.core.timeline.MemberPeriod.State;
@@ -24,17 +23,14 @@ final class Absences {
   /** A shutdown begins up to this long before a source notices it. */
   private static final Duration UNNOTICED = Duration.ofSeconds(3);
 
-  /** A sidecar sees a change of the member list within this time. */
-  private static final Duration LISTED = Duration.ofSeconds(15);
+  /** A sidecar reads the member list within this time after a member has exited. */
+  private static final Duration LISTED = Duration.ofSeconds(5);
 
   /** Shorter waits are normal when a leader hands over. */
   private static final Duration NOTICEABLE = Duration.ofSeconds(1);
 
   /** The periods that can make a restart harmful. */
   private final List<MemberPeriod> periods;
-
-  /** The signs of planned work. */
-  private final List<MemberPeriod> changes;
 
   private final QuorumSweep sweep;
   private final List<Harm> outages;
@@ -46,11 +42,6 @@ final class Absences {
   /** Takes periods that are sorted by their start, and the harm that they show. */
   Absences(List<MemberPeriod> periods, List<Harm> harms, QuorumSweep sweep) {
     this.sweep = sweep;
-    changes =
-        periods.stream()
-            .filter(each ->
-                each.is(State.UPGRADED, State.BOOTED, State.REPLACED, State.LEFT, State.JOINED))
-            .toList();
     this.periods =
         periods.stream()
             .filter(each ->
@@ -62,11 +53,15 @@ final class Absences {
     Map<String, Instant> ends = new HashMap<>();
     for (MemberPeriod period : periods) {
       List<MemberPeriod> open = latest.get(period.member());
-      boolean away = period.is(State.DOWN, State.STOPPED);
+      boolean away =
+          period.is(
+              State.DOWN, State.STOPPED, State.BOOTED, State.REPLACED, State.LEFT, State.JOINED);
       Instant end = ends.getOrDefault(period.member(), Instant.MIN);
-      boolean continues = !end.plus(Timeline.GAP).isBefore(period.from());
+      boolean removed = open != null && kind(open) == Restart.Kind.REMOVAL;
+      boolean continues =
+          !end.plus(removed ? Restart.LONGEST : Timeline.GAP).isBefore(period.from());
       // A host that reboots refuses connections only before and after it is silent.
-      if (open != null && continues && (away || period.is(State.NOT_SERVING))) {
+      if (open != null && continues && (away || period.is(State.NOT_SERVING, State.UPGRADED, State.SPARED))) {
         open.add(period);
       } else if (away) {
         absences.add(new ArrayList<>(List.of(period)));
@@ -116,46 +111,56 @@ final class Absences {
     Instant to = last(best).to();
     // A sidecar that stopped with its member has seen only the beginning.
     boolean witnessed =
-        absence.stream()
-            .filter(each -> !each.seenBy().equals(each.member()) && !each.is(State.NOT_SERVING))
-            .filter(each -> isLoggedStop(each) || !each.is(State.STOPPED))
-            .anyMatch(each -> each.ended() && each.to().plus(Timeline.GAP).isAfter(to));
+        has(absence, State.SPARED, State.LEFT)
+            || absence.stream()
+                .filter(each -> each.is(State.DOWN) || isLoggedStop(each))
+                .filter(each -> !each.seenBy().equals(each.member()))
+                .anyMatch(each -> each.ended() && each.to().plus(Timeline.GAP).isAfter(to));
     return new Restart(
         best.getFirst().member(),
         from,
         to,
-        kind(best.getFirst().member(), from, to),
+        kind(absence),
         !clean.isEmpty() || announced(absence),
         witnessed || sweep.majorityRan(from, to));
   }
 
-  /** Returns the most specific work that a source saw at the end of an absence. */
-  private Restart.Kind kind(String member, Instant from, Instant to) {
-    Set<State> seen =
-        changes.stream()
-            .filter(each -> each.member().equals(member) && each.overlaps(from, to.plus(LISTED)))
-            .map(MemberPeriod::state)
-            .collect(Collectors.toSet());
-    if (seen.contains(State.JOINED)) {
-      return Restart.Kind.REJOIN;
+  /** Returns the most specific work that the sources show. */
+  private static Restart.Kind kind(List<MemberPeriod> absence) {
+    if (has(absence, State.LEFT)) {
+      return has(absence, State.JOINED) ? Restart.Kind.REJOIN : Restart.Kind.REMOVAL;
     }
-    if (seen.contains(State.UPGRADED)) {
+    if (has(absence, State.JOINED)) {
+      return Restart.Kind.JOIN;
+    }
+    if (has(absence, State.UPGRADED)) {
       return Restart.Kind.UPGRADE;
     }
-    if (seen.contains(State.BOOTED)) {
+    if (has(absence, State.BOOTED)) {
       return Restart.Kind.REBOOT;
     }
-    return seen.contains(State.REPLACED) ? Restart.Kind.NEW_POD : Restart.Kind.RESTART;
+    return has(absence, State.REPLACED) ? Restart.Kind.NEW_POD : Restart.Kind.RESTART;
+  }
+
+  private static boolean has(List<MemberPeriod> absence, State... states) {
+    return absence.stream().anyMatch(each -> each.is(states));
   }
 
   private static boolean isLoggedStop(MemberPeriod period) {
     return period.is(State.STOPPED) && !period.seenBy().equals(MemberPeriod.POLLED);
   }
 
-  /** Returns whether a sidecar saw an absence begin with a shutdown, and not end with one. */
+  /**
+   * Returns whether an absence began with planned work. Work that follows a crash, such as a reboot
+   * or a removal, does not excuse it.
+   */
   private static boolean announced(List<MemberPeriod> absence) {
-    Instant begun = absence.getFirst().from().plus(UNNOTICED);
-    return absence.stream().anyMatch(each -> each.is(State.STOPPED) && !each.from().isAfter(begun));
+    Instant begun = absence.getFirst().from();
+    return absence.getFirst().is(State.JOINED, State.REPLACED)
+        || absence.stream()
+            .filter(each -> each.is(State.STOPPED, State.LEFT) && !isLoggedStop(each))
+            .anyMatch(
+                each -> !each.from().isAfter(begun.plus(each.is(State.LEFT) ? LISTED : UNNOTICED)));
   }
 
   private static MemberPeriod last(List<MemberPeriod> absence) {
@@ -164,6 +169,9 @@ final class Absences {
 
   /** A log would show a clean shutdown, so an absence that it shows without one was a crash. */
   private boolean cameBack(List<MemberPeriod> absence, Restart time) {
+    if (time.clean() && has(absence, State.LEFT, State.JOINED)) {
+      return !time.from().plus(Restart.LONGEST).isBefore(time.to());
+    }
     boolean back =
         absence.stream().anyMatch(Absences::isLoggedStop)
             ? absence.stream().anyMatch(each -> isLoggedStop(each) && each.ended())

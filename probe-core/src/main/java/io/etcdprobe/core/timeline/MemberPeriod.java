@@ -62,6 +62,8 @@ public record MemberPeriod(
     UPGRADED,
     /** It had just started, for the first time since its node booted. */
     BOOTED,
+    /** It had just started, and a majority had run since before it stopped. */
+    SPARED,
     /** It had just started in a new pod. */
     REPLACED,
     /** It had just been removed from the member list. */

@@ -27,6 +27,10 @@ public record Restart(String member, Instant from, Instant to, Kind kind, boolea
     UPGRADE("was upgraded"),
     /** Its node booted. */
     REBOOT("rebooted"),
+    /** It was removed from the cluster. */
+    REMOVAL("left the cluster"),
+    /** It was added to the cluster. */
+    JOIN("joined the cluster"),
     /** It was removed from the cluster, and came back as a new member. */
     REJOIN("left and rejoined");
 
@@ -49,6 +53,9 @@ public record Restart(String member, Instant from, Instant to, Kind kind, boolea
   /** Returns a phrase such as {@code restarted, 48s, quorum kept}. */
   public String text() {
     Duration away = Duration.between(from, to);
+    if (kind == Kind.REMOVAL || kind == Kind.JOIN) {
+      return kind.text;
+    }
     return kind.text
         + (kind == Kind.REBOOT && !clean ? " without a shutdown" : "")
         + (away.toSeconds() == 0 ? "" : ", " + LatencyText.span(away))

@@ -1,5 +1,6 @@
 package io.etcdprobe.export.text.check;
 
+import io.etcdprobe.core.timeline.Restart;
 import io.etcdprobe.core.check.Episode;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.limit.Status;
@@ -59,7 +60,15 @@ record EpisodeText(Episode episode, Instant now) {
       return "The quorum may have been lost " + ago();
     }
     if (episode.status() == Status.UNKNOWN) {
-      return episode.member() + " crashed or was restarted " + ago();
+      boolean reset =
+          Optional.ofNullable(episode.incident())
+              .map(Incident::recorded)
+              .map(Incident.Measured::restart)
+              .filter(restart -> restart.kind() == Restart.Kind.REBOOT)
+              .isPresent();
+      return episode.member()
+          + (reset ? " rebooted without a shutdown " : " crashed or was restarted ")
+          + ago();
     }
     if (episode.counted() != null) {
       return CounterText.of(episode.counted());

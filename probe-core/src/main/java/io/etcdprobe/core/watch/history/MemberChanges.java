@@ -1,5 +1,8 @@
 package io.etcdprobe.core.watch.history;
 
+import io.etcdprobe.core.member.ReadResult;
+import io.etcdprobe.core.common.quorum.Majority;
+import java.util.Objects;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.EtcdVersion;
 import io.etcdprobe.core.member.MemberInfo;
@@ -62,9 +65,9 @@ final class MemberChanges {
       MetricsReading page = Lookback.last(member.metrics());
       if (page != null && !member.id().isEmpty()) {
         addVersion(member, page, window, changes);
-        addBoot(member, page, window, changes);
       }
     }
+    addBoot(window, changes);
     return changes;
   }
 
@@ -101,33 +104,52 @@ final class MemberChanges {
     EtcdVersion version = EtcdVersion.parse(page.serverVersion()).orElse(null);
     EtcdVersion before = version == null ? null : versions.put(member.id(), version);
     if (version != null && before != null && version.compareTo(before) > 0) {
-      changes.add(MemberPeriod.at(member.name(), State.UPGRADED, started(page, window)));
+      Instant start = Objects.requireNonNullElse(started(member, window), window.now());
+      changes.add(MemberPeriod.at(member.name(), State.UPGRADED, start));
     }
   }
 
-  private void addBoot(
-      MemberWindow member, MetricsReading page, ClusterWindow window, List<MemberPeriod> changes) {
+  private void addBoot(ClusterWindow window, List<MemberPeriod> changes) {
     Boot seen = boot;
-    if (seen == null || member.local().host().isEmpty()) {
+    MemberWindow local = window.localMember().orElse(null);
+    Instant start = seen == null || local == null ? null : started(local, window);
+    if (seen == null
+        || local == null
+        || start == null
+        || !window.membership().known()
+        || !window.membership().unwatched().isEmpty()
+        || window.members().stream().anyMatch(each -> each.metrics().isEmpty())) {
       return;
     }
     boot = null;
-    Instant start = started(page, window);
     Instant stopped = seen.stopped();
-    changes.add(MemberPeriod.at(member.name(), State.BOOTED, start));
-    if (stopped == null) {
-      changes.add(MemberPeriod.at(member.name(), State.DOWN, start));
-    } else if (stopped.isBefore(start)) {
+    changes.add(MemberPeriod.at(local.name(), State.BOOTED, start));
+    if (stopped != null && stopped.isBefore(start)) {
       // A node that stops its sidecar in an orderly way does the same for etcd.
       changes.add(
-          new MemberPeriod(member.name(), State.STOPPED, stopped, start, MemberPeriod.POLLED));
+          new MemberPeriod(local.name(), State.STOPPED, stopped, start, MemberPeriod.POLLED));
+      long older =
+          window.members().stream()
+              .filter(each -> !each.learner())
+              .map(each -> started(each, window))
+              .filter(since -> since != null && since.isBefore(stopped))
+              .count();
+      if (Majority.reached(older, window.voters())) {
+        changes.add(MemberPeriod.at(local.name(), State.SPARED, start));
+      }
     }
   }
 
-  /** Returns when a member's process started, by our clock. */
-  private static Instant started(MetricsReading page, ClusterWindow window) {
-    Long seconds = page.serverSeconds();
-    double uptime = seconds == null ? 0 : seconds - page.value(EtcdMetric.PROCESS_START);
-    return window.now().minusSeconds(uptime > 0 ? (long) uptime : 0);
+  /** Returns when a member's process started, by our clock, or null if that is unknown. */
+  private static @Nullable Instant started(MemberWindow member, ClusterWindow window) {
+    for (ReadResult<MetricsReading> result : member.metrics().reversed()) {
+      MetricsReading page = result.answer();
+      Long seconds = page == null ? null : page.serverSeconds();
+      if (page != null && seconds != null && page.value(EtcdMetric.PROCESS_START) > 0) {
+        long uptime = Math.max(0, seconds - (long) page.value(EtcdMetric.PROCESS_START));
+        return window.instantAt(result.endNanos()).minusSeconds(uptime);
+      }
+    }
+    return null;
   }
 }

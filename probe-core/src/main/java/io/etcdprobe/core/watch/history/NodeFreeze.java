@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.history;
 
+import java.util.HashMap;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.Cause;
@@ -17,7 +18,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * A time in which the sidecar did not run, although it was not restarted. That alone says nothing
@@ -33,9 +33,12 @@ record NodeFreeze(Instant from, Instant to, Map<String, MetricsReading> before) 
 
   /** Returns each member's latest metrics, by ID. */
   static Map<String, MetricsReading> pages(ClusterWindow window) {
-    return window.members().stream()
-        .flatMap(member -> Optional.ofNullable(Lookback.last(member.metrics())).stream())
-        .collect(Collectors.toMap(MetricsReading::memberId, page -> page, (first, _) -> first));
+    Map<String, MetricsReading> pages = new HashMap<>();
+    for (MemberWindow member : window.members()) {
+      Optional.ofNullable(Lookback.last(member.metrics()))
+          .ifPresent(page -> pages.put(member.id(), page));
+    }
+    return pages;
   }
 
   /** Returns whether it is too late for a proof. */
@@ -45,10 +48,7 @@ record NodeFreeze(Instant from, Instant to, Map<String, MetricsReading> before) 
 
   /** Returns the finding about this node's member, if the readings prove the freeze. */
   Optional<Finding> finding(ClusterWindow window) {
-    return window.members().stream()
-        .filter(member -> !member.local().host().isEmpty() && lostAllPeers(member, window))
-        .findFirst()
-        .map(this::finding);
+    return window.localMember().filter(member -> lostAllPeers(member, window)).map(this::finding);
   }
 
   private boolean lostAllPeers(MemberWindow member, ClusterWindow window) {

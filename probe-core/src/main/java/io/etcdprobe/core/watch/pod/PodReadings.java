@@ -1,5 +1,9 @@
 package io.etcdprobe.core.watch.pod;
 
+import io.etcdprobe.core.timeline.MemberPeriod;
+import java.time.Instant;
+import java.time.Duration;
+import java.util.ArrayList;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.etcdprobe.core.common.limit.Ranked;
@@ -51,6 +55,9 @@ public record PodReadings(
     @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> silent,
     @JsonSetter(nulls = Nulls.AS_EMPTY) String nodesDenied) {
 
+  /** A node that joins starts its first pods within this time. */
+  private static final Duration JOINING = Duration.ofMinutes(5);
+
   /**
    * Returns what the sidecars of a control plane said when they were asked directly.
    *
@@ -97,6 +104,23 @@ public record PodReadings(
    * @param advice the steps for that error, or none if it has no known cause
    */
   public record LoggedExit(Cause cause, String text, List<Step> advice) {}
+
+  /**
+   * Returns the starts of the static pods that replaced an earlier one, as after a change of the
+   * manifest. The first pod of a node has no restarts either, so this needs the nodes.
+   */
+  public List<MemberPeriod> replacements() {
+    List<MemberPeriod> all = new ArrayList<>();
+    for (PodState pod : pods) {
+      NodeState node = statefulSet.isEmpty() ? nodes.get(pod.node()) : null;
+      Instant joined = node == null ? null : node.created();
+      Instant started = pod.restarts() == 0 ? pod.started() : null;
+      if (joined != null && started != null && started.isAfter(joined.plus(JOINING))) {
+        all.add(MemberPeriod.at(pod.member(), MemberPeriod.State.REPLACED, started));
+      }
+    }
+    return all;
+  }
 
   /** Returns whether the sidecars were asked directly, without the API server. */
   public boolean direct() {

@@ -82,6 +82,11 @@ public record ClusterWindow(
     return membership.voters();
   }
 
+  /** Returns the member that runs on this machine. */
+  public Optional<MemberWindow> localMember() {
+    return members.stream().filter(member -> !member.local().host().isEmpty()).findFirst();
+  }
+
   /** Returns the number of voters that form a quorum. */
   public int quorum() {
     return membership.quorum();
