@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.client.grpc;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import static io.etcdprobe.testing.Waits.await;
 import static io.etcdprobe.watch.client.grpc.GrpcTestSupport.answer;
 import static io.etcdprobe.watch.client.grpc.GrpcTestSupport.error;
@@ -101,6 +102,35 @@ class MemberGrpcTlsIT {
   private static MemberGrpc member(Access access) throws AccessException {
     return new MemberGrpc(
         etcd.endpoint(), Credentials.of(access), GrpcTestSupport.LONG_TIMEOUT, threads);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+  void tellsAShutdownFromAKill(
+      boolean tls, boolean signaled, @TempDir(factory = MemoryDirectory.class) Path data)
+      throws Exception {
+    Pki.Pair own = pki.issue("ending", "IP:127.0.0.1");
+    try (EtcdMember ending =
+            tls
+                ? EtcdMember.launchTls(
+                    build, data, "--cert-file=" + own.certificate(), "--key-file=" + own.key())
+                : EtcdMember.launch(build, data);
+        MemberGrpc member =
+            new MemberGrpc(
+                ending.endpoint(),
+                Credentials.of(tls ? access(pki, null, null) : Access.PLAIN),
+                GrpcTestSupport.LONG_TIMEOUT,
+                threads)) {
+      await("the member is the leader").until(() -> member.linearizableRead("a").ok());
+      if (signaled) {
+        ProcessHandle.of(ending.pid()).orElseThrow().destroy();
+      } else {
+        ending.kill();
+      }
+      await("the member has exited").until(() -> !ending.alive() && !member.status().ok());
+
+      assertThat(member.shutdownNanos() != null).isEqualTo(signaled);
+    }
   }
 
   private static void assertTlsError(Access access, String reason) throws AccessException {

@@ -135,7 +135,8 @@ class PlannedWorkTest implements HistoryRecorder.Listener {
     recorder.interrupt();
     History earlier = recorder.snapshot(now());
     unwatched(75);
-    Stream.of(members).forEach(PlannedWorkTest::start);
+    // A new sidecar has no earlier CPU time to compare with.
+    Stream.of(members).forEach(member -> member.value(EtcdMetric.PROCESS_START, member.seconds()));
     judge = new ClusterJudge(() -> {});
     recorder = new HistoryRecorder(this);
     recorder.restore(earlier);
