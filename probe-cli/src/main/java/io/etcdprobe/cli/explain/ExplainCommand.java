@@ -19,7 +19,6 @@ import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.report.ExplainChapter;
 import io.etcdprobe.export.text.Style;
-import io.etcdprobe.export.text.check.PodText;
 import io.etcdprobe.export.text.explain.ExplainText;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.fsync.posix.Terminal;
@@ -211,7 +210,7 @@ public final class ExplainCommand extends ProbeCommand implements KubernetesOpti
     problems.forEach(problem -> environment().err().println("etcd-probe: " + problem));
     PodReadings readings = pods.readings();
     reader.add(readings.replacements());
-    String unseen = PodText.unread(readings);
+    String unseen = readings.unread();
     if (!unseen.isEmpty()) {
       environment().err().println(OneLine.of("etcd-probe: " + unseen));
     }
