@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.history;
 
+import java.time.Instant;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.text.Plural;
 import io.etcdprobe.core.finding.Severity;
@@ -325,9 +326,10 @@ public final class HistoryStore implements AutoCloseable {
     if (closing) {
       open.markStopped();
     } else if (!marked) {
+      Instant markedAt = open.markedAt();
       HistoryWriter.Previous previous = open.markRunning();
       if (previous == HistoryWriter.Previous.REBOOTED || previous == HistoryWriter.Previous.RESET) {
-        recorder.booted(previous == HistoryWriter.Previous.REBOOTED);
+        recorder.booted(previous == HistoryWriter.Previous.REBOOTED ? markedAt : null);
       } else if (previous == HistoryWriter.Previous.CRASHED && !everMarked) {
         afterCrash = true;
         notices.accept("the previous sidecar crashed or was killed, so the history has a gap");

@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.history;
 
+import java.nio.file.NoSuchFileException;
 import java.nio.charset.StandardCharsets;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.HistoryInterval;
@@ -114,6 +115,15 @@ final class HistoryWriter implements Closeable {
     REBOOTED,
     /** It was not stopped, and the node has booted since. */
     RESET
+  }
+
+  /** Returns when a sidecar last started or stopped in this directory, or null if none has. */
+  @Nullable Instant markedAt() throws IOException {
+    try {
+      return Files.getLastModifiedTime(bootFile(), LinkOption.NOFOLLOW_LINKS).toInstant();
+    } catch (NoSuchFileException first) {
+      return null;
+    }
   }
 
   /** Marks this sidecar as running, and returns how the previous one ended. */

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.explain;
 
+import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
@@ -170,6 +171,9 @@ public record Assessment(
     RecordedFinding found = claim.finding();
     // A disk or a CPU that holds the new process up is a problem of its own.
     boolean own = found != null && found.explains() && found.finding().cause().stalls();
+    if (found != null && found.finding().member().equals(Finding.CLUSTER)) {
+      return found.finding().cause().ofOutage() && restart.inElection(found.from(), found.to());
+    }
     return !own
         && (event.is(EventType.BECAME_LEADER)
             ? event.peer().equals(restart.member())

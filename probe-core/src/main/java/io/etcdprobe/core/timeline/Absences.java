@@ -225,14 +225,26 @@ final class Absences {
   private boolean hurtOthers(Restart restart) {
     Instant from = restart.from().minus(UNNOTICED);
     List<MemberPeriod> during =
-        periods.stream().filter(each -> each.overlaps(from, restart.to())).toList();
+        periods.stream()
+            .filter(each -> each.overlaps(from, restart.to()))
+            .filter(each -> !inElection(restart, each.from(), each.to()))
+            .toList();
     return overlapsAny(
-            restart, leaderGaps.stream().filter(each -> !each.members().contains(restart.member())))
+            restart,
+            leaderGaps.stream()
+                .filter(each -> !each.members().contains(restart.member()))
+                .filter(each -> !inElection(restart, each.from(), each.to())))
         || during.stream()
             .filter(each -> !each.member().equals(restart.member()))
             .anyMatch(each ->
                 (each.is(State.STALLED) && each.lasts(NOTICEABLE))
                     || (each.is(State.FAILING) && !lostInHandover(each, during)));
+  }
+
+  private boolean inElection(Restart restart, Instant from, Instant to) {
+    return restart.inElection(from, to)
+        && periods.stream()
+            .anyMatch(each -> each.is(State.ELECTED) && restart.inElection(each.from(), each.to()));
   }
 
   /** A leader that hands over drops the writes that are under way, and they time out. */

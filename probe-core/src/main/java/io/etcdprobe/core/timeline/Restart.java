@@ -50,6 +50,16 @@ public record Restart(String member, Instant from, Instant to, Kind kind, boolea
   /** This many restarts of one member in a row are a loop. */
   public static final int LOOP = 3;
 
+  /**
+   * Returns whether a time may belong to the election after a removal. A leader that is removed
+   * does not hand over, so requests wait for one election timeout.
+   */
+  public boolean inElection(Instant begin, Instant end) {
+    return (kind == Kind.REMOVAL || kind == Kind.REJOIN)
+        && Duration.between(from, begin).abs().compareTo(Timeline.GAP) <= 0
+        && end.isBefore(from.plus(Timeline.GAP.multipliedBy(3)));
+  }
+
   /** Returns a phrase such as {@code restarted, 48s, quorum kept}. */
   public String text() {
     Duration away = Duration.between(from, to);

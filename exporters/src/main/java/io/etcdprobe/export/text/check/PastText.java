@@ -1,5 +1,6 @@
 package io.etcdprobe.export.text.check;
 
+import java.util.function.Predicate;
 import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.check.CheckReport.Item;
 import io.etcdprobe.core.check.CheckReport.Lead;
@@ -174,15 +175,21 @@ public record PastText(CheckReport present) {
     return present.withRows(List.of(new Item(Topic.HISTORY, null, problem)));
   }
 
+  private Stream<String> titles(PastReport past, Predicate<Episode> selected) {
+    return past.episodes().stream().filter(selected).map(each -> text(each).title());
+  }
+
   private String withoutWarning(PastReport past) {
     if (past.coverage().isEmpty() && past.episodes().isEmpty()) {
       return "not visible from here (no metrics and no log)";
     }
     String notes =
-        Stream.concat(
-                past.episodes().stream().map(each -> text(each).title()),
+        Stream.of(
+                titles(past, each -> each.status() != Status.OK),
                 past.planned().reversed().stream()
-                    .map(each -> HistoryText.restart(each, present.time())))
+                    .map(each -> HistoryText.restart(each, present.time())),
+                titles(past, each -> each.status() == Status.OK))
+            .flatMap(each -> each)
             .limit(MAX_LISTED)
             .collect(Collectors.joining("; "));
     if (past.episodes().stream()

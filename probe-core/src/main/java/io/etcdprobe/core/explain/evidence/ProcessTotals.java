@@ -16,7 +16,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -132,14 +131,22 @@ public record ProcessTotals(
         whole(page.value(EtcdMetric.HEARTBEAT_SEND_FAILURES)),
         whole(page.value(EtcdMetric.SLOW_APPLY)),
         whole(page.value(EtcdMetric.SLOW_READ_INDEXES)),
-        new TreeMap<>(
-            page.byLabel(EtcdMetric.DISCONNECTED_PEERS).entrySet().stream()
-                .collect(Collectors.toMap(Map.Entry::getKey, peer -> Math.round(peer.getValue())))),
+        disconnects(page),
         page.histogramsByLabel().getOrDefault(EtcdMetric.PEER_RTT, Map.of()).entrySet().stream()
             .filter(peer -> peer.getValue().surelyOver(SLOW_PEER_SECONDS) > 0)
             .map(Map.Entry::getKey)
             .sorted()
             .toList());
+  }
+
+  /** To apply a snapshot, as after a join, a member reconnects to all its peers (server.go). */
+  private static Map<String, Long> disconnects(MetricsReading page) {
+    double snapshots =
+        page.byLabel(EtcdMetric.SNAPSHOT_RECEIVED).values().stream().reduce(0.0, Double::sum);
+    Map<String, Long> lost = new TreeMap<>();
+    page.byLabel(EtcdMetric.DISCONNECTED_PEERS)
+        .forEach((peer, count) -> lost.put(peer, Math.round(Math.max(0, count - snapshots))));
+    return lost;
   }
 
   /**

@@ -141,6 +141,7 @@ final class Joins {
       during.stream()
           .filter(each -> missed(member, each) || waitedForQuorum(each, elected))
           .forEach(replaced::add);
+      during.stream().filter(each -> caughtUp(member, each, during)).forEach(replaced::add);
       double seconds = time.nanos() / SECOND;
       result.add(
           Event.of(EventType.JOINED, member, "", end, end, 1, seconds, seconds, addition.origin()));
@@ -159,6 +160,22 @@ final class Joins {
         IncidentEvents.where(
             during,
             event -> event.is(EventType.LEADER_FOUND) && event.toNanos() >= connected - SECOND));
+  }
+
+  /**
+   * Returns whether an event belongs to the snapshot that a new member needs. kubeadm tries to
+   * promote the member until it has one. To apply it, the member reconnects to all its peers.
+   */
+  private static boolean caughtUp(String member, Event event, List<Event> during) {
+    return during.stream()
+        .filter(each -> each.is(EventType.SNAPSHOT_RECEIVED) && each.member().equals(member))
+        .anyMatch(snapshot ->
+            event.is(EventType.CHANGE_REFUSED)
+                ? event.fromNanos() <= snapshot.toNanos() + SECOND
+                : event.is(
+                        EventType.STREAM_LOST, EventType.CONNECTION_CLOSED, EventType.PEER_INACTIVE)
+                    && (event.member().equals(member) || event.peer().equals(member))
+                    && event.within(snapshot.fromNanos(), snapshot.toNanos() + 2 * SECOND));
   }
 
   private static boolean failed(String member, List<Event> during) {

@@ -99,7 +99,12 @@ final class Removals {
           .ifPresent(elected ->
               replaced.addAll(
                   IncidentEvents.where(
-                      after, event -> Joins.waitedForQuorum(event, elected.toNanos() + SECOND))));
+                      after,
+                          event ->
+                              Joins.waitedForQuorum(event, elected.toNanos() + SECOND)
+                                  || (event.is(EventType.SLOW_REQUEST)
+                                      && event.begunNanos() >= at - SECOND
+                                      && event.begunNanos() <= elected.toNanos()))));
     }
   }
 

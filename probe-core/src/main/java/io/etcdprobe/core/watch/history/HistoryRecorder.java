@@ -80,9 +80,6 @@ public final class HistoryRecorder {
   /** The latest gap, until it is proven to be a freeze of the node or it is too late for that. */
   private @Nullable NodeFreeze freeze;
 
-  /** The end of what an earlier process recorded. */
-  private @Nullable Instant restoredUntil;
-
   private Duration tested = Duration.ZERO;
   private @Nullable RecordBuffer open;
 
@@ -369,18 +366,15 @@ public final class HistoryRecorder {
         0, earlier.intervals().stream().filter(each -> !known.contains(each.from())).toList());
     earlier.records().forEach(record -> records.putIfAbsent(record.id(), record));
     trim(earlier.time());
-    restoredUntil = earlier.intervals().isEmpty() ? null : earlier.intervals().getLast().to();
   }
 
   /**
-   * Notes that the node has booted since the {@linkplain #restore earlier process} ran.
+   * Notes that the node has booted since the previous sidecar ran.
    *
-   * @param orderly whether that process was stopped first
+   * @param stopped when that sidecar was stopped; null if the node went down under it
    */
-  public synchronized void booted(boolean orderly) {
-    if (!orderly || restoredUntil != null) {
-      memberChanges.booted(orderly ? restoredUntil : null);
-    }
+  public synchronized void booted(@Nullable Instant stopped) {
+    memberChanges.booted(stopped);
   }
 
   /** Returns for how long this process has seen writes succeed and fail. */

@@ -140,7 +140,7 @@ class PlannedWorkTest implements HistoryRecorder.Listener {
     judge = new ClusterJudge(() -> {});
     recorder = new HistoryRecorder(this);
     recorder.restore(earlier);
-    recorder.booted(orderly);
+    recorder.booted(orderly ? earlier.time() : null);
   }
 
   private Assessment afterward() {
@@ -278,6 +278,15 @@ class PlannedWorkTest implements HistoryRecorder.Listener {
     removeAndJoin(3);
 
     assertPlanned("m3", Restart.Kind.REJOIN);
+  }
+
+  @Test
+  void reportsAnOutageAfterARemoval() {
+    run(1, ReadError.Kind.REFUSED, m3);
+    listed = List.of("m1", "m2");
+    down(30, m1);
+
+    assertThat(afterward().incidents()).anyMatch(each -> each.noQuorum().isPresent());
   }
 
   @Test
