@@ -1,5 +1,8 @@
 package io.etcdprobe.logs.log;
 
+import io.etcdprobe.core.timeline.Timeline;
+import java.util.Optional;
+import java.util.HashMap;
 import io.etcdprobe.core.timeline.MemberPeriod;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
@@ -117,6 +120,10 @@ public final class EvidenceReader {
 
   /** The names of the logs that have a failed health check or an unrecognized error. */
   private final Set<String> withErrors = new HashSet<>();
+
+  /** The time of the errors, for the logs whose only errors are failed health checks. */
+  private final Map<String, TimeRange> failedChecks = new HashMap<>();
+
 
   /** The first file with an etcd client error that was found in a directory or archive. */
   private @Nullable SourceFacts client;
@@ -508,6 +515,7 @@ public final class EvidenceReader {
     incomplete |= lost != null || (needed && problem != null);
     if (log.hasUnexplainedError()) {
       withErrors.add(name);
+      Optional.ofNullable(log.onlyFailedChecks()).ifPresent(time -> failedChecks.put(name, time));
     }
     return log.facts(problem);
   }
@@ -676,6 +684,7 @@ public final class EvidenceReader {
         judged.claims().stream()
             .map(each -> each.withClients(logs.clients().largest(each.time(), names)))
             .toList();
+    withErrors.removeIf(name -> followsRemoval(failedChecks.get(name), found.planned()));
     if (!withErrors.isEmpty()) {
       // The result shows only the first error, so that error must be an important one. Keep the
       // error only if its log has a failed health check or an unrecognized error.
@@ -707,6 +716,7 @@ public final class EvidenceReader {
             .toList();
     List<Restart> restarts =
         assessment.planned().stream()
+            .filter(each -> !isLogged(each, found.planned()))
             .filter(each ->
                 TimeRange.of(each.from(), each.to()).overlaps(given.fromNanos(), given.toNanos()))
             .toList();
@@ -760,6 +770,25 @@ public final class EvidenceReader {
         nanos(summaries) < timing.leadershipAtRiskNanos()
             && named.events().stream().anyMatch(event -> event.is(EventType.STARTED));
     return onlyStartup ? Working.ONLY_STARTUP : Working.SHOWN;
+  }
+
+  /** Returns whether the logs list a change of the members, which a sidecar has seen too. */
+  private static boolean isLogged(Restart change, List<Event> planned) {
+    TimeRange time = TimeRange.of(change.from(), change.to());
+    return change.kind().ofMembership()
+        && planned.stream()
+            .filter(each -> each.is(EventType.LEFT, EventType.JOINED))
+            .anyMatch(each -> each.time().gapNanos(time) <= Timeline.GAP.toNanos());
+  }
+
+  /** Health checks fail during the election that follows the removal of a leader. */
+  private static boolean followsRemoval(@Nullable TimeRange errors, List<Event> planned) {
+    return errors != null
+        && planned.stream()
+            .filter(each -> each.is(EventType.LEFT))
+            .map(each -> each.time().from())
+            .anyMatch(left ->
+                errors.from().isAfter(left) && errors.to().isBefore(left.plus(Timeline.GAP)));
   }
 
   /** A user would take OK to be about a long stop too, unless that is known to be old. */

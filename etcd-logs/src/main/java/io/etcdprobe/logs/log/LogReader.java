@@ -272,6 +272,11 @@ public final class LogReader {
       return understood() > 0 && errors.unexplained();
     }
 
+    /** See {@link OtherWarnings#onlyFailedChecks}. */
+    @Nullable TimeRange onlyFailedChecks() {
+      return errors.onlyFailedChecks();
+    }
+
     private void line(String line) {
       number++;
       if (splits.isRest(line)) {

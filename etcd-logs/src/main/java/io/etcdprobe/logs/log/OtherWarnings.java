@@ -1,5 +1,6 @@
 package io.etcdprobe.logs.log;
 
+import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.KnownError;
 import io.etcdprobe.core.explain.evidence.CountedWarning;
@@ -84,6 +85,8 @@ final class OtherWarnings {
   private @Nullable LoggedError first;
   private boolean severe;
   private boolean unexplained;
+  private boolean unknown;
+  private @Nullable TimeRange failedChecks;
 
   /** Returns the line that rules out OK, or else the first that reports a failure, or null. */
   @Nullable LoggedError first() {
@@ -93,6 +96,11 @@ final class OtherWarnings {
   /** Returns whether a line rules out OK. */
   boolean unexplained() {
     return unexplained;
+  }
+
+  /** Returns the time of all failed health checks, or null unless only they rule out OK. */
+  @Nullable TimeRange onlyFailedChecks() {
+    return unknown ? null : failedChecks;
   }
 
   /** Returns the most frequent warnings, with the unknown ones first. */
@@ -132,7 +140,8 @@ final class OtherWarnings {
     if (message == null) {
       if (level != Level.UNKNOWN) {
         Series same = count(fixedStart(own.message()), own::failure, null, line);
-        if (!unexplained && (level.isError() || same.keepsComing())) {
+        unknown |= level.isError() || same.keepsComing();
+        if (!unexplained && unknown) {
           first = level.isError() ? new LoggedError(line.number(), own.failure()) : same.first;
           unexplained = true;
         }
@@ -146,6 +155,8 @@ final class OtherWarnings {
     boolean check = message.rule().reader() == LineRule.Reader.FAILED_CHECK;
     if (check) {
       ruleOutOk(own, line);
+      TimeRange at = new TimeRange(line.at(), line.at());
+      failedChecks = failedChecks == null ? at : failedChecks.and(at);
     }
     // Near an event, the event decides whether this was planned work.
     boolean stranger = message.rule().reader() == LineRule.Reader.SENDER;

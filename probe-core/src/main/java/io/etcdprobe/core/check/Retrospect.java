@@ -177,8 +177,14 @@ public record Retrospect(
         && started != null
         && planned.stream()
             .filter(each -> each.member().equals(problem.totals().member()))
-            .anyMatch(
-                each -> Duration.between(each.to(), started).abs().compareTo(Timeline.GAP) <= 0);
+            .anyMatch(each -> ends(each, started));
+  }
+
+  /** kubeadm stops the sidecar of a removed member, so that sidecar does not see the join. */
+  private static boolean ends(Restart restart, Instant started) {
+    Duration late = restart.kind() == Restart.Kind.REMOVAL ? Restart.LONGEST : Timeline.GAP;
+    return !started.isBefore(restart.to().minus(Timeline.GAP))
+        && !started.isAfter(restart.to().plus(late));
   }
 
   /** Drops a count that a known episode accounts for, and demotes one that must be old. */

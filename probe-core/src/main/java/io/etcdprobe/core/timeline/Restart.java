@@ -39,6 +39,11 @@ public record Restart(String member, Instant from, Instant to, Kind kind, boolea
     Kind(String text) {
       this.text = text;
     }
+
+    /** Returns whether the member list changed. */
+    public boolean ofMembership() {
+      return this == REMOVAL || this == JOIN || this == REJOIN;
+    }
   }
 
   /** The longest time for which a member may be away. It is long enough for a reboot. */
