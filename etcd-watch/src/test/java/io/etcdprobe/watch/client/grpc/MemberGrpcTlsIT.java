@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.client.grpc;
 
+import io.etcdprobe.testing.MemoryDirectory;
 import org.junit.jupiter.params.provider.CsvSource;
 import static io.etcdprobe.testing.Waits.await;
 import static io.etcdprobe.watch.client.grpc.GrpcTestSupport.answer;
