@@ -1,9 +1,5 @@
 package io.etcdprobe.logs.log;
 
-import io.etcdprobe.core.timeline.Timeline;
-import java.util.Optional;
-import java.util.HashMap;
-import io.etcdprobe.core.timeline.MemberPeriod;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import io.etcdprobe.core.common.json.Tool;
@@ -30,7 +26,9 @@ import io.etcdprobe.core.explain.evidence.SourceFacts.Kind;
 import io.etcdprobe.core.explain.evidence.SourceSummary;
 import io.etcdprobe.core.explain.scoring.ControlPlaneImpact;
 import io.etcdprobe.core.explain.scoring.IncidentFinder;
+import io.etcdprobe.core.timeline.MemberPeriod;
 import io.etcdprobe.core.timeline.Restart;
+import io.etcdprobe.core.timeline.Timeline;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.logs.catalog.MessageCatalog;
 import io.etcdprobe.logs.log.MetricsSources.Scraped;
@@ -52,10 +50,12 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
@@ -123,7 +123,6 @@ public final class EvidenceReader {
 
   /** The time of the errors, for the logs whose only errors are failed health checks. */
   private final Map<String, TimeRange> failedChecks = new HashMap<>();
-
 
   /** The first file with an etcd client error that was found in a directory or archive. */
   private @Nullable SourceFacts client;

@@ -1,8 +1,8 @@
 package io.etcdprobe.logs.log;
 
-import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.KnownError;
+import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.explain.evidence.CountedWarning;
 import io.etcdprobe.core.explain.evidence.LoggedError;
 import io.etcdprobe.core.finding.Cause;

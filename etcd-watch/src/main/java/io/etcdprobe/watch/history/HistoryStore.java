@@ -1,6 +1,5 @@
 package io.etcdprobe.watch.history;
 
-import java.time.Instant;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.text.Plural;
 import io.etcdprobe.core.finding.Severity;
@@ -20,6 +19,7 @@ import java.nio.file.AccessMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,7 +1,5 @@
 package io.etcdprobe.watch.history;
 
-import java.nio.file.NoSuchFileException;
-import java.nio.charset.StandardCharsets;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.HistoryInterval;
 import io.etcdprobe.core.watch.history.HistoryRecord;
@@ -15,9 +13,11 @@ import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;

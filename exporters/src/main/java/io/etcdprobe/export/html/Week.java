@@ -1,6 +1,5 @@
 package io.etcdprobe.export.html;
 
-import io.etcdprobe.export.text.watch.HistoryText;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.text.Plural;
 import io.etcdprobe.core.common.text.WordList;
@@ -14,6 +13,7 @@ import io.etcdprobe.core.watch.history.HistoryInterval;
 import io.etcdprobe.core.watch.history.Risk;
 import io.etcdprobe.core.watch.history.RiskFinder;
 import io.etcdprobe.core.watch.sidecar.SidecarReport;
+import io.etcdprobe.export.text.watch.HistoryText;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package io.etcdprobe.cli.check;
 
-import io.etcdprobe.core.timeline.MemberPeriod;
 import io.etcdprobe.cli.common.Environment;
 import io.etcdprobe.cli.common.Interrupt;
 import io.etcdprobe.cli.common.StopSignals;
@@ -25,6 +24,7 @@ import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.explain.LookbackPeriod;
 import io.etcdprobe.core.explain.MemberLog;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.timeline.MemberPeriod;
 import io.etcdprobe.core.watch.pod.PodFindings;
 import io.etcdprobe.core.watch.pod.PodReadings;
 import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
@@ -217,7 +217,9 @@ final class Check {
     PodReadings first = pods.readings();
     boolean polls = first.bestView().isEmpty() || (request.duration() != null && !first.direct());
     CheckReport report =
-        polls ? watch(target, PodText.place(first), past(target, first.replacements())) : fromSidecars(target, first);
+        polls
+            ? watch(target, PodText.place(first), past(target, first.replacements()))
+            : fromSidecars(target, first);
     PodReadings readings = pods.readings();
     return PodText.addTo(report, report.with(readings), readings);
   }

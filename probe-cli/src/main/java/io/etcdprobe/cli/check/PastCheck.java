@@ -1,6 +1,5 @@
 package io.etcdprobe.cli.check;
 
-import io.etcdprobe.core.timeline.MemberPeriod;
 import io.etcdprobe.cli.common.Environment;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.settings.AccessOptions;
@@ -19,6 +18,7 @@ import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.timeline.MemberPeriod;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
 import io.etcdprobe.export.text.check.PastText;

@@ -1,6 +1,5 @@
 package io.etcdprobe.cli.explain;
 
-import io.etcdprobe.core.watch.pod.PodReadings;
 import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.common.Display;
 import io.etcdprobe.cli.common.ExitStatus;
@@ -16,6 +15,7 @@ import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.watch.history.History;
+import io.etcdprobe.core.watch.pod.PodReadings;
 import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.report.ExplainChapter;
 import io.etcdprobe.export.text.Style;

@@ -1,6 +1,5 @@
 package io.etcdprobe.core.check;
 
-import io.etcdprobe.core.timeline.MemberPeriod;
 import io.etcdprobe.core.check.Episode.Basis;
 import io.etcdprobe.core.check.PastReport.Coverage;
 import io.etcdprobe.core.check.PastReport.Source;
@@ -20,6 +19,7 @@ import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.MetricsReading;
+import io.etcdprobe.core.timeline.MemberPeriod;
 import io.etcdprobe.core.timeline.Restart;
 import io.etcdprobe.core.timeline.Timeline;
 import io.etcdprobe.core.watch.history.History;

@@ -1,10 +1,10 @@
 package io.etcdprobe.core.explain;
 
-import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.TimeRange;
+import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.timeline.Availability;

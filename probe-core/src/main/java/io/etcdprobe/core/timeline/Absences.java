@@ -61,7 +61,9 @@ final class Absences {
       boolean continues =
           !end.plus(removed ? Restart.LONGEST : Timeline.GAP).isBefore(period.from());
       // A host that reboots refuses connections only before and after it is silent.
-      if (open != null && continues && (away || period.is(State.NOT_SERVING, State.UPGRADED, State.SPARED))) {
+      if (open != null
+          && continues
+          && (away || period.is(State.NOT_SERVING, State.UPGRADED, State.SPARED))) {
         open.add(period);
       } else if (away) {
         absences.add(new ArrayList<>(List.of(period)));
@@ -177,7 +179,8 @@ final class Absences {
             ? absence.stream().anyMatch(each -> isLoggedStop(each) && each.ended())
             : last(absence).ended()
                 && (time.clean()
-                    || absence.stream().allMatch(each -> each.seenBy().equals(MemberPeriod.POLLED)));
+                    || absence.stream()
+                        .allMatch(each -> each.seenBy().equals(MemberPeriod.POLLED)));
     return back
         && !sweep.removed(time.member(), time.from(), time.to().plus(UNNOTICED))
         && !time.from().plus(Restart.LONGEST).isBefore(time.to());

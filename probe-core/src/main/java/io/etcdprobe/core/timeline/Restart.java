@@ -15,7 +15,8 @@ import java.time.Instant;
  * @param clean whether a source shows a clean shutdown or a removal. Otherwise it may have crashed
  * @param witnessed whether a source shows the other members in that time. Its own log does not
  */
-public record Restart(String member, Instant from, Instant to, Kind kind, boolean clean, boolean witnessed) {
+public record Restart(
+    String member, Instant from, Instant to, Kind kind, boolean clean, boolean witnessed) {
 
   /** The work during a restart (decision 0092). */
   public enum Kind implements Keyed {

@@ -98,8 +98,8 @@ class ApiServerCheckTest {
 
     assertThat(StopJudge.all(NOW, cluster, StopPurpose.RESTART, StallRanking.NONE))
         .allMatch(StopAnswer::allowed)
-        .filteredOn(
-            answer -> answer.reasons().stream().anyMatch(each -> each.text().contains("API server")))
+        .filteredOn(answer ->
+            answer.reasons().stream().anyMatch(each -> each.text().contains("API server")))
         .extracting(StopAnswer::member)
         .containsExactly("m1", "m2");
   }

@@ -1,6 +1,5 @@
 package io.etcdprobe.watch.client.grpc;
 
-import org.jspecify.annotations.Nullable;
 import com.google.protobuf.ByteString;
 import io.etcd.jetcd.api.AlarmMember;
 import io.etcd.jetcd.api.AlarmRequest;
@@ -48,6 +47,7 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends gRPC requests to one member over a single connection. A call is not retried and finishes

@@ -104,7 +104,9 @@ public interface MemberSource extends AutoCloseable {
    * Returns the monotonic time at which the member last announced a shutdown, or null if it has
    * not. This sends no request.
    */
-  @Nullable Long shutdownNanos();
+  default @Nullable Long shutdownNanos() {
+    return null;
+  }
 
   /** Returns the client certificate in use, or null if there is none. This sends no request. */
   @Nullable CertificateChain clientCertificate();

@@ -1,6 +1,5 @@
 package io.etcdprobe.export.text.check;
 
-import io.etcdprobe.core.timeline.Restart;
 import io.etcdprobe.core.check.Episode;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.limit.Status;
@@ -18,6 +17,7 @@ import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.timeline.Harm;
+import io.etcdprobe.core.timeline.Restart;
 import io.etcdprobe.core.watch.history.RecordedFinding;
 import io.etcdprobe.export.text.explain.CounterText;
 import io.etcdprobe.export.text.explain.IncidentSummary;

@@ -1,6 +1,5 @@
 package io.etcdprobe.export.text.check;
 
-import java.util.function.Predicate;
 import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.check.CheckReport.Item;
 import io.etcdprobe.core.check.CheckReport.Lead;
@@ -22,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,5 @@
 package io.etcdprobe.export.text.watch;
 
-import io.etcdprobe.core.timeline.Restart;
 import io.etcdprobe.core.attribution.host.Resource;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.latency.ValueText;
@@ -13,6 +12,7 @@ import io.etcdprobe.core.finding.Contributor;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.Remedies;
+import io.etcdprobe.core.timeline.Restart;
 import io.etcdprobe.core.watch.history.RecordedFinding;
 import io.etcdprobe.core.watch.history.RecordedStall;
 import io.etcdprobe.core.watch.history.Risk;

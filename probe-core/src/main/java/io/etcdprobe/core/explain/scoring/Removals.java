@@ -100,11 +100,11 @@ final class Removals {
               replaced.addAll(
                   IncidentEvents.where(
                       after,
-                          event ->
-                              Joins.waitedForQuorum(event, elected.toNanos() + SECOND)
-                                  || (event.is(EventType.SLOW_REQUEST)
-                                      && event.begunNanos() >= at - SECOND
-                                      && event.begunNanos() <= elected.toNanos()))));
+                      event ->
+                          Joins.waitedForQuorum(event, elected.toNanos() + SECOND)
+                              || (event.is(EventType.SLOW_REQUEST)
+                                  && event.begunNanos() >= at - SECOND
+                                  && event.begunNanos() <= elected.toNanos()))));
     }
   }
 

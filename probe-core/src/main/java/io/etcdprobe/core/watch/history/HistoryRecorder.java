@@ -1,6 +1,5 @@
 package io.etcdprobe.core.watch.history;
 
-import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.stall.StallOrigin;
 import io.etcdprobe.core.finding.Cause;
@@ -8,6 +7,7 @@ import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.EtcdMetric;
+import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.timeline.MemberPeriod;
 import io.etcdprobe.core.timeline.MemberPeriod.State;
 import io.etcdprobe.core.timeline.Timeline;

@@ -1,12 +1,11 @@
 package io.etcdprobe.core.watch.history;
 
-import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.common.quorum.Majority;
-import java.util.Objects;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.EtcdVersion;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.member.MetricsReading;
+import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.timeline.MemberPeriod;
 import io.etcdprobe.core.timeline.MemberPeriod.State;
 import io.etcdprobe.core.watch.window.ClusterWindow;
@@ -17,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**

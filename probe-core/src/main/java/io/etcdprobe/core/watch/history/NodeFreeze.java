@@ -1,12 +1,11 @@
 package io.etcdprobe.core.watch.history;
 
-import java.util.HashMap;
 import io.etcdprobe.core.common.latency.LatencyText;
-import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Measure;
+import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.StallPeriod;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.MetricsReading;
@@ -15,20 +14,21 @@ import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /**
  * A time in which the sidecar did not run, although it was not restarted. That alone says nothing
- * about etcd. The whole node was frozen if its member also lost its connections to all peers, while
- * no process restarted.
+ * about etcd. The whole node was frozen if a peer also lost its connection to the member, while
+ * neither of them restarted.
  *
  * @param before each member's last metrics before the gap, by ID
  */
 record NodeFreeze(Instant from, Instant to, Map<String, MetricsReading> before) {
 
-  /** A member that runs again notices its dead connections within this time. */
+  /** The peers' metrics are read again within this time. */
   private static final Duration NOTICED = Duration.ofSeconds(30);
 
   /** Returns each member's latest metrics, by ID. */
@@ -48,20 +48,23 @@ record NodeFreeze(Instant from, Instant to, Map<String, MetricsReading> before) 
 
   /** Returns the finding about this node's member, if the readings prove the freeze. */
   Optional<Finding> finding(ClusterWindow window) {
-    return window.localMember().filter(member -> lostAllPeers(member, window)).map(this::finding);
+    return window.localMember().filter(member -> wasLost(member, window)).map(this::finding);
   }
 
-  private boolean lostAllPeers(MemberWindow member, ClusterWindow window) {
-    MetricsReading then = before.get(member.id());
-    MetricsReading now = Lookback.last(member.metrics());
-    if (then == null || now == null || restarted(member, window)) {
-      return false;
-    }
-    Map<String, Double> lost = now.growthByLabel(EtcdMetric.DISCONNECTED_PEERS, then);
-    List<MemberWindow> peers = window.members().stream().filter(each -> !each.is(member)).toList();
-    return !peers.isEmpty()
-        && peers.stream().allMatch(peer -> lost.getOrDefault(peer.id(), 0.0) > 0)
-        && peers.stream().anyMatch(peer -> !restarted(peer, window));
+  /** The member's own counters may show the loss much later, or not at all. */
+  private boolean wasLost(MemberWindow member, ClusterWindow window) {
+    return !restarted(member, window)
+        && window.members().stream()
+            .anyMatch(peer -> !restarted(peer, window) && hasLost(peer, member));
+  }
+
+  private boolean hasLost(MemberWindow peer, MemberWindow member) {
+    MetricsReading then = before.get(peer.id());
+    MetricsReading now = Lookback.last(peer.metrics());
+    return then != null
+        && now != null
+        && now.growthByLabel(EtcdMetric.DISCONNECTED_PEERS, then).getOrDefault(member.id(), 0.0)
+            > 0;
   }
 
   /** Returns whether a member has restarted in the gap, or that is not known yet. */
@@ -83,7 +86,7 @@ record NodeFreeze(Instant from, Instant to, Map<String, MetricsReading> before) 
             Cause.UNRESPONSIVE,
             Severity.WARNING,
             from,
-            "its sidecar did not run for %s, and etcd lost all its peers"
+            "its sidecar did not run for %s, and a peer lost etcd in that time"
                 .formatted(LatencyText.span(length)),
             List.of(
                 new Evidence(

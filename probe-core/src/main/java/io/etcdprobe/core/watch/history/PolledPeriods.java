@@ -1,7 +1,5 @@
 package io.etcdprobe.core.watch.history;
 
-import io.etcdprobe.core.timeline.Timeline;
-import java.time.Duration;
 import io.etcdprobe.core.common.quorum.Majority;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.MetricsReading;
@@ -10,6 +8,7 @@ import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.timeline.MemberPeriod;
 import io.etcdprobe.core.timeline.MemberPeriod.State;
+import io.etcdprobe.core.timeline.Timeline;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.fact.HarmedRequests;
@@ -19,6 +18,7 @@ import io.etcdprobe.core.watch.fact.RaisedAlarms;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,9 +1,5 @@
 package io.etcdprobe.core.watch.pod;
 
-import io.etcdprobe.core.timeline.MemberPeriod;
-import java.time.Instant;
-import java.time.Duration;
-import java.util.ArrayList;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.etcdprobe.core.common.limit.Ranked;
@@ -14,7 +10,11 @@ import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.timeline.MemberPeriod;
 import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

@@ -1,21 +1,21 @@
 package io.etcdprobe.core.watch.history;
 
-import io.etcdprobe.core.common.limit.Status;
-import io.etcdprobe.core.member.MemberInfo;
-import io.etcdprobe.core.member.ReadError;
-import io.etcdprobe.core.member.EtcdMetric;
-import io.etcdprobe.core.watch.sidecar.HostReading;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.explain.Assessment;
 import io.etcdprobe.core.explain.Incident;
+import io.etcdprobe.core.member.EtcdMetric;
+import io.etcdprobe.core.member.MemberInfo;
+import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.core.timeline.Restart;
 import io.etcdprobe.core.watch.judge.ClusterJudge;
 import io.etcdprobe.core.watch.judge.ClusterReport;
 import io.etcdprobe.core.watch.judge.Evaluation;
 import io.etcdprobe.core.watch.judge.Samples;
+import io.etcdprobe.core.watch.sidecar.HostReading;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Membership;
 import io.etcdprobe.core.watch.window.WatchReadings;
@@ -299,7 +299,7 @@ class PlannedWorkTest implements HistoryRecorder.Listener {
   @Test
   void recordsTheTimeInWhichItsNodeWasFrozen() {
     unwatched(360);
-    m2.byLabel(EtcdMetric.DISCONNECTED_PEERS, Map.of("leader", 1.0, "m3", 1.0));
+    m1.byLabel(EtcdMetric.DISCONNECTED_PEERS, Map.of("m2", 1.0));
 
     Incident frozen = unplanned().getFirst();
     assertThat(frozen.statusAfterward()).isEqualTo(Status.WARNING);
@@ -320,7 +320,7 @@ class PlannedWorkTest implements HistoryRecorder.Listener {
     unwatched(360);
     start(m1);
     start(m3);
-    m2.byLabel(EtcdMetric.DISCONNECTED_PEERS, Map.of("leader", 1.0, "m3", 1.0));
+    m1.byLabel(EtcdMetric.DISCONNECTED_PEERS, Map.of("m2", 1.0));
 
     assertThat(afterward().incidents())
         .flatMap(Incident::findings)
