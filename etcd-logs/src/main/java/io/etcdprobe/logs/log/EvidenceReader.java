@@ -26,7 +26,9 @@ import io.etcdprobe.core.explain.evidence.SourceFacts.Kind;
 import io.etcdprobe.core.explain.evidence.SourceSummary;
 import io.etcdprobe.core.explain.scoring.ControlPlaneImpact;
 import io.etcdprobe.core.explain.scoring.IncidentFinder;
+import io.etcdprobe.core.timeline.MemberPeriod;
 import io.etcdprobe.core.timeline.Restart;
+import io.etcdprobe.core.timeline.Timeline;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.logs.catalog.MessageCatalog;
 import io.etcdprobe.logs.log.MetricsSources.Scraped;
@@ -48,10 +50,12 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
@@ -106,6 +110,7 @@ public final class EvidenceReader {
   private final List<SourceFacts> sources = new ArrayList<>();
   private final MetricsSources metrics = new MetricsSources();
   private final HistorySources histories = new HistorySources();
+  private final List<MemberPeriod> reported = new ArrayList<>();
 
   /** The directories and archives that have no etcd log. */
   private final Set<SourceFacts> withoutEtcd = new HashSet<>();
@@ -115,6 +120,9 @@ public final class EvidenceReader {
 
   /** The names of the logs that have a failed health check or an unrecognized error. */
   private final Set<String> withErrors = new HashSet<>();
+
+  /** The time of the errors, for the logs whose only errors are failed health checks. */
+  private final Map<String, TimeRange> failedChecks = new HashMap<>();
 
   /** The first file with an etcd client error that was found in a directory or archive. */
   private @Nullable SourceFacts client;
@@ -506,6 +514,7 @@ public final class EvidenceReader {
     incomplete |= lost != null || (needed && problem != null);
     if (log.hasUnexplainedError()) {
       withErrors.add(name);
+      Optional.ofNullable(log.onlyFailedChecks()).ifPresent(time -> failedChecks.put(name, time));
     }
     return log.facts(problem);
   }
@@ -547,6 +556,11 @@ public final class EvidenceReader {
   /** Reads the metrics for a part of the time range, in nanoseconds since the epoch. */
   void read(PrometheusServer server, String selector, long from, long to) throws SourceException {
     sources.add(metrics.server(server, selector, from, to));
+  }
+
+  /** Adds what Kubernetes reports about the members. It can only name a restart. */
+  public void add(List<MemberPeriod> periods) {
+    reported.addAll(periods);
   }
 
   /**
@@ -669,6 +683,7 @@ public final class EvidenceReader {
         judged.claims().stream()
             .map(each -> each.withClients(logs.clients().largest(each.time(), names)))
             .toList();
+    withErrors.removeIf(name -> followsRemoval(failedChecks.get(name), found.planned()));
     if (!withErrors.isEmpty()) {
       // The result shows only the first error, so that error must be an important one. Keep the
       // error only if its log has a failed health check or an unrecognized error.
@@ -689,7 +704,8 @@ public final class EvidenceReader {
         Assessment.of(
             logged
                 .withCounters(totals, LookbackPeriod.DEFAULT.recent())
-                .and(Observations.of(history.history(), reports)),
+                .and(Observations.of(history.history(), reports))
+                .and(new Observations(reported, List.of(), 0)),
             now);
     // A record can reach into the time range with only a part of its trouble.
     List<Incident> all =
@@ -699,6 +715,7 @@ public final class EvidenceReader {
             .toList();
     List<Restart> restarts =
         assessment.planned().stream()
+            .filter(each -> !isLogged(each, found.planned()))
             .filter(each ->
                 TimeRange.of(each.from(), each.to()).overlaps(given.fromNanos(), given.toNanos()))
             .toList();
@@ -752,6 +769,25 @@ public final class EvidenceReader {
         nanos(summaries) < timing.leadershipAtRiskNanos()
             && named.events().stream().anyMatch(event -> event.is(EventType.STARTED));
     return onlyStartup ? Working.ONLY_STARTUP : Working.SHOWN;
+  }
+
+  /** Returns whether the logs list a change of the members, which a sidecar has seen too. */
+  private static boolean isLogged(Restart change, List<Event> planned) {
+    TimeRange time = TimeRange.of(change.from(), change.to());
+    return change.kind().ofMembership()
+        && planned.stream()
+            .filter(each -> each.is(EventType.LEFT, EventType.JOINED))
+            .anyMatch(each -> each.time().gapNanos(time) <= Timeline.GAP.toNanos());
+  }
+
+  /** Health checks fail during the election that follows the removal of a leader. */
+  private static boolean followsRemoval(@Nullable TimeRange errors, List<Event> planned) {
+    return errors != null
+        && planned.stream()
+            .filter(each -> each.is(EventType.LEFT))
+            .map(each -> each.time().from())
+            .anyMatch(left ->
+                errors.from().isAfter(left) && errors.to().isBefore(left.plus(Timeline.GAP)));
   }
 
   /** A user would take OK to be about a long stop too, unless that is known to be old. */

@@ -19,6 +19,7 @@ import java.nio.file.AccessMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -325,7 +326,11 @@ public final class HistoryStore implements AutoCloseable {
     if (closing) {
       open.markStopped();
     } else if (!marked) {
-      if (open.markRunning() && !everMarked) {
+      Instant markedAt = open.markedAt();
+      HistoryWriter.Previous previous = open.markRunning();
+      if (previous == HistoryWriter.Previous.REBOOTED || previous == HistoryWriter.Previous.RESET) {
+        recorder.booted(previous == HistoryWriter.Previous.REBOOTED ? markedAt : null);
+      } else if (previous == HistoryWriter.Previous.CRASHED && !everMarked) {
         afterCrash = true;
         notices.accept("the previous sidecar crashed or was killed, so the history has a gap");
       }

@@ -13,9 +13,11 @@ import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -103,29 +105,56 @@ final class HistoryWriter implements Closeable {
     }
   }
 
-  /**
-   * Marks this sidecar as running, and returns whether one since the last boot has not {@linkplain
-   * #markStopped stopped}.
-   */
-  boolean markRunning() throws IOException {
-    ByteBuffer boot = ByteBuffer.wrap(Files.readAllBytes(BOOT_ID));
-    try (FileChannel mark = open(runningFile(), StandardOpenOption.CREATE)) {
-      ByteBuffer earlier = ByteBuffer.allocate(boot.remaining());
-      mark.read(earlier, 0);
-      if (earlier.flip().equals(boot)) {
-        return true;
-      }
-      mark.write(boot, 0);
-      return false;
+  /** How the previous sidecar in the directory ended. */
+  enum Previous {
+    /** There was none, or it was stopped and the node has kept running. */
+    STOPPED,
+    /** It crashed or was killed, and the node has kept running. */
+    CRASHED,
+    /** It was stopped, and the node has booted since. */
+    REBOOTED,
+    /** It was not stopped, and the node has booted since. */
+    RESET
+  }
+
+  /** Returns when a sidecar last started or stopped in this directory, or null if none has. */
+  @Nullable Instant markedAt() throws IOException {
+    try {
+      return Files.getLastModifiedTime(bootFile(), LinkOption.NOFOLLOW_LINKS).toInstant();
+    } catch (NoSuchFileException first) {
+      return null;
     }
   }
 
-  void markStopped() throws IOException {
-    Files.deleteIfExists(runningFile());
+  /** Marks this sidecar as running, and returns how the previous one ended. */
+  Previous markRunning() throws IOException {
+    ByteBuffer boot = ByteBuffer.wrap(Files.readAllBytes(BOOT_ID));
+    ByteBuffer earlier = ByteBuffer.allocate(boot.remaining() + 1);
+    try (FileChannel mark = open(bootFile(), StandardOpenOption.CREATE)) {
+      mark.read(earlier, 0);
+      mark.write(boot.duplicate(), 0);
+      mark.truncate(boot.remaining());
+    }
+    if (earlier.position() < boot.remaining()) {
+      return Previous.STOPPED;
+    }
+    boolean stopped = !earlier.hasRemaining();
+    if (earlier.slice(0, boot.remaining()).equals(boot)) {
+      return stopped ? Previous.STOPPED : Previous.CRASHED;
+    }
+    return stopped ? Previous.REBOOTED : Previous.RESET;
   }
 
-  private Path runningFile() {
-    return files.directory().resolve("running");
+  /** Adds a line to the boot ID in the mark, which says that this sidecar was stopped. */
+  void markStopped() throws IOException {
+    try (FileChannel mark = open(bootFile(), StandardOpenOption.CREATE)) {
+      String boot = Files.readString(BOOT_ID);
+      mark.write(StandardCharsets.US_ASCII.encode(boot + "stopped\n"), 0);
+    }
+  }
+
+  private Path bootFile() {
+    return files.directory().resolve("boot");
   }
 
   private Path lockFile() {

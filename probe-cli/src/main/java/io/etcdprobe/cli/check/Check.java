@@ -24,6 +24,7 @@ import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.explain.LookbackPeriod;
 import io.etcdprobe.core.explain.MemberLog;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.timeline.MemberPeriod;
 import io.etcdprobe.core.watch.pod.PodFindings;
 import io.etcdprobe.core.watch.pod.PodReadings;
 import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
@@ -193,10 +194,15 @@ final class Check {
 
   /** Starts to read the history. Returns null if only the present is checked. */
   private @Nullable PastCheck past(Target target) throws UsageException, ProbeException {
+    return past(target, List.of());
+  }
+
+  private @Nullable PastCheck past(Target target, List<MemberPeriod> replaced)
+      throws UsageException, ProbeException {
     Function<Instant, LookbackPeriod> period = request.past();
     return period == null
         ? null
-        : PastCheck.of(environment, target, history, cluster.access(), period, request);
+        : PastCheck.of(environment, target, replaced, history, cluster.access(), period, request);
   }
 
   private CheckReport inPods(Target.InPods target)
@@ -211,7 +217,9 @@ final class Check {
     PodReadings first = pods.readings();
     boolean polls = first.bestView().isEmpty() || (request.duration() != null && !first.direct());
     CheckReport report =
-        polls ? watch(target, PodText.place(first), past(target)) : fromSidecars(target, first);
+        polls
+            ? watch(target, PodText.place(first), past(target, first.replacements()))
+            : fromSidecars(target, first);
     PodReadings readings = pods.readings();
     return PodText.addTo(report, report.with(readings), readings);
   }
@@ -234,7 +242,7 @@ final class Check {
     }
     report = ClusterProbe.withSteps(report, installation(target));
     CheckReport present = new ClusterChecklist(report).report(tool(), PodText.place(first));
-    PastCheck past = past(target);
+    PastCheck past = past(target, first.replacements());
     return past == null ? present : past.lookBack(present, report, List.of(), "", false);
   }
 

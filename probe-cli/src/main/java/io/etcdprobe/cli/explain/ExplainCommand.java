@@ -15,6 +15,7 @@ import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.watch.history.History;
+import io.etcdprobe.core.watch.pod.PodReadings;
 import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.report.ExplainChapter;
 import io.etcdprobe.export.text.Style;
@@ -207,7 +208,9 @@ public final class ExplainCommand extends ProbeCommand implements KubernetesOpti
               : problems.getFirst());
     }
     problems.forEach(problem -> environment().err().println("etcd-probe: " + problem));
-    String unseen = pods.readings().unread();
+    PodReadings readings = pods.readings();
+    reader.add(readings.replacements());
+    String unseen = readings.unread();
     if (!unseen.isEmpty()) {
       environment().err().println(OneLine.of("etcd-probe: " + unseen));
     }

@@ -19,6 +19,7 @@ import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.MetricsReading;
+import io.etcdprobe.core.timeline.MemberPeriod;
 import io.etcdprobe.core.timeline.Restart;
 import io.etcdprobe.core.timeline.Timeline;
 import io.etcdprobe.core.watch.history.History;
@@ -48,13 +49,15 @@ import org.jspecify.annotations.Nullable;
  * @param log the local member's log, or those of all pods; null if there is none
  * @param present the findings of the check itself
  * @param flapped the members whose network link went down at some time
+ * @param replaced the starts of pods that Kubernetes has replaced
  */
 public record Retrospect(
     History history,
     @Nullable MemberLog log,
     List<Finding> present,
     LookbackPeriod period,
-    Set<String> flapped) {
+    Set<String> flapped,
+    List<MemberPeriod> replaced) {
 
   /** The part of a period that a history must cover to show that nothing happened in it. */
   private static final double MOSTLY = 0.9;
@@ -67,10 +70,10 @@ public record Retrospect(
             .toList();
   }
 
-  /** Creates a view that knows nothing about network interfaces. */
+  /** Creates a view that knows nothing about network interfaces and pods. */
   public Retrospect(
       History history, @Nullable MemberLog log, List<Finding> present, LookbackPeriod period) {
-    this(history, log, present, period, Set.of());
+    this(history, log, present, period, Set.of(), List.of());
   }
 
   /**
@@ -92,7 +95,7 @@ public record Retrospect(
             .withCounters(totals, period.length())
             .and(Observations.of(history))
             .and(Observations.of(present, now()))
-            .and(new Observations(List.of(), List.of(), members));
+            .and(new Observations(replaced, List.of(), members));
     // A follower's log shows a transfer like any election. The counters tell them apart, but they
     // also excuse one election for each restart, which may not have had one.
     boolean requested =
@@ -174,8 +177,14 @@ public record Retrospect(
         && started != null
         && planned.stream()
             .filter(each -> each.member().equals(problem.totals().member()))
-            .anyMatch(
-                each -> Duration.between(each.to(), started).abs().compareTo(Timeline.GAP) <= 0);
+            .anyMatch(each -> ends(each, started));
+  }
+
+  /** kubeadm stops the sidecar of a removed member, so that sidecar does not see the join. */
+  private static boolean ends(Restart restart, Instant started) {
+    Duration late = restart.kind() == Restart.Kind.REMOVAL ? Restart.LONGEST : Timeline.GAP;
+    return !started.isBefore(restart.to().minus(Timeline.GAP))
+        && !started.isAfter(restart.to().plus(late));
   }
 
   /** Drops a count that a known episode accounts for, and demotes one that must be old. */

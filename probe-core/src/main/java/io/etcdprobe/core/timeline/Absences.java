@@ -23,6 +23,9 @@ final class Absences {
   /** A shutdown begins up to this long before a source notices it. */
   private static final Duration UNNOTICED = Duration.ofSeconds(3);
 
+  /** A sidecar reads the member list within this time after a member has exited. */
+  private static final Duration LISTED = Duration.ofSeconds(5);
+
   /** Shorter waits are normal when a leader hands over. */
   private static final Duration NOTICEABLE = Duration.ofSeconds(1);
 
@@ -50,11 +53,17 @@ final class Absences {
     Map<String, Instant> ends = new HashMap<>();
     for (MemberPeriod period : periods) {
       List<MemberPeriod> open = latest.get(period.member());
-      boolean away = period.is(State.DOWN, State.STOPPED);
+      boolean away =
+          period.is(
+              State.DOWN, State.STOPPED, State.BOOTED, State.REPLACED, State.LEFT, State.JOINED);
       Instant end = ends.getOrDefault(period.member(), Instant.MIN);
-      boolean continues = !end.plus(Timeline.GAP).isBefore(period.from());
+      boolean removed = open != null && kind(open) == Restart.Kind.REMOVAL;
+      boolean continues =
+          !end.plus(removed ? Restart.LONGEST : Timeline.GAP).isBefore(period.from());
       // A host that reboots refuses connections only before and after it is silent.
-      if (open != null && continues && (away || period.is(State.NOT_SERVING))) {
+      if (open != null
+          && continues
+          && (away || period.is(State.NOT_SERVING, State.UPGRADED, State.SPARED))) {
         open.add(period);
       } else if (away) {
         absences.add(new ArrayList<>(List.of(period)));
@@ -95,23 +104,65 @@ final class Absences {
 
   /** A member's own log has the best times, because its peers notice both ends late. */
   private Restart time(List<MemberPeriod> absence) {
-    List<MemberPeriod> clean = absence.stream().filter(each -> each.is(State.STOPPED)).toList();
+    List<MemberPeriod> clean = absence.stream().filter(Absences::isLoggedStop).toList();
     List<MemberPeriod> own =
         clean.stream().filter(each -> each.seenBy().equals(each.member())).toList();
     List<MemberPeriod> best = !own.isEmpty() ? own : !clean.isEmpty() ? clean : absence;
-    Instant from = best.getFirst().from();
+    // etcd closes its client ports up to 7s apart, and only then the connections to its peers.
+    Instant from = (announced(absence) && own.isEmpty() ? absence : best).getFirst().from();
     Instant to = last(best).to();
     // A sidecar that stopped with its member has seen only the beginning.
     boolean witnessed =
-        absence.stream()
-            .filter(each -> !each.seenBy().equals(each.member()) && !each.is(State.NOT_SERVING))
-            .anyMatch(each -> each.ended() && each.to().plus(Timeline.GAP).isAfter(to));
+        has(absence, State.SPARED, State.LEFT)
+            || absence.stream()
+                .filter(each -> each.is(State.DOWN) || isLoggedStop(each))
+                .filter(each -> !each.seenBy().equals(each.member()))
+                .anyMatch(each -> each.ended() && each.to().plus(Timeline.GAP).isAfter(to));
     return new Restart(
         best.getFirst().member(),
         from,
         to,
-        !clean.isEmpty(),
+        kind(absence),
+        !clean.isEmpty() || announced(absence),
         witnessed || sweep.majorityRan(from, to));
+  }
+
+  /** Returns the most specific work that the sources show. */
+  private static Restart.Kind kind(List<MemberPeriod> absence) {
+    if (has(absence, State.LEFT)) {
+      return has(absence, State.JOINED) ? Restart.Kind.REJOIN : Restart.Kind.REMOVAL;
+    }
+    if (has(absence, State.JOINED)) {
+      return Restart.Kind.JOIN;
+    }
+    if (has(absence, State.UPGRADED)) {
+      return Restart.Kind.UPGRADE;
+    }
+    if (has(absence, State.BOOTED)) {
+      return Restart.Kind.REBOOT;
+    }
+    return has(absence, State.REPLACED) ? Restart.Kind.NEW_POD : Restart.Kind.RESTART;
+  }
+
+  private static boolean has(List<MemberPeriod> absence, State... states) {
+    return absence.stream().anyMatch(each -> each.is(states));
+  }
+
+  private static boolean isLoggedStop(MemberPeriod period) {
+    return period.is(State.STOPPED) && !period.seenBy().equals(MemberPeriod.POLLED);
+  }
+
+  /**
+   * Returns whether an absence began with planned work. Work that follows a crash, such as a reboot
+   * or a removal, does not excuse it.
+   */
+  private static boolean announced(List<MemberPeriod> absence) {
+    Instant begun = absence.getFirst().from();
+    return absence.getFirst().is(State.JOINED, State.REPLACED)
+        || absence.stream()
+            .filter(each -> each.is(State.STOPPED, State.LEFT) && !isLoggedStop(each))
+            .anyMatch(
+                each -> !each.from().isAfter(begun.plus(each.is(State.LEFT) ? LISTED : UNNOTICED)));
   }
 
   private static MemberPeriod last(List<MemberPeriod> absence) {
@@ -120,11 +171,16 @@ final class Absences {
 
   /** A log would show a clean shutdown, so an absence that it shows without one was a crash. */
   private boolean cameBack(List<MemberPeriod> absence, Restart time) {
+    if (time.clean() && has(absence, State.LEFT, State.JOINED)) {
+      return !time.from().plus(Restart.LONGEST).isBefore(time.to());
+    }
     boolean back =
-        time.clean()
-            ? absence.stream().anyMatch(each -> each.is(State.STOPPED) && each.ended())
+        absence.stream().anyMatch(Absences::isLoggedStop)
+            ? absence.stream().anyMatch(each -> isLoggedStop(each) && each.ended())
             : last(absence).ended()
-                && absence.stream().allMatch(each -> each.seenBy().equals(MemberPeriod.POLLED));
+                && (time.clean()
+                    || absence.stream()
+                        .allMatch(each -> each.seenBy().equals(MemberPeriod.POLLED)));
     return back
         && !sweep.removed(time.member(), time.from(), time.to().plus(UNNOTICED))
         && !time.from().plus(Restart.LONGEST).isBefore(time.to());
@@ -172,14 +228,26 @@ final class Absences {
   private boolean hurtOthers(Restart restart) {
     Instant from = restart.from().minus(UNNOTICED);
     List<MemberPeriod> during =
-        periods.stream().filter(each -> each.overlaps(from, restart.to())).toList();
+        periods.stream()
+            .filter(each -> each.overlaps(from, restart.to()))
+            .filter(each -> !inElection(restart, each.from(), each.to()))
+            .toList();
     return overlapsAny(
-            restart, leaderGaps.stream().filter(each -> !each.members().contains(restart.member())))
+            restart,
+            leaderGaps.stream()
+                .filter(each -> !each.members().contains(restart.member()))
+                .filter(each -> !inElection(restart, each.from(), each.to())))
         || during.stream()
             .filter(each -> !each.member().equals(restart.member()))
             .anyMatch(each ->
                 (each.is(State.STALLED) && each.lasts(NOTICEABLE))
                     || (each.is(State.FAILING) && !lostInHandover(each, during)));
+  }
+
+  private boolean inElection(Restart restart, Instant from, Instant to) {
+    return restart.inElection(from, to)
+        && periods.stream()
+            .anyMatch(each -> each.is(State.ELECTED) && restart.inElection(each.from(), each.to()));
   }
 
   /** A leader that hands over drops the writes that are under way, and they time out. */

@@ -9,6 +9,7 @@ import io.etcdprobe.core.member.ReadError.Kind;
 import io.etcdprobe.testing.AllVersions;
 import io.etcdprobe.testing.EtcdBuild;
 import io.etcdprobe.testing.EtcdMember;
+import io.etcdprobe.testing.MemoryDirectory;
 import io.etcdprobe.testing.Pki;
 import io.etcdprobe.watch.client.access.Access;
 import io.etcdprobe.watch.client.access.AccessException;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -101,6 +103,35 @@ class MemberGrpcTlsIT {
   private static MemberGrpc member(Access access) throws AccessException {
     return new MemberGrpc(
         etcd.endpoint(), Credentials.of(access), GrpcTestSupport.LONG_TIMEOUT, threads);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, false", "true, false", "true, true"})
+  void tellsAShutdownFromAKill(
+      boolean tls, boolean signaled, @TempDir(factory = MemoryDirectory.class) Path data)
+      throws Exception {
+    Pki.Pair own = pki.issue("ending", "IP:127.0.0.1");
+    try (EtcdMember ending =
+            tls
+                ? EtcdMember.launchTls(
+                    build, data, "--cert-file=" + own.certificate(), "--key-file=" + own.key())
+                : EtcdMember.launch(build, data);
+        MemberGrpc member =
+            new MemberGrpc(
+                ending.endpoint(),
+                Credentials.of(tls ? access(pki, null, null) : Access.PLAIN),
+                GrpcTestSupport.LONG_TIMEOUT,
+                threads)) {
+      await("the member is the leader").until(() -> member.linearizableRead("a").ok());
+      if (signaled) {
+        ProcessHandle.of(ending.pid()).orElseThrow().destroy();
+      } else {
+        ending.kill();
+      }
+      await("the member has exited").until(() -> !ending.alive() && !member.status().ok());
+
+      assertThat(member.shutdownNanos() != null).isEqualTo(signaled);
+    }
   }
 
   private static void assertTlsError(Access access, String reason) throws AccessException {

@@ -17,6 +17,7 @@ import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.timeline.Harm;
+import io.etcdprobe.core.timeline.Restart;
 import io.etcdprobe.core.watch.history.RecordedFinding;
 import io.etcdprobe.export.text.explain.CounterText;
 import io.etcdprobe.export.text.explain.IncidentSummary;
@@ -59,7 +60,15 @@ record EpisodeText(Episode episode, Instant now) {
       return "The quorum may have been lost " + ago();
     }
     if (episode.status() == Status.UNKNOWN) {
-      return episode.member() + " crashed or was restarted " + ago();
+      boolean reset =
+          Optional.ofNullable(episode.incident())
+              .map(Incident::recorded)
+              .map(Incident.Measured::restart)
+              .filter(restart -> restart.kind() == Restart.Kind.REBOOT)
+              .isPresent();
+      return episode.member()
+          + (reset ? " rebooted without a shutdown " : " crashed or was restarted ")
+          + ago();
     }
     if (episode.counted() != null) {
       return CounterText.of(episode.counted());

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -174,20 +175,21 @@ public record PastText(CheckReport present) {
     return present.withRows(List.of(new Item(Topic.HISTORY, null, problem)));
   }
 
+  private Stream<String> titles(PastReport past, Predicate<Episode> selected) {
+    return past.episodes().stream().filter(selected).map(each -> text(each).title());
+  }
+
   private String withoutWarning(PastReport past) {
     if (past.coverage().isEmpty() && past.episodes().isEmpty()) {
       return "not visible from here (no metrics and no log)";
     }
     String notes =
-        Stream.concat(
-                past.episodes().stream().map(each -> text(each).title()),
+        Stream.of(
+                titles(past, each -> each.status() != Status.OK),
                 past.planned().reversed().stream()
-                    .map(each ->
-                        each.member()
-                            + " "
-                            + each.text()
-                            + ", at "
-                            + HistoryText.time(each.from(), present.time())))
+                    .map(each -> HistoryText.restart(each, present.time())),
+                titles(past, each -> each.status() == Status.OK))
+            .flatMap(each -> each)
             .limit(MAX_LISTED)
             .collect(Collectors.joining("; "));
     if (past.episodes().stream()

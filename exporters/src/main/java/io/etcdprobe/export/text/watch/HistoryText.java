@@ -12,6 +12,7 @@ import io.etcdprobe.core.finding.Contributor;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.Remedies;
+import io.etcdprobe.core.timeline.Restart;
 import io.etcdprobe.core.watch.history.RecordedFinding;
 import io.etcdprobe.core.watch.history.RecordedStall;
 import io.etcdprobe.core.watch.history.Risk;
@@ -228,6 +229,11 @@ public final class HistoryText {
     return steps;
   }
 
+  /** Returns a phrase such as {@code m1 rebooted, 48s, quorum kept, at 03:15:02 UTC}. */
+  public static String restart(Restart restart, Instant now) {
+    return restart.member() + " " + restart.text() + ", at " + time(restart.from(), now);
+  }
+
   /**
    * Returns what keeps a problem that is over from coming back.
    *
@@ -260,6 +266,10 @@ public final class HistoryText {
     }
     if (finding.cause().ofLink()) {
       return linkSteps(finding, local);
+    }
+    if (Measure.NODE_FROZEN_SECONDS.isIn(finding.evidence())) {
+      return List.of(
+          Step.of("Find what paused the node at that time, such as a migration or a VM snapshot."));
     }
     if (!local && (finding.stallNanos() > 0 || finding.cause() != Cause.CPU_STARVED)) {
       return List.of(Step.check("Only its own node sees the reason", finding.member()));

@@ -7,6 +7,7 @@ import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.EtcdMetric;
+import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.timeline.MemberPeriod;
 import io.etcdprobe.core.timeline.MemberPeriod.State;
 import io.etcdprobe.core.timeline.Timeline;
@@ -71,6 +72,14 @@ public final class HistoryRecorder {
   private final Map<String, Long> counted = new HashMap<>();
 
   private final WriteTimes.Counter writes = new WriteTimes.Counter();
+  private final MemberChanges memberChanges = new MemberChanges();
+
+  /** The members' metrics at the latest report, by ID. */
+  private Map<String, MetricsReading> pages = Map.of();
+
+  /** The latest gap, until it is proven to be a freeze of the node or it is too late for that. */
+  private @Nullable NodeFreeze freeze;
+
   private Duration tested = Duration.ZERO;
   private @Nullable RecordBuffer open;
 
@@ -104,6 +113,11 @@ public final class HistoryRecorder {
     if (before != null) {
       Duration elapsed = Duration.ofNanos(window.nowNanos() - latestNanos);
       Duration step = Duration.between(before.time(), report.time()).minus(elapsed);
+      // The monotonic clock of a paused virtual machine may have stood still.
+      if (before.time().plus(GAP).isBefore(report.time())) {
+        freeze = new NodeFreeze(before.time(), report.time(), pages);
+        memberChanges.forget();
+      }
       if (step.abs().compareTo(GAP) > 0) {
         interrupt();
         listener.clockJumped(step);
@@ -119,6 +133,7 @@ public final class HistoryRecorder {
     addTransfers(window);
     addRecord(window, report);
     latest = report;
+    pages = NodeFreeze.pages(window);
     latestNanos = window.nowNanos();
   }
 
@@ -235,15 +250,17 @@ public final class HistoryRecorder {
   /** Keeps a record open while anything is wrong. A few slow requests alone do not begin one. */
   private void addRecord(ClusterWindow window, WatchReport report) {
     Instant now = report.time();
+    List<MemberPeriod> periods = memberChanges.see(window);
     List<Finding> findings =
-        report.findings().stream().filter(HistoryRecorder::isRecorded).toList();
+        new ArrayList<>(report.findings().stream().filter(HistoryRecorder::isRecorded).toList());
+    addFreeze(window, findings, periods);
     List<LeaderChange> changes =
         leaderChanges.stream().filter(each -> each.time().plus(Timeline.GAP).isAfter(now)).toList();
-    boolean wrong = !findings.isEmpty() || !changes.isEmpty();
+    boolean wrong = !findings.isEmpty() || !changes.isEmpty() || !periods.isEmpty();
     if (open == null && !wrong && !PolledPeriods.unusual(window)) {
       return;
     }
-    List<MemberPeriod> periods = PolledPeriods.of(Facts.of(window));
+    periods.addAll(PolledPeriods.of(Facts.of(window)));
     if (wrong || periods.stream().anyMatch(each -> !each.is(State.SLOW, State.LED))) {
       wrongAt = now;
     }
@@ -261,6 +278,22 @@ public final class HistoryRecorder {
     if (buffer.due()) {
       save(buffer.record(false));
     }
+  }
+
+  /** Adds the latest gap once, if the node was frozen in it. */
+  private void addFreeze(ClusterWindow window, List<Finding> findings, List<MemberPeriod> periods) {
+    NodeFreeze gap = freeze;
+    Finding frozen = gap == null ? null : gap.finding(window).orElse(null);
+    if (gap != null && frozen != null) {
+      // A record has one finding for each member and cause.
+      findings.removeIf(
+          each -> each.member().equals(frozen.member()) && each.cause() == frozen.cause());
+      findings.add(frozen);
+      periods.add(
+          new MemberPeriod(
+              frozen.member(), State.NOT_SERVING, gap.from(), gap.to(), MemberPeriod.POLLED));
+    }
+    freeze = gap == null || frozen != null || gap.expired(window.now()) ? null : gap;
   }
 
   private void close(boolean ended) {
@@ -333,6 +366,15 @@ public final class HistoryRecorder {
         0, earlier.intervals().stream().filter(each -> !known.contains(each.from())).toList());
     earlier.records().forEach(record -> records.putIfAbsent(record.id(), record));
     trim(earlier.time());
+  }
+
+  /**
+   * Notes that the node has booted since the previous sidecar ran.
+   *
+   * @param stopped when that sidecar was stopped; null if the node went down under it
+   */
+  public synchronized void booted(@Nullable Instant stopped) {
+    memberChanges.booted(stopped);
   }
 
   /** Returns for how long this process has seen writes succeed and fail. */

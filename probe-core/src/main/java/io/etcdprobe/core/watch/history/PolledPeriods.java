@@ -8,6 +8,7 @@ import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.timeline.MemberPeriod;
 import io.etcdprobe.core.timeline.MemberPeriod.State;
+import io.etcdprobe.core.timeline.Timeline;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.fact.HarmedRequests;
@@ -17,6 +18,7 @@ import io.etcdprobe.core.watch.fact.RaisedAlarms;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -31,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  * each call, with a later end.
  */
 public final class PolledPeriods {
+
+  /** A member that shuts down closes its port at once, and is polled within this time. */
+  private static final Duration SHUTDOWN = Timeline.GAP;
 
   private final Facts facts;
   private final ClusterWindow window;
@@ -50,6 +55,7 @@ public final class PolledPeriods {
       if (start != null) {
         all.add(member, State.DOWN, start, start);
       }
+      all.shutdown(member);
       all.requests(member);
     }
     all.stalled();
@@ -139,6 +145,24 @@ public final class PolledPeriods {
           hung ? State.HUNG : State.NOT_SERVING,
           since(member, each -> !each.ok()),
           last.endNanos());
+    }
+  }
+
+  /**
+   * Marks the beginning of an absence as a clean shutdown. A proxy also announces it when it closes
+   * a connection, so that alone shows nothing.
+   */
+  private void shutdown(MemberWindow member) {
+    Long announced = member.shutdownNanos();
+    if (announced == null) {
+      return;
+    }
+    Instant at = window.instantAt(announced);
+    if (periods.stream()
+        .filter(each -> each.member().equals(member.name()))
+        .filter(each -> each.is(State.DOWN, State.NOT_SERVING))
+        .anyMatch(each -> Duration.between(at, each.from()).abs().compareTo(SHUTDOWN) <= 0)) {
+      add(member, State.STOPPED, announced, announced);
     }
   }
 

@@ -10,7 +10,11 @@ import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.timeline.MemberPeriod;
 import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +55,9 @@ public record PodReadings(
     @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> sidecarPods,
     @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> silent,
     @JsonSetter(nulls = Nulls.AS_EMPTY) String nodesDenied) {
+
+  /** A node that joins starts its first pods within this time. */
+  private static final Duration JOINING = Duration.ofMinutes(5);
 
   /**
    * Returns what the sidecars of a control plane said when they were asked directly.
@@ -98,6 +105,23 @@ public record PodReadings(
    * @param advice the steps for that error, or none if it has no known cause
    */
   public record LoggedExit(Cause cause, String text, List<Step> advice) {}
+
+  /**
+   * Returns the starts of the static pods that replaced an earlier one, as after a change of the
+   * manifest. The first pod of a node has no restarts either, so this needs the nodes.
+   */
+  public List<MemberPeriod> replacements() {
+    List<MemberPeriod> all = new ArrayList<>();
+    for (PodState pod : pods) {
+      NodeState node = statefulSet.isEmpty() ? nodes.get(pod.node()) : null;
+      Instant joined = node == null ? null : node.created();
+      Instant started = pod.restarts() == 0 ? pod.started() : null;
+      if (joined != null && started != null && started.isAfter(joined.plus(JOINING))) {
+        all.add(MemberPeriod.at(pod.member(), MemberPeriod.State.REPLACED, started));
+      }
+    }
+    return all;
+  }
 
   /** Returns whether the sidecars were asked directly, without the API server. */
   public boolean direct() {
