@@ -1,5 +1,8 @@
 package io.etcdprobe.export.html;
 
+import io.etcdprobe.export.text.watch.HistoryText;
+import io.etcdprobe.core.timeline.Timeline;
+import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.text.Plural;
 import io.etcdprobe.core.common.text.WordList;
@@ -172,15 +175,17 @@ public final class Week {
     Duration all =
         Collections.max(
             List.of(
-                tested.minus(assessment.availability().unknown()), down, Duration.ofSeconds(1)));
+                tested.minus(assessment.availability().unknown()), down.plus(slow), Duration.ofSeconds(1)));
     String measured = "the " + LatencyText.span(all) + " that were measured";
     String partly = LatencyText.span(slow.plusMillis(999));
     // A percentage counts only complete outages, so it would say 100% beside failed writes.
     if (down.isZero()) {
-      return slow.isZero()
-          ? "No cluster-wide outage in " + measured + "."
-          : "Some requests were slow or failed for %s of %s. No cluster-wide outage was seen."
-              .formatted(partly, measured);
+      String none =
+          slow.isZero()
+              ? "No cluster-wide outage in " + measured + "."
+              : "Some requests were slow or failed for %s of %s.".formatted(partly, measured);
+      boolean complete = gaps().isEmpty() && assessment.availability().unknown().isZero();
+      return none + (complete && !slow.isZero() ? " No cluster-wide outage was seen." : "");
     }
     // Rounds down, so that an outage never shows as 100%.
     BigDecimal percent =
@@ -197,6 +202,15 @@ public final class Week {
   public List<String> members() {
     Availability all = assessment.availability();
     List<String> lines = new ArrayList<>();
+    List<TimeRange.Moments> gaps = gaps();
+    if (!gaps.isEmpty()) {
+      lines.add(
+          "This sidecar has no data from %s to %s%s, so an outage then would not show here. See another node's page."
+              .formatted(
+                  HistoryText.time(gaps.getLast().from(), now()),
+                  HistoryText.time(gaps.getLast().to(), now()),
+                  gaps.size() == 1 ? "" : " and in " + Plural.of(gaps.size() - 1, "earlier gap")));
+    }
     if (all.unknown().isPositive()) {
       lines.add(
           "For another %s, this sidecar reached no quorum, and could not see whether the others had one."
@@ -208,6 +222,25 @@ public final class Week {
                 "%s was down or failed requests for %s."
                     .formatted(member, LatencyText.span(time.plusMillis(999)))));
     return lines;
+  }
+
+  /** Returns the times between its first and last data in which the sidecar recorded nothing. */
+  private List<TimeRange.Moments> gaps() {
+    List<TimeRange.Moments> known =
+        Stream.concat(
+                history.intervals().stream().map(each -> new TimeRange.Moments(each.from(), each.to())),
+                history.records().stream().map(each -> new TimeRange.Moments(each.from(), each.to())))
+            .sorted(Comparator.comparing(TimeRange.Moments::from))
+            .toList();
+    List<TimeRange.Moments> gaps = new ArrayList<>();
+    Instant until = known.isEmpty() ? now() : known.getFirst().from();
+    for (TimeRange.Moments each : known) {
+      if (each.from().isAfter(until.plus(Timeline.GAP))) {
+        gaps.add(new TimeRange.Moments(until, each.from()));
+      }
+      until = Collections.max(List.of(until, each.to()));
+    }
+    return gaps;
   }
 
   /** Returns the rows of the timeline, oldest first. */

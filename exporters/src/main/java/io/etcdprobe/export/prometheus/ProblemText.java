@@ -51,6 +51,11 @@ record ProblemText(Problem problem) {
         loss.members().isEmpty()
             ? "No write succeeds"
             : "Requests through " + WordList.of(loss.members()) + " time out";
+    // This alert is sent only if another sidecar sees the cluster commit.
+    Optional<Finding> cutOff = lead().filter(each -> each.isolated() && !loss.members().isEmpty());
+    if (cutOff.isPresent()) {
+      return lost + ". " + cutOff.get().member() + ": " + Headline.detailed(cutOff.get());
+    }
     return findings.isEmpty() ? lost : lost + ". " + found.title();
   }
 

@@ -52,6 +52,10 @@ public final class FindingImpactText {
   }
 
   private String effect() {
+    if (finding.isolated()) {
+      return "Writes through %s fail. If the other members are down, all writes fail. %s"
+          .formatted(name, withoutLeader());
+    }
     String delay = ValueText.nanos(impact.delayNanos());
     return switch (impact.effect()) {
       case IMPLIED -> implied();

@@ -1,5 +1,7 @@
 package io.etcdprobe.export.html;
 
+import io.etcdprobe.export.text.watch.HistoryText;
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.finding.Finding;
@@ -110,6 +112,22 @@ class WeekTest {
         .doesNotContain("%");
     assertThat(availability(record(MemberPeriod.State.REFUSING)))
         .isEqualTo("No write could succeed for 30s of the 5m that were measured (90% available).");
+  }
+
+  @Test
+  void doesNotRuleOutAnOutageWhileTheSidecarWasStopped() {
+    Duration length = HistoryInterval.LENGTH;
+    List<HistoryInterval> watched =
+        Stream.of(EARLIER, EARLIER.plus(length).plusSeconds(90))
+            .map(from -> new HistoryInterval(from, from.plus(length), "", Map.of(), null, List.of(), length))
+            .toList();
+    History history = new History(NOW, watched, List.of(record(MemberPeriod.State.FAILING)));
+    Week week = new Week(history, SidecarReports.healthy(), Map.of(), "");
+
+    assertThat(week.availability()).doesNotContain("No cluster-wide outage");
+    assertThat(week.members().getFirst())
+        .contains(
+            HistoryText.time(watched.getFirst().to(), NOW), HistoryText.time(watched.getLast().from(), NOW));
   }
 
   private static HistoryRecord record(MemberPeriod.State state) {

@@ -156,6 +156,26 @@ class ReasonRecordingsTest {
         .noneMatch(claim -> claim.startsWith("node2"));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "peers-off, No quorum, cp-2 and cp-3",
+    "cut-own, No quorum, node1 and node3",
+    "route-blackhole, No quorum, the routes",
+    "interface-down, node2, the cable"
+  })
+  void beginsWithTheMissingMembersUnlessTheOwnLinkIsAtFault(String name, String lead, String step)
+      throws IOException {
+    JsonNode result = new ObjectMapper().readTree(replay(Path.of("links"), name, "json"));
+    String text = replay(Path.of("links"), name, "text");
+
+    Generated.assertFile(Path.of("links", name + ".out"), text);
+    assertThat(text).startsWith("CRITICAL  " + lead);
+    assertThat(result.path("items").valueStream())
+        .extracting(each -> each.path("topic").asText(), each -> each.path("status").textValue())
+        .contains(tuple("quorum", "critical"));
+    assertThat(text.lines().filter(line -> line.startsWith("Next"))).singleElement().asString().contains(step);
+  }
+
   /** The flushes of the leader node3 took 220ms. The printed command ended the harm. */
   @Test
   void givesADirectMoveIfTheLeaderIsTooSlowForAProof() throws IOException {

@@ -1,5 +1,9 @@
 package io.etcdprobe.cli.node;
 
+import io.etcdprobe.core.common.stall.WaitReason;
+import io.etcdprobe.core.attribution.host.Resource;
+import io.etcdprobe.core.attribution.host.LoadCulprits;
+import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.cli.common.Environment;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.settings.HistoryOption;
@@ -160,8 +164,29 @@ public record SidecarFindings(@Nullable WatchReport watch, String obstacle) {
    * OK, it adds the sidecar's doubts about the cluster too. All steps are our own.
    */
   public WatchReport addTo(WatchReport own) {
-    WatchReport merged = own.withFindings(merge(own.findings()));
+    WatchReport merged = withCulprits(own);
+    merged = merged.withFindings(merge(merged.findings()));
     return merged.status() == Status.OK ? merged.withDoubts(doubts()) : merged;
+  }
+
+  /** Adds the culprits that only the sidecar names, because it knows the load before the stall. */
+  private WatchReport withCulprits(WatchReport own) {
+    WatchReport named = own;
+    for (Finding theirs : watch == null ? List.<Finding>of() : watch.findings()) {
+      Culprit culprit = theirs.culprit();
+      if (culprit == null || theirs.contributors().isEmpty()) {
+        continue;
+      }
+      boolean busy = theirs.reason() != null && theirs.reason().kind() == WaitReason.BUSY_DEVICE;
+      List<LoadCulprits.Result> results =
+          named.findings().stream()
+              .filter(ours -> ours.member().equals(theirs.member()) && ours.contributors().isEmpty())
+              .filter(ours -> Resource.of(ours) == Resource.of(theirs))
+              .map(ours -> new LoadCulprits.Result(ours.cause(), culprit, busy, null, 0))
+              .toList();
+      named = new LoadCulprits(theirs.member(), results).addTo(named);
+    }
+    return named;
   }
 
   /** Returns the doubts that come from the cluster, and not from the sidecar's own state. */

@@ -1,5 +1,7 @@
 package io.etcdprobe.cli.node;
 
+import io.etcdprobe.core.finding.Culprit;
+import io.etcdprobe.core.finding.Contributor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.limit.Status;
@@ -86,6 +88,23 @@ class SidecarFindingsTest {
     WatchReport own = report(finding(Cause.DISK_STALL, Severity.WARNING));
 
     assertThat(sent(NOW, finding(Cause.DISK_SLOW, Severity.WARNING)).addTo(own)).isEqualTo(own);
+  }
+
+  @Test
+  void addsTheCulpritThatOnlyTheSidecarNamesToAFindingAboutTheSameResource() {
+    Contributor export =
+        new Contributor(
+            Contributor.Use.DISK_WRITES, null, null, null, null, "batch/export", 29e6, 1.0, null, null);
+    SidecarFindings sidecar =
+        sent(NOW, finding(Cause.DISK_SLOW, Severity.WARNING).withCulprit(Culprit.of(List.of(export))));
+
+    assertThat(sidecar.addTo(report(finding(Cause.DISK_STALL, Severity.CRITICAL).withAdvice(List.of()))).findings())
+        .singleElement()
+        .returns(Severity.CRITICAL, Finding::severity)
+        .returns(List.of(export), Finding::contributors)
+        .satisfies(found -> assertThat(found.advice()).isNotEmpty().doesNotContainAnyElementsOf(SENT));
+    assertThat(sidecar.addTo(report(finding(Cause.CPU_STARVED, Severity.WARNING))).findings())
+        .allMatch(found -> found.contributors().isEmpty());
   }
 
   @Test

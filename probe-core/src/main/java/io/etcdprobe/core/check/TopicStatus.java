@@ -17,6 +17,9 @@ public record TopicStatus(WatchReport watch) {
    * @param measured whether the row's values were measured
    */
   public @Nullable Status of(Topic topic, boolean measured) {
+    if (topic == Topic.QUORUM && watch.findings().stream().anyMatch(Finding::isolated)) {
+      return Status.CRITICAL;
+    }
     Status found = Finding.worst(topic.select(watch.findings()));
     if (found != Status.OK) {
       return found;

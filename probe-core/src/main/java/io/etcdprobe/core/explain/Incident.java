@@ -323,7 +323,7 @@ public record Incident(
         .filter(each -> each.cause() == culprit.cause() && each.member().equals(culprit.member()))
         .filter(_ -> culprit.reason() == null && culprit.alternative() == null)
         // The incident may know more about the quorum than the finding did.
-        .filter(each -> !Measure.QUORUM_UNSEEN.isIn(each.evidence()))
+        .filter(each -> !each.isolated())
         .map(Headline::detailed)
         .orElseGet(culprit::why);
   }

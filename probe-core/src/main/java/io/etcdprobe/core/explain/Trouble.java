@@ -279,7 +279,7 @@ final class Trouble {
    * takes some seconds to recognize, and the members take up to a minute to reconnect after it.
    */
   private boolean hidesPeersDuring(Trouble other) {
-    List<Claim> inside = found(each -> Measure.QUORUM_UNSEEN.isIn(each.finding().evidence()));
+    List<Claim> inside = found(each -> each.finding().isolated());
     TimeRange cut = inside.stream().map(Claim::time).reduce(TimeRange::and).orElse(null);
     if (cut == null
         || other.time.fromNanos() < time.fromNanos() - Grouping.NEAR_NANOS

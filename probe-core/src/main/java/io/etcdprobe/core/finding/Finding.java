@@ -127,6 +127,14 @@ public record Finding(
         });
   }
 
+  /**
+   * Returns whether the member reaches too few peers for a quorum. Its node cannot tell whether they
+   * are down, or work without it.
+   */
+  public boolean isolated() {
+    return Measure.QUORUM_UNSEEN.isIn(evidence);
+  }
+
   /** Returns whether it only reports CPU steal, which can last for weeks without harm. */
   public boolean onlySteal() {
     return reason == null && Measure.CPU_STEAL_RATIO.isIn(evidence);

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.finding;
 
+import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stall.StallReason;
@@ -72,7 +73,7 @@ public record Headline(String title, Optional<Finding> finding) {
             .limit(causes)
             .map(same ->
                 same.size() == 1
-                    ? titles.apply(same.getFirst())
+                    ? titles.apply(same.getFirst()) + unreached(same.getFirst(), report)
                     : members(same) + ": " + same.getFirst().cause().text());
     return new Headline(
         Stream.concat(outage.stream().map(each -> outage(each, report)), named)
@@ -81,6 +82,24 @@ public record Headline(String title, Optional<Finding> finding) {
                 ? " (and " + (groups.size() - causes) + " more)"
                 : ""),
         lead);
+  }
+
+  /** Returns the end of a title that names the members that an isolated member misses, or "". */
+  private static String unreached(Finding finding, WatchReport report) {
+    List<String> names =
+        report.members().stream()
+            .filter(each -> !each.reachable() && !each.name().equals(finding.member()))
+            .map(MemberReport::name)
+            .sorted()
+            .toList();
+    return !missesQuorum(finding) || names.isEmpty()
+        ? ""
+        : ": " + WordList.of(names) + (names.size() == 1 ? " is" : " are") + " not reachable";
+  }
+
+  /** Returns whether a member reaches no quorum, and its own link is not known to be the reason. */
+  private static boolean missesQuorum(Finding finding) {
+    return finding.isolated() && !Measure.CARRIER_LOSSES.isIn(finding.evidence());
   }
 
   /** Keeps the first of a member's findings with one reason, such as an I/O limit. */
@@ -147,6 +166,9 @@ public record Headline(String title, Optional<Finding> finding) {
       return capitalized(
           finding.cause() == Cause.MAINTENANCE ? detailed(finding) : finding.cause().text());
     }
+    if (missesQuorum(finding)) {
+      return "No quorum as seen from " + finding.member();
+    }
     StallReason reason = finding.reason();
     if (reason != null && reason.kind() != WaitReason.DISK) {
       return finding.member() + ": " + why(finding.cause(), reason);
@@ -187,7 +209,7 @@ public record Headline(String title, Optional<Finding> finding) {
           ? "cut off from the leader"
           : cause.text() + " on one link";
     }
-    return cause.text() + (Measure.QUORUM_UNSEEN.isIn(evidence) ? ", or they are down" : "");
+    return cause.text() + (finding.isolated() ? ", or they are down" : "");
   }
 
   private static String noRoom(Finding finding) {
@@ -240,6 +262,7 @@ public record Headline(String title, Optional<Finding> finding) {
         .min(
             Ranked.by(Finding::severity)
                 .reversed()
+                .thenComparing(finding -> !finding.isolated())
                 .thenComparing(finding -> finding.member().equals(Finding.CLUSTER))
                 .thenComparing(Finding::onlySteal)
                 .thenComparing(finding -> finding.cause().permanent()));

@@ -292,12 +292,23 @@ final class QuorumSweep {
         voters.stream()
             .filter(each -> !each.down.get(slot) && each.leaderless.get(slot))
             .filter(each -> since(each.leaderless, slot).plus(CUT_OFF).isBefore(lastExit))
+            .filter(each -> !survived(each, slot(since(each.leaderless, slot).plus(CUT_OFF))))
             .toList();
     List<Member> out =
         voters.stream().filter(each -> each.down.get(slot) || cutOff.contains(each)).toList();
     return !cutOff.isEmpty() && out.size() < voters.size() && Majority.lost(out.size(), size(slot))
         ? out
         : List.of();
+  }
+
+  /**
+   * Returns whether too many of the others may have been down in a slot for a member to have a
+   * leader. A host without power refuses no connection, so it shows as down only while it boots.
+   */
+  private boolean survived(Member member, int slot) {
+    return Majority.lost(
+        voters(slot).stream().filter(each -> !each.name.equals(member.name) && each.suspect.get(slot)).count(),
+        size(slot));
   }
 
   /** Returns when the state that a member has in a slot began. */

@@ -136,6 +136,17 @@ class TimelineTest {
   }
 
   @Test
+  void doesNotMissTheSurvivorWhenOneOfTwoDeadHostsBootsFirst() {
+    saw("m1", "m1", RUNNING, 0, 100);
+    saw("m1", "m1", LEADERLESS, 12, 80);
+    saw("m1", "m2", UNREACHABLE, 10, 80);
+    saw("m1", "m3", UNREACHABLE, 10, 90);
+    saw("m1", "m2", DOWN, 70, 80);
+
+    assertThat(outages(periods, 3)).singleElement().returns(List.of("m2", "m3"), Outage::missing);
+  }
+
+  @Test
   void provesAnOutageAfterACutWithoutSeeingTheLink() {
     saw("", "m3", LEADERLESS, 0, 100);
     saw("", "m2", RUNNING, 0, 100);

@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.client.grpc;
 
+import org.jspecify.annotations.Nullable;
 import com.google.protobuf.ByteString;
 import io.etcd.jetcd.api.AlarmMember;
 import io.etcd.jetcd.api.AlarmRequest;
@@ -148,6 +149,11 @@ public final class MemberGrpc implements AutoCloseable {
    * But it creates no revision and causes no backend commit.
    */
   public ReadResult<Long> emptyWrite(String key) {
+    return emptyWrite(key, null);
+  }
+
+  /** Sends a write that changes nothing, and that may succeed after its timeout. */
+  public ReadResult<Long> emptyWrite(String key, @Nullable LateResponse<Long> late) {
     Compare never =
         Compare.newBuilder()
             .setKey(bytes(key))
@@ -162,7 +168,10 @@ public final class MemberGrpc implements AutoCloseable {
             .addCompare(never)
             .addSuccess(RequestOp.newBuilder().setRequestPut(put))
             .build(),
-        answer -> answer.getHeader().getRevision());
+        answer -> answer.getHeader().getRevision(),
+        timeout.toNanos(),
+        CallOptions.DEFAULT,
+        late);
   }
 
   /**
@@ -237,7 +246,12 @@ public final class MemberGrpc implements AutoCloseable {
    * quorum.
    */
   public ReadResult<Long> linearizableRead(String key) {
-    return read(key, false);
+    return linearizableRead(key, null);
+  }
+
+  /** Sends a linearizable read that may succeed after its timeout. */
+  public ReadResult<Long> linearizableRead(String key, @Nullable LateResponse<Long> late) {
+    return read(key, false, late);
   }
 
   /**
@@ -245,14 +259,14 @@ public final class MemberGrpc implements AutoCloseable {
    * responds without contacting its peers.
    */
   public ReadResult<Long> serializableRead(String key) {
-    return read(key, true);
+    return read(key, true, null);
   }
 
-  private ReadResult<Long> read(String key, boolean serializable) {
+  private ReadResult<Long> read(String key, boolean serializable, @Nullable LateResponse<Long> late) {
     return call(
         KVGrpc.getRangeMethod(),
         RangeRequest.newBuilder().setKey(bytes(key)).setSerializable(serializable).build(),
-        answer -> answer.getHeader().getRevision());
+        answer -> answer.getHeader().getRevision(), timeout.toNanos(), CallOptions.DEFAULT, late);
   }
 
   /** Sends a range request whose response may be larger than usual. */
@@ -262,7 +276,7 @@ public final class MemberGrpc implements AutoCloseable {
         request,
         answer -> answer,
         timeout.toNanos(),
-        CallOptions.DEFAULT.withMaxInboundMessageSize(maxResponseBytes));
+        CallOptions.DEFAULT.withMaxInboundMessageSize(maxResponseBytes), null);
   }
 
   static ByteString bytes(String text) {
@@ -282,7 +296,7 @@ public final class MemberGrpc implements AutoCloseable {
 
   <Q, A, T> ReadResult<T> call(
       MethodDescriptor<Q, A> method, Q message, Function<A, T> reading, long timeoutNanos) {
-    return call(method, message, reading, timeoutNanos, CallOptions.DEFAULT);
+    return call(method, message, reading, timeoutNanos, CallOptions.DEFAULT, null);
   }
 
   private <Q, A, T> ReadResult<T> call(
@@ -290,14 +304,26 @@ public final class MemberGrpc implements AutoCloseable {
       Q message,
       Function<A, T> reading,
       long timeoutNanos,
-      CallOptions options) {
+      CallOptions options,
+      @Nullable LateResponse<T> late) {
     long start = System.nanoTime();
     Deadline deadline = Deadline.after(timeoutNanos, TimeUnit.NANOSECONDS);
     KeptChannel.Line line = kept.line();
+    // Without a connection, the request would only wait in this process.
+    UnaryCall.Overtime<A> overtime =
+        late == null || late.limit().toNanos() <= timeoutNanos || !line.connected()
+            ? null
+            : new UnaryCall.Overtime<>(
+                Deadline.after(late.limit().toNanos(), TimeUnit.NANOSECONDS),
+                call -> {
+                  line.answered();
+                  late.receiver()
+                      .accept(ReadResult.answered(start, call.endNanos(), reading.apply(call.response())));
+                });
     try {
       for (boolean waited = false; ; waited = true) {
         try {
-          UnaryCall<A> call = answer(line.channel(), method, message, deadline, options);
+          UnaryCall<A> call = answer(line.channel(), method, message, deadline, options, overtime);
           line.answered();
           return ReadResult.answered(
               waited ? start : call.startNanos(), call.endNanos(), reading.apply(call.response()));
@@ -347,19 +373,20 @@ public final class MemberGrpc implements AutoCloseable {
       MethodDescriptor<Q, A> method,
       Q message,
       Deadline deadline,
-      CallOptions given) {
+      CallOptions given,
+ UnaryCall.@Nullable Overtime<A> overtime) {
     CallOptions options = given.withDeadline(deadline);
     Channel channel = LeaderWait.needsLeader(message) ? LeaderWait.requiringLeader(plain) : plain;
     String token = login.token(LeaderWait.requiringLeader(plain), method, deadline);
     try {
-      return UnaryCall.call(loop, AuthToken.withToken(channel, token), method, options, message);
+      return UnaryCall.call(loop, AuthToken.withToken(channel, token), method, options, message, overtime);
     } catch (StatusRuntimeException failure) {
       if (!login.needsRenewal(failure.getStatus(), token)) {
         throw failure;
       }
     }
     String renewed = login.renew(LeaderWait.requiringLeader(plain), token, deadline);
-    return UnaryCall.call(loop, AuthToken.withToken(channel, renewed), method, options, message);
+    return UnaryCall.call(loop, AuthToken.withToken(channel, renewed), method, options, message, overtime);
   }
 
   static StatusReading status(StatusResponse answer) {

@@ -1,5 +1,12 @@
 package io.etcdprobe.watch.client.grpc;
 
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.Objects;
+import io.grpc.Deadline;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -8,7 +15,6 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
@@ -23,15 +29,23 @@ import org.jspecify.annotations.Nullable;
  */
 final class UnaryCall<A> {
 
-  private final CountDownLatch ended = new CountDownLatch(1);
+  private final CompletableFuture<UnaryCall<A>> ended = new CompletableFuture<>();
 
-  // Written before the "ended" latch is released, so the waiting thread sees the values.
+  // Written before "ended" is completed, so the waiting thread sees the values.
   private long startNanos;
   private long endNanos;
   private @Nullable A response;
   private @Nullable Throwable failure;
 
   private UnaryCall() {}
+
+  /**
+   * Lets a call go on after the caller has stopped waiting at the deadline of its options.
+   *
+   * @param deadline when the call is canceled
+   * @param receiver gets the call if it succeeds between the two deadlines
+   */
+  record Overtime<A>(Deadline deadline, Consumer<UnaryCall<A>> receiver) {}
 
   /**
    * Sends the request and waits for the response.
@@ -48,15 +62,46 @@ final class UnaryCall<A> {
       MethodDescriptor<Q, A> method,
       CallOptions options,
       Q message) {
+    return call(loop, channel, method, options, message, null);
+  }
+
+  /** Sends a request that may go on after its deadline. */
+  static <Q, A> UnaryCall<A> call(
+      Executor loop,
+      Channel channel,
+      MethodDescriptor<Q, A> method,
+      CallOptions options,
+      Q message,
+      @Nullable Overtime<A> overtime) {
     UnaryCall<A> unary = new UnaryCall<>();
-    ClientCall<Q, A> call = channel.newCall(method, options.withExecutor(Runnable::run));
+    Deadline deadline = Objects.requireNonNull(options.getDeadline());
+    ClientCall<Q, A> call =
+        channel.newCall(
+            method,
+            options
+                .withDeadline(overtime == null ? deadline : overtime.deadline())
+                .withExecutor(Runnable::run));
     try {
       loop.execute(() -> unary.start(call, message));
     } catch (RejectedExecutionException closed) {
       throw Status.UNAVAILABLE.withDescription("closed").withCause(closed).asRuntimeException();
     }
     try {
-      unary.ended.await();
+      if (overtime == null) {
+        unary.ended.get();
+      } else {
+        unary.ended.get(deadline.timeRemaining(TimeUnit.NANOSECONDS), TimeUnit.NANOSECONDS);
+      }
+    } catch (TimeoutException late) {
+      var _ =
+          unary.ended.thenAccept(done -> {
+            if (done.failure == null && overtime != null) {
+              overtime.receiver().accept(done);
+            }
+          });
+      throw Status.DEADLINE_EXCEEDED.asRuntimeException();
+    } catch (ExecutionException impossible) {
+      throw new IllegalStateException(impossible);
     } catch (InterruptedException interrupted) {
       call.cancel("interrupted", interrupted);
       Thread.currentThread().interrupt();
@@ -84,7 +129,7 @@ final class UnaryCall<A> {
   private void end(@Nullable Throwable fault) {
     endNanos = System.nanoTime();
     failure = fault;
-    ended.countDown();
+    ended.complete(this);
   }
 
   /** Receives the response or error from gRPC and completes the call. */

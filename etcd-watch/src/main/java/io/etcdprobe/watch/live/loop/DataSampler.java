@@ -156,7 +156,7 @@ final class DataSampler implements AutoCloseable {
     List<RevisionRead> reads = new ArrayList<>();
     for (int round = 0; round < 2; round++) {
       sources.forEach((id, source) ->
-          Stream.ofNullable(source.linearizableRead(key).answer())
+          Stream.ofNullable(source.linearizableRead(key, null).answer())
               .forEach(revision -> reads.add(new RevisionRead(id, revision))));
     }
     return ReadResult.answered(start, clock.nanoTime(), List.copyOf(reads));

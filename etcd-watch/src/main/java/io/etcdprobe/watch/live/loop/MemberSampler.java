@@ -1,5 +1,10 @@
 package io.etcdprobe.watch.live.loop;
 
+import io.etcdprobe.core.common.timing.ClientDeadlines;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.time.Duration;
+import io.etcdprobe.watch.client.grpc.LateResponse;
 import io.etcdprobe.core.common.timing.NanoClock;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.MetricsReading;
@@ -304,7 +309,7 @@ final class MemberSampler implements AutoCloseable {
   }
 
   private void readOnce(String key) throws InterruptedException {
-    ReadResult<Long> read = pollQuorum(member.linearizable, () -> source.linearizableRead(key));
+    ReadResult<Long> read = pollQuorum(member.linearizable, late -> source.linearizableRead(key, late));
     boolean late =
         read.ok()
             && ownDelay.late(read, member.linearizable.minLatency() + member.heartbeatNanos() / 2);
@@ -341,7 +346,7 @@ final class MemberSampler implements AutoCloseable {
       clock.start(Thread.ofVirtual(), () -> hurryIfWriteHangs(limit));
     }
     boolean worked = member.puts.answers();
-    if (!pollQuorum(member.puts, () -> source.emptyWrite(key)).ok() && worked) {
+    if (!pollQuorum(member.puts, late -> source.emptyWrite(key, late)).ok() && worked) {
       threads.pollNow("raft"::equals);
     }
   }
@@ -363,10 +368,19 @@ final class MemberSampler implements AutoCloseable {
     }
   }
 
-  /** Sends a request that needs the quorum, and records if it was slow or failed. */
+  /**
+   * Sends a request that needs the quorum, and records if it was slow or failed. After a timeout,
+   * the next request is sent, but this one stays open for as long as a client's would. If it still
+   * succeeds, that result replaces the timeout (decision 0090).
+   */
   private ReadResult<Long> pollQuorum(
-      RecentResults<Long> history, Callable<ReadResult<Long>> request) throws InterruptedException {
-    ReadResult<Long> outcome = poll(history, request);
+      RecentResults<Long> history, Function<LateResponse<Long>, ReadResult<Long>> request)
+      throws InterruptedException {
+    CompletableFuture<ReadResult<Long>> late = new CompletableFuture<>();
+    Duration limit = Duration.ofNanos(ClientDeadlines.requestNanos(member.electionNanos()));
+    ReadResult<Long> outcome =
+        poll(history, () -> request.apply(new LateResponse<>(limit, late::complete)));
+    var _ = late.thenAccept(response -> history.replace(outcome, response));
     if (!outcome.ok() || outcome.nanos() >= member.heartbeatNanos() / 4) {
       quorumSlowAt = outcome.endNanos();
     }

@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.live.loop;
 
+import io.etcdprobe.watch.client.grpc.LateResponse;
 import io.etcdprobe.core.availability.StopHold;
 import io.etcdprobe.core.member.Alarm;
 import io.etcdprobe.core.member.ApiServerKeys;
@@ -45,7 +46,7 @@ public interface MemberSource extends AutoCloseable {
   ReadResult<List<MemberInfo>> members();
 
   /** Commits a no-op write to a key and returns the store's revision. */
-  ReadResult<Long> emptyWrite(String key);
+  ReadResult<Long> emptyWrite(String key, @Nullable LateResponse<Long> late);
 
   /**
    * Grants and revokes the shortest possible lease, and returns its TTL in seconds. etcd derives
@@ -54,7 +55,7 @@ public interface MemberSource extends AutoCloseable {
   ReadResult<Long> shortestLeaseSeconds();
 
   /** Makes a linearizable read and returns the store's revision. */
-  ReadResult<Long> linearizableRead(String key);
+  ReadResult<Long> linearizableRead(String key, @Nullable LateResponse<Long> late);
 
   /** Makes a serializable read and returns the store's revision. */
   ReadResult<Long> serializableRead(String key);

@@ -62,6 +62,13 @@ final class RecentResults<T> {
     }
   }
 
+  /** Replaces a timeout with the response that arrived later. The order of the requests stays. */
+  synchronized void replace(ReadResult<T> timeout, ReadResult<T> response) {
+    copy = all().stream().map(each -> each.equals(timeout) ? response : each).toList();
+    outcomes.clear();
+    outcomes.addAll(copy);
+  }
+
   /** Takes over the {@link #last} response of an earlier history, unless there is a newer one. */
   void continueFrom(RecentResults<T> earlier) {
     T response = earlier.last();

@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.live.loop;
 
+import io.etcdprobe.watch.client.grpc.LateResponse;
 import io.etcdprobe.core.availability.StopHold;
 import io.etcdprobe.core.common.timing.NanoClock;
 import io.etcdprobe.core.finding.Finding;
@@ -311,8 +312,8 @@ final class RemoteSource implements MemberSource {
   }
 
   @Override
-  public ReadResult<Long> emptyWrite(String key) {
-    return overGrpc(() -> grpc.emptyWrite(key));
+  public ReadResult<Long> emptyWrite(String key, @Nullable LateResponse<Long> late) {
+    return overGrpc(() -> grpc.emptyWrite(key, late));
   }
 
   @Override
@@ -321,8 +322,8 @@ final class RemoteSource implements MemberSource {
   }
 
   @Override
-  public ReadResult<Long> linearizableRead(String key) {
-    return overGrpc(() -> grpc.linearizableRead(key));
+  public ReadResult<Long> linearizableRead(String key, @Nullable LateResponse<Long> late) {
+    return overGrpc(() -> grpc.linearizableRead(key, late));
   }
 
   @Override

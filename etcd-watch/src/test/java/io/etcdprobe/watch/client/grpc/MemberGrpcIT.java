@@ -305,6 +305,27 @@ class MemberGrpcIT {
     }
   }
 
+  @Test
+  void reportsAWriteThatSucceedsAfterItsTimeout(@TempDir(factory = MemoryDirectory.class) Path data)
+      throws Exception {
+    try (EtcdMember halted = EtcdMember.launch(build, data);
+        MemberGrpc member = member(halted.endpoint(), Duration.ofSeconds(2))) {
+      awaitLeader(halted);
+      await("the client is connected").until(() -> member.status().ok());
+      CompletableFuture<ReadResult<Long>> late = new CompletableFuture<>();
+      halted.halt();
+      ReadResult<Long> timeout =
+          member.emptyWrite("key", new LateResponse<>(Duration.ofMinutes(1), late::complete));
+      halted.resume();
+
+      error(timeout, Kind.TIMEOUT);
+      assertThat(late)
+          .succeedsWithin(Duration.ofSeconds(30))
+          .returns(true, ReadResult::ok)
+          .matches(response -> response.nanos() > timeout.nanos());
+    }
+  }
+
   @Nightly
   @Test
   void reconnectsAfterMemberIsKilledAndRestarted(

@@ -162,7 +162,7 @@ class RotationIT {
         MemberSource member =
             sources.source(URI.create(relay.endpoint().toString().replace("http", "https")))) {
       await("the member is the leader")
-          .until(() -> !etcd.alive() || member.linearizableRead("a").ok());
+          .until(() -> !etcd.alive() || member.linearizableRead("a", null).ok());
       try (RequestLoop requests = new RequestLoop(member)) {
         requests.awaitResponses(20);
         int connections = relay.accepted();
@@ -178,7 +178,7 @@ class RotationIT {
           "--cert-file=" + youngMember.certificate(),
           "--key-file=" + youngMember.key(),
           "--trusted-ca-file=" + young.caFile());
-      await("the member is the leader again").until(() -> member.linearizableRead("a").ok());
+      await("the member is the leader again").until(() -> member.linearizableRead("a", null).ok());
       assertThat(member.health().ok())
           .as("client and member both use certificates from the new CA")
           .isTrue();
@@ -194,7 +194,7 @@ class RotationIT {
         MemberSources sources = new MemberSources(credentials, TIMEOUT, MetricsEndpoints.NONE);
         MemberSource member = sources.source(etcd.endpoint())) {
       await("the member is the leader")
-          .until(() -> !etcd.alive() || member.linearizableRead("a").ok());
+          .until(() -> !etcd.alive() || member.linearizableRead("a", null).ok());
       // Issue the short-lived certificate after the member has started. Otherwise it could expire
       // during startup.
       Identity first = credentials.identity();

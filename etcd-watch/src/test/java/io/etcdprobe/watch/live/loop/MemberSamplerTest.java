@@ -1,5 +1,8 @@
 package io.etcdprobe.watch.live.loop;
 
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.Objects;
+import io.etcdprobe.watch.client.grpc.LateResponse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.timing.ElectionTiming;
@@ -43,6 +46,8 @@ class MemberSamplerTest {
     private final AtomicInteger status = new AtomicInteger();
     private final AtomicInteger serializable = new AtomicInteger();
     private final AtomicInteger quorum = new AtomicInteger();
+    private final List<LateResponse<Long>> open = new CopyOnWriteArrayList<>();
+    private volatile boolean timesOut;
     private volatile boolean quorumAnswers = true;
     private volatile boolean raftServed = true;
     private volatile boolean serializableResponds = true;
@@ -99,7 +104,7 @@ class MemberSamplerTest {
     }
 
     @Override
-    public ReadResult<Long> emptyWrite(String key) {
+    public ReadResult<Long> emptyWrite(String key, @Nullable LateResponse<Long> late) {
       return outcome(true, 1L);
     }
 
@@ -109,8 +114,12 @@ class MemberSamplerTest {
     }
 
     @Override
-    public ReadResult<Long> linearizableRead(String key) {
+    public ReadResult<Long> linearizableRead(String key, @Nullable LateResponse<Long> late) {
       quorum.incrementAndGet();
+      if (timesOut) {
+        open.add(Objects.requireNonNull(late));
+        return outcome(true, 1L).failed(new ReadError(ReadError.Kind.TIMEOUT, "timed out"));
+      }
       if (!quorumAnswers) {
         return outcome(false, 0L);
       }
@@ -146,6 +155,24 @@ class MemberSamplerTest {
     int until = other.get() + requests;
     clock.runUntil("enough requests are sent", MINUTE, () -> other.get() >= until);
     return member.raft.get() - before;
+  }
+
+  @Test
+  void replacesATimeoutWithTheLateResponseAndKeepsSending() {
+    Counting member = new Counting();
+    member.timesOut = true;
+    try (MemberSampler sampler =
+        sampler("http://m1:1", member, new QuietPeriod(clock, QuietPeriod.NEVER))) {
+      sampler.start(MemberIntervals.of(OFTEN, OFTEN), READ_ONLY, new WriteGate());
+      raftDuring(member, member.quorum, 3);
+      ReadResult<Long> response = ReadResult.answered(0, clock.nanoTime(), 1L);
+
+      member.open.getFirst().receiver().accept(response);
+
+      assertThat(member.open.getFirst().limit()).hasSeconds(7);
+      assertThat(sampler.member.linearizable.all().getFirst()).isEqualTo(response);
+      assertThat(sampler.member.linearizable.fails()).isTrue();
+    }
   }
 
   @Test

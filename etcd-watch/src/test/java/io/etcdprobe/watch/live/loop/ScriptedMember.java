@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.live.loop;
 
+import io.etcdprobe.watch.client.grpc.LateResponse;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.member.Alarm;
 import io.etcdprobe.core.member.ApiServerKeys;
@@ -389,7 +390,7 @@ public final class ScriptedMember implements PollingOnlySource {
   }
 
   @Override
-  public ReadResult<Long> emptyWrite(String key) {
+  public ReadResult<Long> emptyWrite(String key, @Nullable LateResponse<Long> late) {
     writes++;
     if (writeNanos > 0) {
       return answered(revision, writeNanos);
@@ -406,7 +407,7 @@ public final class ScriptedMember implements PollingOnlySource {
   }
 
   @Override
-  public ReadResult<Long> linearizableRead(String key) {
+  public ReadResult<Long> linearizableRead(String key, @Nullable LateResponse<Long> late) {
     if (stuck || (recorded != null && hangsForSeconds() >= 0)) {
       return timesOut();
     }

@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.live.loop;
 
+import io.etcdprobe.watch.client.grpc.LateResponse;
 import static io.etcdprobe.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -172,7 +173,7 @@ class WatchFollowTest {
     }
 
     @Override
-    public ReadResult<Long> emptyWrite(String key) {
+    public ReadResult<Long> emptyWrite(String key, @Nullable LateResponse<Long> late) {
       return outcome(id -> 1L);
     }
 
@@ -182,7 +183,7 @@ class WatchFollowTest {
     }
 
     @Override
-    public ReadResult<Long> linearizableRead(String key) {
+    public ReadResult<Long> linearizableRead(String key, @Nullable LateResponse<Long> late) {
       return outcome(id -> 1L);
     }
 

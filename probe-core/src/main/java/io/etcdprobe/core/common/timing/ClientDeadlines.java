@@ -14,6 +14,11 @@ public final class ClientDeadlines {
   public static final long LEASE_NANOS = 10 * SECOND;
 
   /**
+   * They cancel one attempt to renew it after this long (client-go, resourcelock.NewFromKubeconfig).
+   */
+  public static final long RENEWAL_NANOS = LEASE_NANOS / 2;
+
+  /**
    * The interval between lease renewals ({@code --leader-elect-retry-period}). When a stall starts,
    * the last renewal can already be this old, so less time is left until the deadline.
    */
@@ -26,7 +31,12 @@ public final class ClientDeadlines {
    * 5s plus two election timeouts (server/config/config.go, ReqTimeout).
    */
   public static long requestNanos(ElectionTiming timing) {
-    return 5 * SECOND + 2 * timing.election().toNanos();
+    return requestNanos(timing.election().toNanos());
+  }
+
+  /** Returns the same for an election timeout in nanoseconds. */
+  public static long requestNanos(long electionNanos) {
+    return 5 * SECOND + 2 * electionNanos;
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.alert;
 
+import io.etcdprobe.core.common.timing.ClientDeadlines;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.timeline.MemberPeriod;
@@ -94,11 +95,12 @@ public final class ProblemTracker {
     return !puts.isEmpty() && (puts.getLast().ok() || RequestWait.waited(puts.getLast()));
   }
 
-  /** Returns the latest harm on the monotonic clock, so that a clock step cannot page. */
+  /** Returns the latest harm on the monotonic clock, so that a clock step cannot page. A request that is too slow to renew a Kubernetes lease counts as failed. */
   private static Timeline timeline(Facts facts) {
     ClusterWindow window = facts.window();
+    long timeout = facts.servesKubernetes() ? ClientDeadlines.RENEWAL_NANOS : Long.MAX_VALUE;
     return Timeline.of(
-        PolledPeriods.withVoters(PolledPeriods.of(facts), window, window.now()).stream()
+        PolledPeriods.withVoters(PolledPeriods.of(facts, timeout), window, window.now()).stream()
             .map(each ->
                 new MemberPeriod(
                     each.member(),

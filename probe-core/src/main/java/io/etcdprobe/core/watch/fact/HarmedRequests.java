@@ -1,5 +1,7 @@
 package io.etcdprobe.core.watch.fact;
 
+import java.util.stream.Collectors;
+import java.util.Set;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.window.ClusterWindow;
@@ -28,6 +30,13 @@ public final class HarmedRequests {
                 ? each.nanos() >= slow
                 : RequestWait.waited(each) || Objects.requireNonNull(each.error()).alarm())
         .filter(each -> !facts.probe().explains(each) && !planned(each, member, facts));
+  }
+
+  /** Returns the test requests through a member that fail for a client that waits that long. */
+  public static Set<ReadResult<Long>> failed(MemberWindow member, long now, long limitNanos) {
+    return Stream.of(member.canary().puts(), member.canary().linearizable())
+        .flatMap(results -> RequestWait.failed(results, now, limitNanos).stream())
+        .collect(Collectors.toSet());
   }
 
   /**

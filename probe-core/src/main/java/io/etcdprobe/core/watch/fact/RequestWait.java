@@ -1,5 +1,7 @@
 package io.etcdprobe.core.watch.fact;
 
+import io.etcdprobe.core.member.RaftReading;
+import java.util.ArrayList;
 import io.etcdprobe.core.common.timing.ClientDeadlines;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.member.ReadError;
@@ -38,7 +40,7 @@ public final class RequestWait {
    * requests wait too long. With this value, the finding appears after half of that time.
    */
   private static final long CRITICAL_NANOS =
-      ClientDeadlines.LEASE_NANOS / 2 - UNSEEN_NANOS - JITTER_NANOS;
+      ClientDeadlines.RENEWAL_NANOS - UNSEEN_NANOS - JITTER_NANOS;
 
   /** The threshold for a warning. The Kubernetes objective for p99 write latency is one second. */
   private static final long WARNING_NANOS = Lookback.SECOND - JITTER_NANOS;
@@ -53,6 +55,45 @@ public final class RequestWait {
     return nanos >= CRITICAL_NANOS
         ? Severity.CRITICAL
         : nanos >= WARNING_NANOS ? Severity.WARNING : Severity.INFO;
+  }
+
+  /**
+   * Returns the severity of the wait through a member. One that keeps applying entries is slow and
+   * does not hang, so its wait is critical only once a lease renewal would fail.
+   */
+  public static Severity severity(MemberFacts member, long now) {
+    long nanos = member.waitNanos();
+    boolean applies =
+        Lookback.responses(member.member().raft(), now, Math.min(nanos, CRITICAL_NANOS)).stream()
+                .map(RaftReading::applied)
+                .distinct()
+                .count()
+            > 1;
+    return applies && nanos >= CRITICAL_NANOS && nanos < ClientDeadlines.RENEWAL_NANOS - JITTER_NANOS
+        ? Severity.WARNING
+        : severity(nanos);
+  }
+
+  /**
+   * Returns the requests that fail for a client that waits for a given time (decision 0090).
+   *
+   * <p>A timeout of the probe is not enough, because a late response still replaces it. Timeouts in
+   * a row count once the first of them has had no response for the whole time.
+   */
+  public static List<ReadResult<Long>> failed(
+      List<ReadResult<Long>> results, long now, long limitNanos) {
+    List<ReadResult<Long>> failed = new ArrayList<>();
+    boolean overdue = false;
+    for (ReadResult<Long> each : results) {
+      ReadError error = each.error();
+      overdue = error != null && (overdue || now - each.startNanos() >= limitNanos);
+      if (overdue
+          || each.nanos() >= limitNanos
+          || (error != null && error.kind() != ReadError.Kind.TIMEOUT)) {
+        failed.add(each);
+      }
+    }
+    return failed;
   }
 
   /**

@@ -1,5 +1,7 @@
 package io.etcdprobe.core.watch.history;
 
+import io.etcdprobe.core.watch.fact.RequestWait;
+import io.etcdprobe.core.common.timing.ClientDeadlines;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.StallPeriod;
@@ -61,7 +63,7 @@ public final class ClusterHistory {
       testsWrites |= !member.canary().puts().isEmpty();
       members
           .computeIfAbsent(member.endpoint(), endpoint -> new Member(nowNanos))
-          .add(member, nowNanos);
+          .add(member, nowNanos, ClientDeadlines.requestNanos(window.timing(member)));
     }
   }
 
@@ -160,12 +162,12 @@ public final class ClusterHistory {
       metricsNanos = now - LATENCY_SPAN.toNanos();
     }
 
-    void add(MemberWindow member, long now) {
+    void add(MemberWindow member, long now, long timeoutNanos) {
       name = member.name();
       // A learner rejects writes and linearizable reads by design.
       if (!member.learner()) {
-        addRequests(writes, member.canary().puts());
-        addRequests(reads, member.canary().linearizable());
+        addRequests(writes, member.canary().puts(), now, timeoutNanos);
+        addRequests(reads, member.canary().linearizable(), now, timeoutNanos);
       }
       for (Lookback.Step step :
           Lookback.steps(member, EtcdMetric.WAL_FSYNC, now, now - metricsNanos)) {
@@ -186,10 +188,9 @@ public final class ClusterHistory {
      * Adds request latencies. Adding the same result twice has no effect, because the ring keeps
      * only maximums.
      */
-    private static void addRequests(PeakRing ring, List<ReadResult<Long>> results) {
-      for (ReadResult<Long> result : results) {
-        ring.add(result.endNanos(), result.ok() ? (float) result.nanos() : FAILED);
-      }
+    private static void addRequests(PeakRing ring, List<ReadResult<Long>> results, long now, long timeoutNanos) {
+      results.forEach(result -> ring.add(result.endNanos(), (float) result.nanos()));
+      RequestWait.failed(results, now, timeoutNanos).forEach(result -> ring.add(result.endNanos(), FAILED));
     }
   }
 }

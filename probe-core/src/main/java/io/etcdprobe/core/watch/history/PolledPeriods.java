@@ -1,5 +1,7 @@
 package io.etcdprobe.core.watch.history;
 
+import io.etcdprobe.core.common.timing.ClientDeadlines;
+import java.util.Set;
 import io.etcdprobe.core.common.quorum.Majority;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.MetricsReading;
@@ -43,6 +45,11 @@ public final class PolledPeriods {
 
   /** Returns the periods in which a member was not serving its clients well. */
   public static List<MemberPeriod> of(Facts facts) {
+    return of(facts, Long.MAX_VALUE);
+  }
+
+  /** Returns the same for clients that give up after a time, unless etcd fails them sooner. */
+  public static List<MemberPeriod> of(Facts facts, long clientTimeoutNanos) {
     PolledPeriods all = new PolledPeriods(facts);
     for (MemberWindow member : all.window.members()) {
       all.process(member);
@@ -50,7 +57,7 @@ public final class PolledPeriods {
       if (start != null) {
         all.add(member, State.DOWN, start, start);
       }
-      all.requests(member);
+      all.requests(member, clientTimeoutNanos);
     }
     all.stalled();
     all.served();
@@ -196,12 +203,14 @@ public final class PolledPeriods {
     return result.error() != null && result.error().ofMember();
   }
 
-  private void requests(MemberWindow member) {
+  private void requests(MemberWindow member, long clientTimeoutNanos) {
     long now = window.nowNanos();
+    long limit = Math.min(clientTimeoutNanos, ClientDeadlines.requestNanos(window.timing(member)));
+    Set<ReadResult<Long>> failed = HarmedRequests.failed(member, now, limit);
     HarmedRequests.of(member, facts)
         .forEach(request -> {
           ReadError error = request.error();
-          State state = error == null ? State.SLOW : error.alarm() ? State.REFUSING : State.FAILING;
+          State state = error != null && error.alarm() ? State.REFUSING : failed.contains(request) ? State.FAILING : State.SLOW;
           add(member, state, request.startNanos(), request.endNanos());
         });
     if (window.leads(member) && !RaisedAlarms.of(window).isEmpty()) {

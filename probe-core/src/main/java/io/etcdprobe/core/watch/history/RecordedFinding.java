@@ -1,5 +1,7 @@
 package io.etcdprobe.core.watch.history;
 
+import io.etcdprobe.core.finding.Contributor;
+import java.time.Duration;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.stall.StallReason;
@@ -70,6 +72,9 @@ public record RecordedFinding(Finding finding, Instant from, Instant to) {
           Measure.UNANSWERED_SECONDS,
           Measure.WITHOUT_COMMIT_SECONDS);
 
+  /** The time over which a culprit's rate is measured. */
+  private static final Duration RATE_SPAN = Duration.ofSeconds(5);
+
   /** Returns the record of a finding that is open at a time. */
   public static RecordedFinding of(Finding found, Instant now) {
     StallPeriod stall = found.latestStall();
@@ -106,6 +111,7 @@ public record RecordedFinding(Finding finding, Instant from, Instant to) {
     if (sameStall(kept, other)) {
       kept = completed(kept, other);
     }
+    kept = withHeaviestLoad(kept, other);
     // An operator who looks for a limit finds its latest value.
     StallReason latest = later.finding.reason();
     if (latest != null && latest.changesLimitOf(kept.reason())) {
@@ -196,6 +202,28 @@ public record RecordedFinding(Finding finding, Instant from, Instant to) {
     return reason != null && (kept.reason() == null || names)
         ? full.withReason(full.cause(), reason)
         : full;
+  }
+
+  /**
+   * Keeps the highest rate of a culprit that both findings name. A rate from the first seconds of
+   * its load is only an estimate, so any later one replaces it.
+   */
+  private static Finding withHeaviestLoad(Finding kept, Finding other) {
+    Culprit culprit = other.culprit();
+    if (culprit == null || !isNamed(kept) || !isNamed(other)) {
+      return kept;
+    }
+    Contributor known = kept.contributors().getFirst();
+    Contributor seen = other.contributors().getFirst();
+    Comparator<Contributor> byLoad =
+        Comparator.comparing(RecordedFinding::isSettled).thenComparing(Contributor::perSecond);
+    return seen.isSameAs(known) && byLoad.compare(seen, known) > 0 ? kept.withCulprit(culprit) : kept;
+  }
+
+  private static boolean isSettled(Contributor load) {
+    Instant since = load.since();
+    Instant until = load.until();
+    return since == null || until == null || !since.plus(RATE_SPAN).isAfter(until);
   }
 
   private static boolean isNamed(Finding finding) {

@@ -120,7 +120,10 @@ final class ImpactJudge {
     // not raise the severity of a follower's problem.
     return clusterStalls() && !member.name().equals(cluster.leaderName())
         ? Severity.INFO
-        : RequestWait.severity(waitNanos());
+        // A member that defragments takes entries from Raft, but serves no request.
+        : cause == Cause.DEFRAGMENTATION
+            ? RequestWait.severity(waitNanos())
+            : RequestWait.severity(facts.of(member), cluster.nowNanos());
   }
 
   private boolean blocksRequests() {

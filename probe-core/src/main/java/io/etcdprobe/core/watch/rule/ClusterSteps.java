@@ -1,5 +1,8 @@
 package io.etcdprobe.core.watch.rule;
 
+import io.etcdprobe.core.watch.fact.PeerReachability;
+import io.etcdprobe.core.watch.sidecar.PeerReading;
+import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
@@ -89,11 +92,25 @@ public final class ClusterSteps {
 
   /**
    * Returns the steps for a member that cannot tell its own isolation from the loss of its peers.
+   * They begin with the peers, unless this node's kernel has no carrier or no route to them.
    */
-  public static List<Step> isolated(String member) {
-    return List.of(
-        Step.run("Check the interface, the routes and the firewall", HostCommand.INTERFACE_ERRORS)
-            .on(member),
-        Step.of("If the other nodes are down, the cluster has no quorum until you start them."));
+  public static List<Step> isolated(MemberWindow local, Facts facts) {
+    List<MemberWindow> missing =
+        facts.window().members().stream()
+            .filter(each -> !each.is(local) && Lookback.failures(each.raft()) > 0)
+            .toList();
+    String names = WordList.of(missing.stream().map(each -> Step.name(each.name())).sorted().toList());
+    Step peers =
+        Step.of("Check whether the nodes of " + names + " are up, and start those that are down.");
+    PeerReading links = Lookback.last(local.local().connections());
+    boolean own =
+        (links != null && links.device() != null && !links.device().carrier())
+            || missing.stream().anyMatch(PeerReachability::noRoute);
+    Step link =
+        Step.run(
+                (own ? "Check" : "If they are up, check") + " the interface, the routes and the firewall",
+                HostCommand.INTERFACE_ERRORS)
+            .on(local.name());
+    return own ? List.of(link, peers) : List.of(peers, link);
   }
 }

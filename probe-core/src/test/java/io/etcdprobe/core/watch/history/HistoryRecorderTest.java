@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.history;
 
+import io.etcdprobe.core.finding.Contributor;
 import static io.etcdprobe.core.watch.history.WeekBuilder.MS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
@@ -203,6 +204,24 @@ class HistoryRecorderTest implements HistoryRecorder.Listener {
     assertThat(merged(first.withSeverity(Severity.CRITICAL), longer))
         .returns(Severity.CRITICAL, Finding::severity)
         .returns(5000 * MS, Finding::stallNanos);
+  }
+
+  @Test
+  void keepsTheRateOfACulpritThatWasMeasuredForLongEnough() {
+    Finding merged = merged(load(12.4e6, 1), load(29e6, 8), load(3e6, 20), load(240e6, 1));
+
+    assertThat(merged.contributors()).singleElement().returns(29e6, Contributor::perSecond);
+  }
+
+  private static Finding load(double perSecond, int seconds) {
+    Finding stall = WeekBuilder.finding("m2", Cause.DISK_STALL, 1, 900 * MS);
+    Contributor load =
+        RecordBuilder.from(WeekBuilder.BACKUP)
+            .with("perSecond", perSecond)
+            .with("since", stall.since())
+            .with("until", stall.since().plusSeconds(seconds))
+            .build();
+    return stall.withCulprit(Culprit.of(List.of(load)));
   }
 
   private static Finding merged(Finding... versions) {

@@ -178,7 +178,7 @@ record KernelLink(MemberWindow local, PathState state, Facts facts) implements L
       return found
           .withSeverity(Severity.CRITICAL)
           .evidence(Measure.QUORUM_UNSEEN, 1, "/debug/vars")
-          .advice(ClusterSteps.isolated(local.name()));
+          .advice(ClusterSteps.isolated(local, facts));
     }
     return facts.window().leads(local) && (is(PathState.Fault.CUT) || is(PathState.Fault.HOLE))
         ? found.withSeverity(Severity.CRITICAL)

@@ -102,7 +102,7 @@ public final class AvailabilityRule implements Rule {
       suspicions.add(
           facts
               .isolated()
-              .map(AvailabilityRule::isolated)
+              .map(local -> isolated(local, facts))
               .orElse(
                   noLeader(quorum).after(mayBeIsolated(facts) ? Thresholds.SUSTAINED_NANOS : 0)));
     }
@@ -274,11 +274,11 @@ public final class AvailabilityRule implements Rule {
             .anyMatch(Lookback::reachedQuorum);
   }
 
-  private static Suspicion isolated(MemberWindow local) {
+  private static Suspicion isolated(MemberWindow local, Facts facts) {
     return Suspicion.of(local, Cause.NETWORK_PARTITION, Severity.CRITICAL)
         .text("it has no leader, and reaches too few members to tell whether they have one")
         .evidence(Measure.QUORUM_UNSEEN, 1, "/debug/vars")
-        .advice(ClusterSteps.isolated(local.name()));
+        .advice(ClusterSteps.isolated(local, facts));
   }
 
   private static Suspicion noLeader(Quorum quorum) {

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.rule.raft;
 
+import io.etcdprobe.core.common.timing.ClientDeadlines;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.text.Plural;
 import io.etcdprobe.core.common.text.Step;
@@ -35,6 +36,7 @@ public final class RequestRule implements Rule {
   public List<Suspicion> suspect(Facts facts) {
     List<String> through = new ArrayList<>();
     List<ReadResult<Long>> harmed = new ArrayList<>();
+    boolean failed = false;
     for (MemberWindow member : facts.window().members()) {
       List<ReadResult<Long>> own =
           HarmedRequests.of(member, facts)
@@ -46,6 +48,8 @@ public final class RequestRule implements Rule {
           || own.stream().anyMatch(each -> each.nanos() >= Lookback.SECOND)) {
         through.add(member.name());
         harmed.addAll(own);
+        long limit = ClientDeadlines.requestNanos(facts.window().timing(member));
+        failed |= !Collections.disjoint(own, HarmedRequests.failed(member, facts.window().nowNanos(), limit));
       }
     }
     if (harmed.isEmpty()) {
@@ -59,7 +63,7 @@ public final class RequestRule implements Rule {
                     .formatted(
                         Plural.of(harmed.size(), "test request"),
                         WordList.of(through.stream().sorted().toList()),
-                        harmed.stream().allMatch(ReadResult::ok) ? "took" : "failed or took",
+                        failed ? "failed or took" : "took",
                         ValueText.nanos(longest)))
             .evidence(Measure.LONGEST_REQUEST_SECONDS, longest / 1e9, "etcd-probe")
             .advice(Step.readLog("See which requests were slow", Collections.min(through)))
