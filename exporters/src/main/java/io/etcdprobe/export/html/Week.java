@@ -1,21 +1,21 @@
 package io.etcdprobe.export.html;
 
-import io.etcdprobe.export.text.watch.HistoryText;
-import io.etcdprobe.core.timeline.Timeline;
-import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.text.Plural;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.explain.Assessment;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.LookbackPeriod;
+import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.timeline.Availability;
+import io.etcdprobe.core.timeline.Timeline;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.HistoryInterval;
 import io.etcdprobe.core.watch.history.Risk;
 import io.etcdprobe.core.watch.history.RiskFinder;
 import io.etcdprobe.core.watch.sidecar.SidecarReport;
+import io.etcdprobe.export.text.watch.HistoryText;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -175,7 +175,9 @@ public final class Week {
     Duration all =
         Collections.max(
             List.of(
-                tested.minus(assessment.availability().unknown()), down.plus(slow), Duration.ofSeconds(1)));
+                tested.minus(assessment.availability().unknown()),
+                down.plus(slow),
+                Duration.ofSeconds(1)));
     String measured = "the " + LatencyText.span(all) + " that were measured";
     String partly = LatencyText.span(slow.plusMillis(999));
     // A percentage counts only complete outages, so it would say 100% beside failed writes.
@@ -228,8 +230,10 @@ public final class Week {
   private List<TimeRange.Moments> gaps() {
     List<TimeRange.Moments> known =
         Stream.concat(
-                history.intervals().stream().map(each -> new TimeRange.Moments(each.from(), each.to())),
-                history.records().stream().map(each -> new TimeRange.Moments(each.from(), each.to())))
+                history.intervals().stream()
+                    .map(each -> new TimeRange.Moments(each.from(), each.to())),
+                history.records().stream()
+                    .map(each -> new TimeRange.Moments(each.from(), each.to())))
             .sorted(Comparator.comparing(TimeRange.Moments::from))
             .toList();
     List<TimeRange.Moments> gaps = new ArrayList<>();

@@ -1,7 +1,5 @@
 package io.etcdprobe.export.html;
 
-import io.etcdprobe.export.text.watch.HistoryText;
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.finding.Finding;
@@ -15,12 +13,14 @@ import io.etcdprobe.export.Histories;
 import io.etcdprobe.export.SidecarReports;
 import io.etcdprobe.export.WatchReports;
 import io.etcdprobe.export.Weeks;
+import io.etcdprobe.export.text.watch.HistoryText;
 import io.etcdprobe.testing.RecordBuilder;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class WeekTest {
@@ -119,7 +119,8 @@ class WeekTest {
     Duration length = HistoryInterval.LENGTH;
     List<HistoryInterval> watched =
         Stream.of(EARLIER, EARLIER.plus(length).plusSeconds(90))
-            .map(from -> new HistoryInterval(from, from.plus(length), "", Map.of(), null, List.of(), length))
+            .map(from ->
+                new HistoryInterval(from, from.plus(length), "", Map.of(), null, List.of(), length))
             .toList();
     History history = new History(NOW, watched, List.of(record(MemberPeriod.State.FAILING)));
     Week week = new Week(history, SidecarReports.healthy(), Map.of(), "");
@@ -127,7 +128,8 @@ class WeekTest {
     assertThat(week.availability()).doesNotContain("No cluster-wide outage");
     assertThat(week.members().getFirst())
         .contains(
-            HistoryText.time(watched.getFirst().to(), NOW), HistoryText.time(watched.getLast().from(), NOW));
+            HistoryText.time(watched.getFirst().to(), NOW),
+            HistoryText.time(watched.getLast().from(), NOW));
   }
 
   private static HistoryRecord record(MemberPeriod.State state) {

@@ -173,7 +173,10 @@ class ReasonRecordingsTest {
     assertThat(result.path("items").valueStream())
         .extracting(each -> each.path("topic").asText(), each -> each.path("status").textValue())
         .contains(tuple("quorum", "critical"));
-    assertThat(text.lines().filter(line -> line.startsWith("Next"))).singleElement().asString().contains(step);
+    assertThat(text.lines().filter(line -> line.startsWith("Next")))
+        .singleElement()
+        .asString()
+        .contains(step);
   }
 
   /** The flushes of the leader node3 took 220ms. The printed command ended the harm. */

@@ -1,16 +1,16 @@
 package io.etcdprobe.cli.node;
 
-import io.etcdprobe.core.common.stall.WaitReason;
-import io.etcdprobe.core.attribution.host.Resource;
-import io.etcdprobe.core.attribution.host.LoadCulprits;
-import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.cli.common.Environment;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.settings.HistoryOption;
 import io.etcdprobe.cli.settings.SidecarAddress;
+import io.etcdprobe.core.attribution.host.LoadCulprits;
+import io.etcdprobe.core.attribution.host.Resource;
 import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Doubt;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.MemberReport;
@@ -180,7 +180,8 @@ public record SidecarFindings(@Nullable WatchReport watch, String obstacle) {
       boolean busy = theirs.reason() != null && theirs.reason().kind() == WaitReason.BUSY_DEVICE;
       List<LoadCulprits.Result> results =
           named.findings().stream()
-              .filter(ours -> ours.member().equals(theirs.member()) && ours.contributors().isEmpty())
+              .filter(
+                  ours -> ours.member().equals(theirs.member()) && ours.contributors().isEmpty())
               .filter(ours -> Resource.of(ours) == Resource.of(theirs))
               .map(ours -> new LoadCulprits.Result(ours.cause(), culprit, busy, null, 0))
               .toList();

@@ -1,12 +1,12 @@
 package io.etcdprobe.cli.node;
 
-import io.etcdprobe.core.finding.Culprit;
-import io.etcdprobe.core.finding.Contributor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Contributor;
+import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Doubt;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
@@ -94,15 +94,30 @@ class SidecarFindingsTest {
   void addsTheCulpritThatOnlyTheSidecarNamesToAFindingAboutTheSameResource() {
     Contributor export =
         new Contributor(
-            Contributor.Use.DISK_WRITES, null, null, null, null, "batch/export", 29e6, 1.0, null, null);
+            Contributor.Use.DISK_WRITES,
+            null,
+            null,
+            null,
+            null,
+            "batch/export",
+            29e6,
+            1.0,
+            null,
+            null);
     SidecarFindings sidecar =
-        sent(NOW, finding(Cause.DISK_SLOW, Severity.WARNING).withCulprit(Culprit.of(List.of(export))));
+        sent(
+            NOW,
+            finding(Cause.DISK_SLOW, Severity.WARNING).withCulprit(Culprit.of(List.of(export))));
 
-    assertThat(sidecar.addTo(report(finding(Cause.DISK_STALL, Severity.CRITICAL).withAdvice(List.of()))).findings())
+    assertThat(
+            sidecar
+                .addTo(report(finding(Cause.DISK_STALL, Severity.CRITICAL).withAdvice(List.of())))
+                .findings())
         .singleElement()
         .returns(Severity.CRITICAL, Finding::severity)
         .returns(List.of(export), Finding::contributors)
-        .satisfies(found -> assertThat(found.advice()).isNotEmpty().doesNotContainAnyElementsOf(SENT));
+        .satisfies(
+            found -> assertThat(found.advice()).isNotEmpty().doesNotContainAnyElementsOf(SENT));
     assertThat(sidecar.addTo(report(finding(Cause.CPU_STARVED, Severity.WARNING))).findings())
         .allMatch(found -> found.contributors().isEmpty());
   }

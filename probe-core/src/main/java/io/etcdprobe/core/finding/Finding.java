@@ -128,8 +128,8 @@ public record Finding(
   }
 
   /**
-   * Returns whether the member reaches too few peers for a quorum. Its node cannot tell whether they
-   * are down, or work without it.
+   * Returns whether the member reaches too few peers for a quorum. Its node cannot tell whether
+   * they are down, or work without it.
    */
   public boolean isolated() {
     return Measure.QUORUM_UNSEEN.isIn(evidence);

@@ -1,11 +1,11 @@
 package io.etcdprobe.core.finding;
 
-import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.common.text.Plural;
+import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.timeline.Harm;
 import java.time.Duration;
 import java.time.Instant;

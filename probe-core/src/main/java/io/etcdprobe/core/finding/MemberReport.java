@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param quotaBytes the database quota, in bytes
  * @param latency the latest latency of each type of measurement, in nanoseconds. The types are put,
  *     linearizable-read, serializable-read, status and fsync-p99. The fsync-p99 value covers at
- *     least 100 fsyncs, or the slow period that a finding reports. Unknown values are omitted
+ *     least 100 fsyncs, or the slow period that a finding reports. A late put or linearizable-read
+ *     that can still succeed has its wait so far. Unknown values are omitted
  * @param errors the types of measurement that returned no data, each with the reason. An fsync-p99
  *     entry means that there are no disk metrics
  * @param note the most notable fact about the member

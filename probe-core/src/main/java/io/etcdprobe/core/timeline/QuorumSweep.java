@@ -307,7 +307,9 @@ final class QuorumSweep {
    */
   private boolean survived(Member member, int slot) {
     return Majority.lost(
-        voters(slot).stream().filter(each -> !each.name.equals(member.name) && each.suspect.get(slot)).count(),
+        voters(slot).stream()
+            .filter(each -> !each.name.equals(member.name) && each.suspect.get(slot))
+            .count(),
         size(slot));
   }
 

@@ -1,6 +1,5 @@
 package io.etcdprobe.watch.client.grpc;
 
-import org.jspecify.annotations.Nullable;
 import com.google.protobuf.ByteString;
 import io.etcd.jetcd.api.AlarmMember;
 import io.etcd.jetcd.api.AlarmRequest;
@@ -48,6 +47,7 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends gRPC requests to one member over a single connection. A call is not retried and finishes
@@ -262,11 +262,15 @@ public final class MemberGrpc implements AutoCloseable {
     return read(key, true, null);
   }
 
-  private ReadResult<Long> read(String key, boolean serializable, @Nullable LateResponse<Long> late) {
+  private ReadResult<Long> read(
+      String key, boolean serializable, @Nullable LateResponse<Long> late) {
     return call(
         KVGrpc.getRangeMethod(),
         RangeRequest.newBuilder().setKey(bytes(key)).setSerializable(serializable).build(),
-        answer -> answer.getHeader().getRevision(), timeout.toNanos(), CallOptions.DEFAULT, late);
+        answer -> answer.getHeader().getRevision(),
+        timeout.toNanos(),
+        CallOptions.DEFAULT,
+        late);
   }
 
   /** Sends a range request whose response may be larger than usual. */
@@ -276,7 +280,8 @@ public final class MemberGrpc implements AutoCloseable {
         request,
         answer -> answer,
         timeout.toNanos(),
-        CallOptions.DEFAULT.withMaxInboundMessageSize(maxResponseBytes), null);
+        CallOptions.DEFAULT.withMaxInboundMessageSize(maxResponseBytes),
+        null);
   }
 
   static ByteString bytes(String text) {
@@ -318,7 +323,9 @@ public final class MemberGrpc implements AutoCloseable {
                 call -> {
                   line.answered();
                   late.receiver()
-                      .accept(ReadResult.answered(start, call.endNanos(), reading.apply(call.response())));
+                      .accept(
+                          ReadResult.answered(
+                              start, call.endNanos(), reading.apply(call.response())));
                 });
     try {
       for (boolean waited = false; ; waited = true) {
@@ -374,19 +381,21 @@ public final class MemberGrpc implements AutoCloseable {
       Q message,
       Deadline deadline,
       CallOptions given,
- UnaryCall.@Nullable Overtime<A> overtime) {
+      UnaryCall.@Nullable Overtime<A> overtime) {
     CallOptions options = given.withDeadline(deadline);
     Channel channel = LeaderWait.needsLeader(message) ? LeaderWait.requiringLeader(plain) : plain;
     String token = login.token(LeaderWait.requiringLeader(plain), method, deadline);
     try {
-      return UnaryCall.call(loop, AuthToken.withToken(channel, token), method, options, message, overtime);
+      return UnaryCall.call(
+          loop, AuthToken.withToken(channel, token), method, options, message, overtime);
     } catch (StatusRuntimeException failure) {
       if (!login.needsRenewal(failure.getStatus(), token)) {
         throw failure;
       }
     }
     String renewed = login.renew(LeaderWait.requiringLeader(plain), token, deadline);
-    return UnaryCall.call(loop, AuthToken.withToken(channel, renewed), method, options, message, overtime);
+    return UnaryCall.call(
+        loop, AuthToken.withToken(channel, renewed), method, options, message, overtime);
   }
 
   static StatusReading status(StatusResponse answer) {

@@ -1,25 +1,25 @@
 package io.etcdprobe.watch.live.loop;
 
 import io.etcdprobe.core.common.timing.ClientDeadlines;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
-import java.time.Duration;
-import io.etcdprobe.watch.client.grpc.LateResponse;
 import io.etcdprobe.core.common.timing.NanoClock;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.member.RaftReading;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.ReadResult;
+import io.etcdprobe.watch.client.grpc.LateResponse;
 import io.etcdprobe.watch.live.polling.PollingThreads;
 import io.etcdprobe.watch.live.polling.QuietPeriod;
 import io.etcdprobe.watch.live.polling.SchedulingDelay;
 import io.etcdprobe.watch.live.polling.SourceInterval;
 import io.etcdprobe.watch.timer.SleepClock;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -309,7 +309,8 @@ final class MemberSampler implements AutoCloseable {
   }
 
   private void readOnce(String key) throws InterruptedException {
-    ReadResult<Long> read = pollQuorum(member.linearizable, late -> source.linearizableRead(key, late));
+    ReadResult<Long> read =
+        pollQuorum(member.linearizable, late -> source.linearizableRead(key, late));
     boolean late =
         read.ok()
             && ownDelay.late(read, member.linearizable.minLatency() + member.heartbeatNanos() / 2);

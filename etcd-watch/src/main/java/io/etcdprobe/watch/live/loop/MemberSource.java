@@ -1,6 +1,5 @@
 package io.etcdprobe.watch.live.loop;
 
-import io.etcdprobe.watch.client.grpc.LateResponse;
 import io.etcdprobe.core.availability.StopHold;
 import io.etcdprobe.core.member.Alarm;
 import io.etcdprobe.core.member.ApiServerKeys;
@@ -16,6 +15,7 @@ import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.member.StatusReading;
 import io.etcdprobe.core.member.V2Store;
 import io.etcdprobe.core.member.VersionedOptions;
+import io.etcdprobe.watch.client.grpc.LateResponse;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;

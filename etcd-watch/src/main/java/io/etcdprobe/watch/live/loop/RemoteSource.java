@@ -1,6 +1,5 @@
 package io.etcdprobe.watch.live.loop;
 
-import io.etcdprobe.watch.client.grpc.LateResponse;
 import io.etcdprobe.core.availability.StopHold;
 import io.etcdprobe.core.common.timing.NanoClock;
 import io.etcdprobe.core.finding.Finding;
@@ -22,6 +21,7 @@ import io.etcdprobe.core.member.VersionedOptions;
 import io.etcdprobe.watch.client.access.Credentials;
 import io.etcdprobe.watch.client.grpc.HoldKey;
 import io.etcdprobe.watch.client.grpc.KubernetesKeys;
+import io.etcdprobe.watch.client.grpc.LateResponse;
 import io.etcdprobe.watch.client.grpc.MemberGrpc;
 import io.etcdprobe.watch.client.grpc.PatroniKeys;
 import io.etcdprobe.watch.client.http.CertificateReader;

@@ -1,8 +1,5 @@
 package io.etcdprobe.watch.live.loop;
 
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.Objects;
-import io.etcdprobe.watch.client.grpc.LateResponse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.timing.ElectionTiming;
@@ -15,6 +12,7 @@ import io.etcdprobe.core.member.RaftReading;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.member.StatusReading;
+import io.etcdprobe.watch.client.grpc.LateResponse;
 import io.etcdprobe.watch.live.polling.QuietPeriod;
 import io.etcdprobe.watch.live.polling.SchedulingDelay;
 import io.etcdprobe.watch.live.polling.SourceInterval;
@@ -23,6 +21,8 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

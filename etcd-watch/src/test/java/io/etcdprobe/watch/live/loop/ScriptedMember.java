@@ -1,6 +1,5 @@
 package io.etcdprobe.watch.live.loop;
 
-import io.etcdprobe.watch.client.grpc.LateResponse;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.member.Alarm;
 import io.etcdprobe.core.member.ApiServerKeys;
@@ -15,6 +14,7 @@ import io.etcdprobe.core.member.RaftReading;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.member.StatusReading;
+import io.etcdprobe.watch.client.grpc.LateResponse;
 import io.etcdprobe.watch.timer.ScriptedClock;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package io.etcdprobe.watch.live.loop;
 
-import io.etcdprobe.watch.client.grpc.LateResponse;
 import static io.etcdprobe.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,6 +13,7 @@ import io.etcdprobe.core.member.RaftReading;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.member.StatusReading;
+import io.etcdprobe.watch.client.grpc.LateResponse;
 import io.etcdprobe.watch.timer.SleepClock;
 import java.net.URI;
 import java.time.Duration;

@@ -14,7 +14,8 @@ public final class ClientDeadlines {
   public static final long LEASE_NANOS = 10 * SECOND;
 
   /**
-   * They cancel one attempt to renew it after this long (client-go, resourcelock.NewFromKubeconfig).
+   * They cancel one attempt to renew it after this long (client-go,
+   * resourcelock.NewFromKubeconfig).
    */
   public static final long RENEWAL_NANOS = LEASE_NANOS / 2;
 

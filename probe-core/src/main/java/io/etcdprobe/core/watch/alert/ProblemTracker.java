@@ -95,7 +95,10 @@ public final class ProblemTracker {
     return !puts.isEmpty() && (puts.getLast().ok() || RequestWait.waited(puts.getLast()));
   }
 
-  /** Returns the latest harm on the monotonic clock, so that a clock step cannot page. A request that is too slow to renew a Kubernetes lease counts as failed. */
+  /**
+   * Returns the latest harm on the monotonic clock, so that a clock step cannot page. A request
+   * that is too slow to renew a Kubernetes lease counts as failed.
+   */
   private static Timeline timeline(Facts facts) {
     ClusterWindow window = facts.window();
     long timeout = facts.servesKubernetes() ? ClientDeadlines.RENEWAL_NANOS : Long.MAX_VALUE;

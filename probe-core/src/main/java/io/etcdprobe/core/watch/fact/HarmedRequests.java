@@ -1,7 +1,5 @@
 package io.etcdprobe.core.watch.fact;
 
-import java.util.stream.Collectors;
-import java.util.Set;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.window.ClusterWindow;
@@ -9,6 +7,8 @@ import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the test requests that failed or were slow, but not from planned work or a late probe. */

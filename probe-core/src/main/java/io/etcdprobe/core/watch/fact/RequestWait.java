@@ -1,15 +1,15 @@
 package io.etcdprobe.core.watch.fact;
 
-import io.etcdprobe.core.member.RaftReading;
-import java.util.ArrayList;
 import io.etcdprobe.core.common.timing.ClientDeadlines;
 import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.member.RaftReading;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -69,7 +69,9 @@ public final class RequestWait {
                 .distinct()
                 .count()
             > 1;
-    return applies && nanos >= CRITICAL_NANOS && nanos < ClientDeadlines.RENEWAL_NANOS - JITTER_NANOS
+    return applies
+            && nanos >= CRITICAL_NANOS
+            && nanos < ClientDeadlines.RENEWAL_NANOS - JITTER_NANOS
         ? Severity.WARNING
         : severity(nanos);
   }
@@ -94,6 +96,21 @@ public final class RequestWait {
       }
     }
     return failed;
+  }
+
+  /**
+   * Returns how long the latest requests of one kind have been open in nanoseconds, if they have
+   * timed out in the probe but can still succeed. Otherwise, it returns 0.
+   */
+  public static long stillOpen(
+      List<ReadResult<Long>> results, MemberWindow member, ClusterWindow cluster) {
+    long now = cluster.nowNanos();
+    long limit = ClientDeadlines.requestNanos(cluster.timing(member));
+    int unanswered = Lookback.failures(results);
+    List<ReadResult<Long>> latest = results.subList(results.size() - unanswered, results.size());
+    return latest.isEmpty() || !failed(latest, now, limit).isEmpty()
+        ? 0
+        : now - latest.getFirst().startNanos();
   }
 
   /**

@@ -1,6 +1,5 @@
 package io.etcdprobe.core.watch.history;
 
-import io.etcdprobe.core.watch.fact.RequestWait;
 import io.etcdprobe.core.common.timing.ClientDeadlines;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Measure;
@@ -8,6 +7,7 @@ import io.etcdprobe.core.finding.StallPeriod;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.ReadResult;
+import io.etcdprobe.core.watch.fact.RequestWait;
 import io.etcdprobe.core.watch.fact.WalSyncs;
 import io.etcdprobe.core.watch.history.LatencySeries.Point;
 import io.etcdprobe.core.watch.window.ClusterWindow;
@@ -188,9 +188,11 @@ public final class ClusterHistory {
      * Adds request latencies. Adding the same result twice has no effect, because the ring keeps
      * only maximums.
      */
-    private static void addRequests(PeakRing ring, List<ReadResult<Long>> results, long now, long timeoutNanos) {
+    private static void addRequests(
+        PeakRing ring, List<ReadResult<Long>> results, long now, long timeoutNanos) {
       results.forEach(result -> ring.add(result.endNanos(), (float) result.nanos()));
-      RequestWait.failed(results, now, timeoutNanos).forEach(result -> ring.add(result.endNanos(), FAILED));
+      RequestWait.failed(results, now, timeoutNanos)
+          .forEach(result -> ring.add(result.endNanos(), FAILED));
     }
   }
 }

@@ -1,8 +1,7 @@
 package io.etcdprobe.core.watch.history;
 
-import io.etcdprobe.core.common.timing.ClientDeadlines;
-import java.util.Set;
 import io.etcdprobe.core.common.quorum.Majority;
+import io.etcdprobe.core.common.timing.ClientDeadlines;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.member.RaftReading;
@@ -23,6 +22,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -210,7 +210,10 @@ public final class PolledPeriods {
     HarmedRequests.of(member, facts)
         .forEach(request -> {
           ReadError error = request.error();
-          State state = error != null && error.alarm() ? State.REFUSING : failed.contains(request) ? State.FAILING : State.SLOW;
+          State state =
+              error != null && error.alarm()
+                  ? State.REFUSING
+                  : failed.contains(request) ? State.FAILING : State.SLOW;
           add(member, state, request.startNanos(), request.endNanos());
         });
     if (window.leads(member) && !RaisedAlarms.of(window).isEmpty()) {

@@ -1,11 +1,10 @@
 package io.etcdprobe.core.watch.history;
 
-import io.etcdprobe.core.finding.Contributor;
-import java.time.Duration;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Contributor;
 import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
@@ -16,6 +15,7 @@ import io.etcdprobe.core.finding.StallPeriod;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.core.watch.Thresholds;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
@@ -217,7 +217,9 @@ public record RecordedFinding(Finding finding, Instant from, Instant to) {
     Contributor seen = other.contributors().getFirst();
     Comparator<Contributor> byLoad =
         Comparator.comparing(RecordedFinding::isSettled).thenComparing(Contributor::perSecond);
-    return seen.isSameAs(known) && byLoad.compare(seen, known) > 0 ? kept.withCulprit(culprit) : kept;
+    return seen.isSameAs(known) && byLoad.compare(seen, known) > 0
+        ? kept.withCulprit(culprit)
+        : kept;
   }
 
   private static boolean isSettled(Contributor load) {

@@ -12,6 +12,7 @@ import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.fact.HarmedRequests;
 import io.etcdprobe.core.watch.fact.QuotaForecast;
+import io.etcdprobe.core.watch.fact.RequestWait;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.DatabaseSize;
 import io.etcdprobe.core.watch.window.Lookback;
@@ -69,12 +70,7 @@ final class Doubts {
         boolean failed = !member.raft().isEmpty() && !member.raft().getLast().ok();
         doubts.add(new Doubt(failed ? Doubt.Kind.NO_RESPONSE : Doubt.Kind.WAITING, member.name()));
       } else if (!tested || testsFail(member)) {
-        doubts.add(
-            new Doubt(
-                member.canary().linearizable().isEmpty()
-                    ? Doubt.Kind.WAITING
-                    : Doubt.Kind.TESTS_FAIL,
-                member.name()));
+        doubts.add(new Doubt(withoutSuccess(member, window), member.name()));
       } else if (testsSlow(member, window)
           || harmed(member, evaluation.facts())
           || keepsStalling(member, evaluation.facts())) {
@@ -112,6 +108,24 @@ final class Doubts {
                 found -> found.member().equals(member.name()) && ROUTINE.contains(found.cause()))
         && !harmed(member, facts)
         && !testsSlow(member, facts.window());
+  }
+
+  /**
+   * Returns why a member's test requests prove nothing. They have not failed while they are only
+   * late.
+   */
+  private static Doubt.Kind withoutSuccess(MemberWindow member, ClusterWindow window) {
+    if (member.canary().linearizable().isEmpty()) {
+      return Doubt.Kind.WAITING;
+    }
+    List<List<ReadResult<Long>>> unanswered =
+        Stream.of(member.canary().puts(), member.canary().linearizable())
+            .filter(results -> Lookback.failures(results) > 0)
+            .toList();
+    return !unanswered.isEmpty()
+            && unanswered.stream().allMatch(each -> RequestWait.stillOpen(each, member, window) > 0)
+        ? Doubt.Kind.TESTS_SLOW
+        : Doubt.Kind.TESTS_FAIL;
   }
 
   /** Returns whether the member's port has closed, which outdates its other recent responses. */

@@ -11,6 +11,7 @@ import io.etcdprobe.core.member.RaftReading;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.member.StatusReading;
 import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.fact.RequestWait;
 import io.etcdprobe.core.watch.fact.WalSyncs;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
@@ -42,8 +43,6 @@ final class MemberReports {
     StatusReading status = Lookback.last(member.status());
     MetricsReading metrics = Lookback.last(member.metrics());
     Map<String, Long> latencies = new LinkedHashMap<>();
-    latency("put", member.canary().puts(), latencies);
-    latency("linearizable-read", member.canary().linearizable(), latencies);
     latency("serializable-read", member.canary().serializable(), latencies);
     latency("status", member.status(), latencies);
     fsync(member, latencies);
@@ -55,8 +54,16 @@ final class MemberReports {
     error("status", member.status(), endpoint, errors);
     error("metrics", member.metrics(), endpoint, errors);
     error("health", member.health(), endpoint, errors);
-    error("put", member.canary().puts(), endpoint, errors);
-    error("linearizable-read", member.canary().linearizable(), endpoint, errors);
+    Map.of("put", member.canary().puts(), "linearizable-read", member.canary().linearizable())
+        .forEach((source, results) -> {
+          long open = RequestWait.stillOpen(results, member, window);
+          if (open > 0 && reachable(member, window.nowNanos())) {
+            latencies.put(source, open);
+          } else {
+            latency(source, results, latencies);
+            error(source, results, endpoint, errors);
+          }
+        });
     error("serializable-read", member.canary().serializable(), endpoint, errors);
     if (!member.diskSeen() && !member.metrics().isEmpty()) {
       String nothing = "its metrics lack " + EtcdMetric.WAL_FSYNC;

@@ -1,12 +1,12 @@
 package io.etcdprobe.core.watch.rule;
 
-import io.etcdprobe.core.watch.fact.PeerReachability;
-import io.etcdprobe.core.watch.sidecar.PeerReading;
-import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.fact.PeerReachability;
+import io.etcdprobe.core.watch.sidecar.PeerReading;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
@@ -99,7 +99,8 @@ public final class ClusterSteps {
         facts.window().members().stream()
             .filter(each -> !each.is(local) && Lookback.failures(each.raft()) > 0)
             .toList();
-    String names = WordList.of(missing.stream().map(each -> Step.name(each.name())).sorted().toList());
+    String names =
+        WordList.of(missing.stream().map(each -> Step.name(each.name())).sorted().toList());
     Step peers =
         Step.of("Check whether the nodes of " + names + " are up, and start those that are down.");
     PeerReading links = Lookback.last(local.local().connections());
@@ -108,7 +109,8 @@ public final class ClusterSteps {
             || missing.stream().anyMatch(PeerReachability::noRoute);
     Step link =
         Step.run(
-                (own ? "Check" : "If they are up, check") + " the interface, the routes and the firewall",
+                (own ? "Check" : "If they are up, check")
+                    + " the interface, the routes and the firewall",
                 HostCommand.INTERFACE_ERRORS)
             .on(local.name());
     return own ? List.of(link, peers) : List.of(peers, link);

@@ -38,11 +38,13 @@ class RequestWaitTest {
 
   @ParameterizedTest
   @CsvSource({"2300, SLOW", "4900, SLOW", "5500, FAILING"})
-  void failsALateWriteOnlyForALeaseRenewalThatGivesUpSooner(long millis, MemberPeriod.State renewal) {
+  void failsALateWriteOnlyForALeaseRenewalThatGivesUpSooner(
+      long millis, MemberPeriod.State renewal) {
     Facts facts = facts(Samples.follower("m2").healthy(20).second(MS, millis * MS, MS, MS));
 
     assertThat(states(PolledPeriods.of(facts))).containsExactly(MemberPeriod.State.SLOW);
-    assertThat(states(PolledPeriods.of(facts, ClientDeadlines.RENEWAL_NANOS))).containsExactly(renewal);
+    assertThat(states(PolledPeriods.of(facts, ClientDeadlines.RENEWAL_NANOS)))
+        .containsExactly(renewal);
   }
 
   @ParameterizedTest

@@ -1,10 +1,10 @@
 package io.etcdprobe.core.watch.rule.raft;
 
-import io.etcdprobe.core.common.timing.ClientDeadlines;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.text.Plural;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.WordList;
+import io.etcdprobe.core.common.timing.ClientDeadlines;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Measure;
@@ -49,7 +49,9 @@ public final class RequestRule implements Rule {
         through.add(member.name());
         harmed.addAll(own);
         long limit = ClientDeadlines.requestNanos(facts.window().timing(member));
-        failed |= !Collections.disjoint(own, HarmedRequests.failed(member, facts.window().nowNanos(), limit));
+        failed |=
+            !Collections.disjoint(
+                own, HarmedRequests.failed(member, facts.window().nowNanos(), limit));
       }
     }
     if (harmed.isEmpty()) {
