@@ -201,11 +201,21 @@ class MissingDataTest {
 
   @Test
   void statusIsUnknownWhenTestRequestsTimeOutAndNoCauseIsFound() {
-    WatchReport report = report(Samples.cluster(Samples.leader().hanging(3)));
+    WatchReport report = report(Samples.cluster(Samples.leader().hanging(7)));
 
     assertThat(report.status()).isEqualTo(Status.UNKNOWN);
     assertThat(Headline.of(report).title())
         .isEqualTo("Test writes through m1 fail (no answer in time)");
+  }
+
+  @Test
+  void showsTheWaitOfRequestsThatCanStillSucceed() {
+    WatchReport report = report(Samples.cluster(Samples.leader().hanging(3)));
+
+    assertThat(report.status()).isEqualTo(Status.UNKNOWN);
+    assertThat(report.doubts()).extracting(Doubt::kind).containsExactly(Doubt.Kind.TESTS_SLOW);
+    assertThat(report.members().getFirst().errors()).doesNotContainKeys("put", "linearizable-read");
+    assertThat(report.members().getFirst().latency()).containsEntry("put", 3 * Samples.SECOND);
   }
 
   @ParameterizedTest
