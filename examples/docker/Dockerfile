@@ -22,8 +22,8 @@ RUN cd /opt/etcd-probe && \
   { cat lib/common.args lib/command.args && echo "-XX:AOTCache=$PWD/lib/classes.aot -jar"; } >lib/exec.args && \
   { echo "#!$PWD/bin/env -S -uJAVA_TOOL_OPTIONS -uJDK_JAVA_OPTIONS -u_JAVA_OPTIONS java @$PWD/lib/exec.args" && \
     cat lib/etcd-probe.jar; } >lib/new.jar && \
-  chmod 755 lib/new.jar && touch -r lib/etcd-probe.jar lib/new.jar && mv lib/new.jar lib/etcd-probe.jar && \
-  mkdir /opt/commands && \
+  chmod 755 lib/new.jar && cp --attributes-only --preserve=timestamps lib/etcd-probe.jar lib/new.jar && \
+  mv lib/new.jar lib/etcd-probe.jar && mkdir /opt/commands && \
   ln -s "$PWD/runtime/bin/java" /opt/commands && ln -s "$PWD/lib/etcd-probe.jar" /opt/commands/etcd-probe
 # Other images copy this directory and use the launcher, which checks the sizes of these files.
 RUN cd /opt/etcd-probe && . lib/files && printf "names='%s'\nsizes='%s'\n" "$names" "$(stat -L -c %s $names)" >lib/files

@@ -6,10 +6,8 @@ import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.explain.Assessment;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.LookbackPeriod;
-import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.timeline.Availability;
-import io.etcdprobe.core.timeline.Timeline;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.HistoryInterval;
 import io.etcdprobe.core.watch.history.Risk;
@@ -186,7 +184,7 @@ public final class Week {
           slow.isZero()
               ? "No cluster-wide outage in " + measured + "."
               : "Some requests were slow or failed for %s of %s.".formatted(partly, measured);
-      boolean complete = gaps().isEmpty() && assessment.availability().unknown().isZero();
+      boolean complete = history.gaps().isEmpty() && assessment.availability().unknown().isZero();
       return none + (complete && !slow.isZero() ? " No cluster-wide outage was seen." : "");
     }
     // Rounds down, so that an outage never shows as 100%.
@@ -204,7 +202,7 @@ public final class Week {
   public List<String> members() {
     Availability all = assessment.availability();
     List<String> lines = new ArrayList<>();
-    List<TimeRange.Moments> gaps = gaps();
+    List<History.Gap> gaps = history.gaps();
     if (!gaps.isEmpty()) {
       lines.add(
           "This sidecar has no data from %s to %s%s, so an outage then would not show here. See another node's page."
@@ -224,27 +222,6 @@ public final class Week {
                 "%s was down or failed requests for %s."
                     .formatted(member, LatencyText.span(time.plusMillis(999)))));
     return lines;
-  }
-
-  /** Returns the times between its first and last data in which the sidecar recorded nothing. */
-  private List<TimeRange.Moments> gaps() {
-    List<TimeRange.Moments> known =
-        Stream.concat(
-                history.intervals().stream()
-                    .map(each -> new TimeRange.Moments(each.from(), each.to())),
-                history.records().stream()
-                    .map(each -> new TimeRange.Moments(each.from(), each.to())))
-            .sorted(Comparator.comparing(TimeRange.Moments::from))
-            .toList();
-    List<TimeRange.Moments> gaps = new ArrayList<>();
-    Instant until = known.isEmpty() ? now() : known.getFirst().from();
-    for (TimeRange.Moments each : known) {
-      if (each.from().isAfter(until.plus(Timeline.GAP))) {
-        gaps.add(new TimeRange.Moments(until, each.from()));
-      }
-      until = Collections.max(List.of(until, each.to()));
-    }
-    return gaps;
   }
 
   /** Returns the rows of the timeline, oldest first. */

@@ -72,7 +72,7 @@ public record WeekEntry(String id, Incident incident, @Nullable Path trace, Inst
           main == null
               || main.cause().ofOutage()
               || (main.cause() == Cause.MEMBER_DOWN && harm.is(Harm.Kind.NO_QUORUM));
-      return harm.text()
+      return incident.harmText(name -> name)
           + IncidentSummary.whileOut(incident.alreadyOut())
           + IncidentSummary.successiveFaults(incident, name -> name)
               .map(faults -> ". " + faults)

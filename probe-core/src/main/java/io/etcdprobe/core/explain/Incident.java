@@ -30,8 +30,10 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -322,7 +324,7 @@ public record Incident(
         .filter(each -> each.cause() == culprit.cause() && each.member().equals(culprit.member()))
         .filter(_ -> culprit.reason() == null && culprit.alternative() == null)
         // The incident may know more about the quorum than the finding did.
-        .filter(each -> !each.isolated())
+        .filter(each -> !each.isolated() || quorumInDoubt())
         .map(Headline::detailed)
         .orElseGet(culprit::why);
   }
@@ -381,6 +383,31 @@ public record Incident(
   /** Returns the harm if it is a lost quorum. */
   public Optional<Harm> noQuorum() {
     return Optional.ofNullable(harm()).filter(each -> each.is(Harm.Kind.NO_QUORUM));
+  }
+
+  /**
+   * Returns how long the quorum may have been lost, if that is longer than the sources prove. A
+   * survivor then had no leader before the missing members were known to be down.
+   */
+  public Optional<Duration> longestPossibleOutage() {
+    return noQuorum()
+        .flatMap(lost ->
+            all(Harm.Kind.LEADER_LOST)
+                .filter(
+                    gap -> gap.to().equals(lost.from()) && gap.length().compareTo(Timeline.GAP) > 0)
+                .filter(gap -> gap.members().stream().noneMatch(lost.members()::contains))
+                .map(gap -> Duration.between(gap.from(), lost.to()))
+                .findFirst());
+  }
+
+  /**
+   * Describes the main harm, which must exist, with each member's name as the function gives it.
+   */
+  public String harmText(UnaryOperator<String> names) {
+    Harm harm = Objects.requireNonNull(harm());
+    return new Harm(
+            harm.kind(), harm.members().stream().map(names).toList(), harm.from(), harm.to())
+        .text(longestPossibleOutage().orElse(null));
   }
 
   /** Returns the times at which the trouble showed. Only slowness has gaps within the incident. */

@@ -168,7 +168,11 @@ final class IncidentImpact {
           "No write could succeed for at least "
               + LatencyText.span(total)
               + (longest.toSeconds() == total.toSeconds()
-                  ? "."
+                  ? incident
+                          .longestPossibleOutage()
+                          .map(most -> ", and possibly for " + LatencyText.span(most))
+                          .orElse("")
+                      + "."
                   : " in total, and for %s at a time.".formatted(LatencyText.span(longest))));
     }
     return Harm.worst(incident.harms().stream().filter(each -> each.is(Harm.Kind.LEADER_LOST)))

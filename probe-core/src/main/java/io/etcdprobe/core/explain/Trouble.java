@@ -347,9 +347,23 @@ final class Trouble {
     return disrupts(during)
         && (outage.members().contains(member())
             || family() == Family.UNKNOWN
+            || isolatedDuring(during)
             // In its own log, a survivor looks cut off.
             || ((support() == Support.SYMPTOM || cause() == Cause.NETWORK_PARTITION)
                 && during.overlaps(time.fromNanos(), time.fromNanos())));
+  }
+
+  /**
+   * Returns whether the member reached no quorum at a time, and only its own sidecar blames it.
+   * Hosts without power are silent, so they are known to be down only when they boot, at the end of
+   * the outage.
+   */
+  private boolean isolatedDuring(TimeRange when) {
+    List<Claim> inside =
+        found(each -> each.finding().isolated() && each.finding().member().equals(member()));
+    return inside.stream().anyMatch(each -> each.time().gapNanos(when) == 0)
+        && records(inside)
+            .containsAll(records(found(each -> each.finding().member().equals(member()))));
   }
 
   /** Takes over the claims and the harm of other trouble. */

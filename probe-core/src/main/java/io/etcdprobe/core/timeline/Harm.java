@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An episode in which clients lost something, whatever the cause.
@@ -121,8 +122,17 @@ public record Harm(Kind kind, List<String> members, Instant from, Instant to, bo
    * length.
    */
   public String text() {
+    return text(null);
+  }
+
+  /**
+   * Returns the same, with the longest possible length instead of the proven one if it is given.
+   */
+  public String text(@Nullable Duration atMost) {
+    String proven =
+        kind.outage() && length().toSeconds() > 0 ? " for " + LatencyText.span(length()) : "";
     return kind.title
-        + (kind.outage() && length().toSeconds() > 0 ? " for " + LatencyText.span(length()) : "")
+        + (atMost == null ? proven : " for up to " + LatencyText.span(atMost))
         + (kind == Kind.NO_QUORUM && !members.isEmpty()
             ? " (" + WordList.of(members) + " missing)"
             : "");

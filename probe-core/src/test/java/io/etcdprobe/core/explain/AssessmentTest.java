@@ -31,10 +31,12 @@ import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.core.timeline.MemberPeriod;
 import io.etcdprobe.core.timeline.Restart;
 import io.etcdprobe.core.watch.history.History;
+import io.etcdprobe.core.watch.history.HistoryInterval;
 import io.etcdprobe.core.watch.history.HistoryRecord;
 import io.etcdprobe.core.watch.history.LeaderChange;
 import io.etcdprobe.core.watch.history.RecordedFinding;
 import io.etcdprobe.core.watch.history.WeekBuilder;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -789,6 +791,54 @@ class AssessmentTest {
     found("m1", Cause.NETWORK_PARTITION, 102, 180, new Evidence(Measure.QUORUM_UNSEEN, 1, ""));
 
     assertThat(only(400).suspects()).extracting(Suspect::member).containsExactly("m1");
+  }
+
+  /**
+   * Returns the history of m1's sidecar, after m2 and m3 were silent for a minute and then started.
+   */
+  private History survivor() {
+    polled("m1", LEADERLESS, 102, 165);
+    found("m1", Cause.NETWORK_PARTITION, 102, 170, new Evidence(Measure.QUORUM_UNSEEN, 1, ""));
+    for (String member : List.of("m2", "m3")) {
+      polled(member, MemberPeriod.State.NOT_SERVING, 100, 160);
+      polled(member, DOWN, 161, 165);
+      found(member, Cause.MEMBER_DOWN, 100, 170);
+    }
+    return history(400);
+  }
+
+  private static History watched(int until, int again) {
+    return new History(
+        at(400),
+        List.of(
+            new HistoryInterval(at(0), at(until), "", Map.of(), null),
+            new HistoryInterval(at(again), at(400), "", Map.of(), null)),
+        List.of());
+  }
+
+  @Test
+  void makesOneOutageOfTwoHostsThatLostPowerAndBooted() {
+    assertThat(Assessment.of(survivor()).incidents())
+        .singleElement()
+        .returns(
+            new Harm(Harm.Kind.NO_QUORUM, List.of("m2", "m3"), at(161), at(165)), Incident::harm)
+        .returns(Optional.of(Duration.ofSeconds(63)), Incident::longestPossibleOutage)
+        .satisfies(each -> assertThat(each.culprit().orElseThrow().member()).isIn("m2", "m3"));
+  }
+
+  @Test
+  void provesTheWholeOutageOnlyIfTheSidecarsOfTheSilentHostsStoppedToo() {
+    History survivor = survivor();
+    History stopped =
+        History.merge(List.of(survivor, watched(60, 175), watched(98, 170))).orElseThrow();
+    History oneRan =
+        History.merge(List.of(survivor, watched(60, 175), watched(155, 170))).orElseThrow();
+
+    assertThat(Assessment.of(stopped).incidents())
+        .singleElement()
+        .returns(
+            new Harm(Harm.Kind.NO_QUORUM, List.of("m2", "m3"), at(100), at(165)), Incident::harm);
+    assertThat(Assessment.of(oneRan).availability().unavailable()).hasSeconds(4);
   }
 
   @Test

@@ -70,7 +70,7 @@ record EpisodeText(Episode episode, Instant now) {
     }
     // An incident can go on long after its election.
     String ago = harm.kind() == Harm.Kind.LEADER_LOST ? ago(harm.to()) : ago();
-    return lostContact(harm).orElseGet(harm::text)
+    return lostContact(harm).orElseGet(() -> incident().harmText(name -> name))
         + IncidentSummary.whileOut(incident().alreadyOut())
         + (harm.kind().outage() ? ", until " + HistoryText.time(harm.to(), now) : " " + ago)
         + cause().map(cause -> ". " + cause).orElse(", cause unknown");
@@ -124,8 +124,10 @@ record EpisodeText(Episode episode, Instant now) {
     Instant end = episode.goesOn() && !harm.ended() ? now : harm.to();
     boolean shorter =
         harm.kind().outage()
+            && incident().longestPossibleOutage().isEmpty()
             && incident.minus(Duration.between(harm.from(), end)).compareTo(SIMILAR) > 0;
     return harm.kind().title().toLowerCase(Locale.ROOT)
+        + (incident().longestPossibleOutage().isPresent() ? " during some or all of it" : "")
         + (shorter && harm.length().toSeconds() > 0
             ? " during " + LatencyText.span(harm.length()) + " of it"
             : "");

@@ -64,8 +64,7 @@ record IncidentText(
     Optional<String> culprit = incident.culprit().map(this::blamed);
     Harm harm = incident.harm();
     if (harm != null && harm.kind().outage()) {
-      List<String> names = harm.members().stream().map(layout::name).toList();
-      return new Harm(harm.kind(), names, harm.from(), harm.to()).text()
+      return incident.harmText(layout::name)
           + IncidentSummary.whileOut(incident.alreadyOut().stream().map(layout::name).toList())
           + "; "
           + IncidentSummary.successiveFaults(incident, layout::name)

@@ -2,11 +2,13 @@ package io.etcdprobe.core.watch.history;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import io.etcdprobe.core.common.quorum.Majority;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.timeline.MemberPeriod;
 import io.etcdprobe.core.timeline.MemberPeriod.State;
 import io.etcdprobe.core.timeline.Restart;
+import io.etcdprobe.core.timeline.Timeline;
 import io.etcdprobe.core.watch.heatmap.Heatmap;
 import io.etcdprobe.core.watch.heatmap.HeatmapRecorder;
 import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
@@ -77,14 +79,113 @@ public record History(
               longest.merge(
                   slot, own, BinaryOperator.maxBy(Comparator.comparing(History::length))));
       // Only its own intervals show that a sidecar stopped, and did not continue a record.
-      one.records.forEach(
-          each -> records.add(one.lasts(each) ? each : each.closed(one.periods(each))));
+      for (HistoryRecord record : one.records) {
+        List<MemberPeriod> periods = new ArrayList<>(one.periods(record));
+        periods.addAll(one.poweredOff(record, all));
+        records.add(record.with(periods, !one.lasts(record)));
+      }
     }
     return Optional.of(
         new History(
             all.stream().map(History::time).max(Comparator.naturalOrder()).orElseThrow(),
             longest.values().stream().flatMap(List::stream).toList(),
             records));
+  }
+
+  /**
+   * Returns the times in which a record's members were down before they refused connections.
+   *
+   * <p>A host without power is as silent as one behind a broken link, so one sidecar cannot prove
+   * that the quorum was lost. But the sidecars on such hosts record nothing either, while they
+   * would record a broken link.
+   *
+   * @param all the histories of the cluster's sidecars, including this one
+   */
+  private List<MemberPeriod> poweredOff(HistoryRecord record, List<History> all) {
+    List<MemberPeriod> down =
+        record.periods().stream().filter(each -> each.is(State.DOWN)).toList();
+    if (down.isEmpty() || all.size() < record.names().size()) {
+      return List.of();
+    }
+    List<MemberPeriod> silences =
+        MemberPeriod.joined(
+            records.stream()
+                .flatMap(each -> each.periods().stream())
+                .filter(each -> each.is(State.NOT_SERVING))
+                .toList(),
+            Timeline.GAP);
+    List<MemberPeriod> off = new ArrayList<>();
+    for (MemberPeriod silent : silences) {
+      down.stream()
+          .filter(each -> each.member().equals(silent.member()))
+          .filter(
+              each -> each.overlaps(silent.to(), silent.to().plus(Timeline.GAP.multipliedBy(2))))
+          .filter(
+              each -> each.from().isAfter(silent.from()) && stoppedSidecars(silent, silences, all))
+          .findFirst()
+          .ifPresent(boot ->
+              off.add(
+                  new MemberPeriod(
+                      silent.member(), State.DOWN, silent.from(), boot.from(), silent.seenBy())));
+    }
+    return off;
+  }
+
+  /**
+   * Returns whether too many members were silent for a quorum, and one sidecar has a gap for each
+   * of them.
+   */
+  private static boolean stoppedSidecars(
+      MemberPeriod silent, List<MemberPeriod> silences, List<History> all) {
+    List<MemberPeriod> together =
+        silences.stream().filter(each -> each.overlaps(silent.from(), silent.to())).toList();
+    List<History> unmatched = new ArrayList<>(all);
+    // A longer silence fits fewer gaps, so it chooses first.
+    for (MemberPeriod each :
+        together.stream()
+            .sorted(
+                Comparator.comparing((MemberPeriod one) -> Duration.between(one.to(), one.from())))
+            .toList()) {
+      Optional<History> own =
+          unmatched.stream()
+              .filter(history -> history.gaps().stream().anyMatch(gap -> gap.covers(each)))
+              .findFirst();
+      if (own.isEmpty()) {
+        return false;
+      }
+      unmatched.remove(own.get());
+    }
+    return Majority.lost(together.size(), all.size());
+  }
+
+  /** A time in which a sidecar recorded nothing. */
+  public record Gap(Instant from, Instant to) {
+    private boolean covers(MemberPeriod period) {
+      return from.isBefore(period.from().plus(Timeline.GAP))
+          && to.isAfter(period.to().minus(Timeline.GAP));
+    }
+  }
+
+  /**
+   * Returns the times between its first and last data in which the sidecar recorded nothing, oldest
+   * first.
+   */
+  public List<Gap> gaps() {
+    List<Map.Entry<Instant, Instant>> known =
+        Stream.concat(
+                intervals.stream().map(each -> Map.entry(each.from(), each.to())),
+                records.stream().map(each -> Map.entry(each.from(), each.to())))
+            .sorted(Map.Entry.comparingByKey())
+            .toList();
+    List<Gap> gaps = new ArrayList<>();
+    Instant until = known.isEmpty() ? time : known.getFirst().getKey();
+    for (Map.Entry<Instant, Instant> each : known) {
+      if (each.getKey().isAfter(until.plus(Timeline.GAP))) {
+        gaps.add(new Gap(until, each.getKey()));
+      }
+      until = Collections.max(List.of(until, each.getValue()));
+    }
+    return gaps;
   }
 
   private static Duration length(List<HistoryInterval> intervals) {

@@ -72,9 +72,9 @@ public record HistoryRecord(
     }
   }
 
-  /** Returns a complete copy with other periods. */
-  HistoryRecord closed(List<MemberPeriod> all) {
-    return new HistoryRecord(id, clusterId, to, true, names, all, findings, leaderChanges);
+  /** Returns a copy with other periods. */
+  HistoryRecord with(List<MemberPeriod> all, boolean complete) {
+    return new HistoryRecord(id, clusterId, to, complete, names, all, findings, leaderChanges);
   }
 
   /** Returns the earliest time in it. */
