@@ -324,9 +324,15 @@ public record Incident(
         .filter(each -> each.cause() == culprit.cause() && each.member().equals(culprit.member()))
         .filter(_ -> culprit.reason() == null && culprit.alternative() == null)
         // The incident may know more about the quorum than the finding did.
-        .filter(each -> !each.isolated() || quorumInDoubt())
+        .filter(each -> !each.isolated() || stillIsolated(each.member()))
         .map(Headline::detailed)
         .orElseGet(culprit::why);
+  }
+
+  /** Returns whether a member reaches no quorum now, and no other sidecar shows that it is the one at fault. */
+  private boolean stillIsolated(String member) {
+    return recorded != null && recorded.present()
+        && findings().stream().map(RecordedFinding::finding).filter(each -> each.member().equals(member)).allMatch(Finding::isolated);
   }
 
   /** Returns whether this incident began after another one had ended. */

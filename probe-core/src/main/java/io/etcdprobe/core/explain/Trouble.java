@@ -393,14 +393,18 @@ final class Trouble {
         || harms.stream().anyMatch(each -> each.kind().outage());
   }
 
-  /** A member that was a little slow and then exited was missing because it exited. */
-  private boolean isMildBesideExit(Claim claim) {
+  /**
+   * A member that was a little slow and then exited was missing because it exited. So was one that seemed slow or cut
+   * off only later, while it started again.
+   */
+  private boolean isMinorBesideExit(Claim claim) {
     RecordedFinding found = claim.finding();
     return found != null
-        && found.finding().severity() != Severity.CRITICAL
         && family(claim) == Family.DELAY
         && claims.stream()
             .filter(each -> family(each) == Family.EXIT)
+            .filter(each -> found.finding().severity() != Severity.CRITICAL
+                || claim.time().fromNanos() - each.time().fromNanos() > Grouping.NEAR_NANOS)
             .flatMap(each -> each.culprit().stream())
             .anyMatch(each -> each.member().equals(found.finding().member()));
   }
@@ -441,7 +445,7 @@ final class Trouble {
             .filter(each -> each.is(Harm.Kind.NO_QUORUM))
             .flatMap(each -> each.members().stream())
             .toList();
-    Predicate<Claim> secondary = each -> !missing.isEmpty() && isMildBesideExit(each);
+    Predicate<Claim> secondary = each -> !missing.isEmpty() && isMinorBesideExit(each);
     List<Claim> ranked =
         claims.stream()
             .filter(each -> !secondary.test(each) || support(each) != Support.SYMPTOM)

@@ -827,6 +827,14 @@ class AssessmentTest {
   }
 
   @Test
+  void doesNotBlameTheNetworkOfAHostThatWasStillBooting() {
+    found("m3", Cause.NETWORK_PARTITION, 163, 167);
+
+    assertThat(Assessment.of(survivor()).incidents().getFirst().culprit().orElseThrow().cause())
+        .isEqualTo(Cause.MEMBER_DOWN);
+  }
+
+  @Test
   void provesTheWholeOutageOnlyIfTheSidecarsOfTheSilentHostsStoppedToo() {
     History survivor = survivor();
     History stopped =
