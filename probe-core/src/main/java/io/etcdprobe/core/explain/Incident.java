@@ -329,10 +329,17 @@ public record Incident(
         .orElseGet(culprit::why);
   }
 
-  /** Returns whether a member reaches no quorum now, and no other sidecar shows that it is the one at fault. */
+  /**
+   * Returns whether a member reaches no quorum now, and no other sidecar shows that it is the one
+   * at fault.
+   */
   private boolean stillIsolated(String member) {
-    return recorded != null && recorded.present()
-        && findings().stream().map(RecordedFinding::finding).filter(each -> each.member().equals(member)).allMatch(Finding::isolated);
+    return recorded != null
+        && recorded.present()
+        && findings().stream()
+            .map(RecordedFinding::finding)
+            .filter(each -> each.member().equals(member))
+            .allMatch(Finding::isolated);
   }
 
   /** Returns whether this incident began after another one had ended. */

@@ -394,8 +394,8 @@ final class Trouble {
   }
 
   /**
-   * A member that was a little slow and then exited was missing because it exited. So was one that seemed slow or cut
-   * off only later, while it started again.
+   * A member that was a little slow and then exited was missing because it exited. So was one that
+   * seemed slow or cut off only later, while it started again.
    */
   private boolean isMinorBesideExit(Claim claim) {
     RecordedFinding found = claim.finding();
@@ -403,8 +403,9 @@ final class Trouble {
         && family(claim) == Family.DELAY
         && claims.stream()
             .filter(each -> family(each) == Family.EXIT)
-            .filter(each -> found.finding().severity() != Severity.CRITICAL
-                || claim.time().fromNanos() - each.time().fromNanos() > Grouping.NEAR_NANOS)
+            .filter(each ->
+                found.finding().severity() != Severity.CRITICAL
+                    || claim.time().fromNanos() - each.time().fromNanos() > Grouping.NEAR_NANOS)
             .flatMap(each -> each.culprit().stream())
             .anyMatch(each -> each.member().equals(found.finding().member()));
   }
