@@ -2,12 +2,15 @@ package io.etcdprobe.export.html;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.timeline.MemberPeriod;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.HistoryInterval;
 import io.etcdprobe.core.watch.history.HistoryRecord;
+import io.etcdprobe.core.watch.history.WeekBuilder;
 import io.etcdprobe.core.watch.sidecar.SidecarReport;
 import io.etcdprobe.export.Histories;
 import io.etcdprobe.export.SidecarReports;
@@ -112,6 +115,30 @@ class WeekTest {
         .doesNotContain("%");
     assertThat(availability(record(MemberPeriod.State.REFUSING)))
         .isEqualTo("No write could succeed for 30s of the 5m that were measured (90% available).");
+  }
+
+  @Test
+  void givesTheCulpritsWholeRateBesideAStallFromItsFirstSeconds() {
+    Finding slow =
+        loaded(WeekBuilder.finding("m2", Cause.DISK_SLOW, 1, 0), 29e6)
+            .withSeverity(Severity.CRITICAL);
+    Finding stall =
+        loaded(WeekBuilder.finding("m2", Cause.DISK_STALL, 1, 900 * WeekBuilder.MS), 3e6)
+            .withSeverity(Severity.WARNING);
+    HistoryRecord record =
+        WeekBuilder.record(
+            "20261201T010000Z", "", true, WeekBuilder.recorded(slow, stall), List.of());
+    History history = new History(WeekBuilder.at(2), List.of(), List.of(record));
+
+    assertThat(new Week(history, SidecarReports.healthy(), Map.of(), "").listed())
+        .singleElement()
+        .satisfies(entry -> assertThat(entry.facts()).contains("29 MB/s"));
+  }
+
+  private static Finding loaded(Finding finding, double perSecond) {
+    return finding.withCulprit(
+        Culprit.of(
+            List.of(RecordBuilder.from(WeekBuilder.BACKUP).with("perSecond", perSecond).build())));
   }
 
   @Test

@@ -130,6 +130,14 @@ public record RecordedFinding(Finding finding, Instant from, Instant to) {
             Collections.max(List.of(to, later.to)));
   }
 
+  /**
+   * Returns a copy with another finding's rate of the same culprit, if that describes the load
+   * better.
+   */
+  public RecordedFinding withLoadOf(RecordedFinding other) {
+    return new RecordedFinding(withHeaviestLoad(finding, other.finding), from, to);
+  }
+
   /** Returns whether the finding has a measured stall. */
   public boolean stalled() {
     return finding.stallNanos() > 0;
