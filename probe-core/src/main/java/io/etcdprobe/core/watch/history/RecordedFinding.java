@@ -224,7 +224,8 @@ public record RecordedFinding(Finding finding, Instant from, Instant to) {
     Contributor known = kept.contributors().getFirst();
     Contributor seen = other.contributors().getFirst();
     Comparator<Contributor> byLoad =
-        Comparator.comparing(RecordedFinding::isSettled).thenComparing(Contributor::perSecond);
+        Comparator.comparing(RecordedFinding::isSettled)
+            .thenComparingDouble(Contributor::perSecond);
     return seen.isSameAs(known) && byLoad.compare(seen, known) > 0
         ? kept.withCulprit(culprit)
         : kept;
