@@ -184,15 +184,19 @@ public final class Week {
     Duration all =
         Collections.max(
             List.of(
-                tested.minus(assessment.availability().unknown()), down, Duration.ofSeconds(1)));
+                tested.minus(assessment.availability().unknown()),
+                down.plus(slow),
+                Duration.ofSeconds(1)));
     String measured = "the " + LatencyText.span(all) + " that were measured";
     String partly = LatencyText.span(slow.plusMillis(999));
     // A percentage counts only complete outages, so it would say 100% beside failed writes.
     if (down.isZero()) {
-      return slow.isZero()
-          ? "No cluster-wide outage in " + measured + "."
-          : "Some requests were slow or failed for %s of %s. No cluster-wide outage was seen."
-              .formatted(partly, measured);
+      String none =
+          slow.isZero()
+              ? "No cluster-wide outage in " + measured + "."
+              : "Some requests were slow or failed for %s of %s.".formatted(partly, measured);
+      boolean complete = history.gaps().isEmpty() && assessment.availability().unknown().isZero();
+      return none + (complete && !slow.isZero() ? " No cluster-wide outage was seen." : "");
     }
     // Rounds down, so that an outage never shows as 100%.
     BigDecimal percent =
@@ -209,6 +213,15 @@ public final class Week {
   public List<String> members() {
     Availability all = assessment.availability();
     List<String> lines = new ArrayList<>();
+    List<History.Gap> gaps = history.gaps();
+    if (!gaps.isEmpty()) {
+      lines.add(
+          "This sidecar has no data from %s to %s%s, so an outage then would not show here. See another node's page."
+              .formatted(
+                  HistoryText.time(gaps.getLast().from(), now()),
+                  HistoryText.time(gaps.getLast().to(), now()),
+                  gaps.size() == 1 ? "" : " and in " + Plural.of(gaps.size() - 1, "earlier gap")));
+    }
     if (all.unknown().isPositive()) {
       lines.add(
           "For another %s, this sidecar reached no quorum, and could not see whether the others had one."

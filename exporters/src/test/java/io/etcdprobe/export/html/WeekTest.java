@@ -2,23 +2,28 @@ package io.etcdprobe.export.html;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.timeline.MemberPeriod;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.HistoryInterval;
 import io.etcdprobe.core.watch.history.HistoryRecord;
+import io.etcdprobe.core.watch.history.WeekBuilder;
 import io.etcdprobe.core.watch.sidecar.SidecarReport;
 import io.etcdprobe.export.Histories;
 import io.etcdprobe.export.SidecarReports;
 import io.etcdprobe.export.WatchReports;
 import io.etcdprobe.export.Weeks;
+import io.etcdprobe.export.text.watch.HistoryText;
 import io.etcdprobe.testing.RecordBuilder;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class WeekTest {
@@ -110,6 +115,48 @@ class WeekTest {
         .doesNotContain("%");
     assertThat(availability(record(MemberPeriod.State.REFUSING)))
         .isEqualTo("No write could succeed for 30s of the 5m that were measured (90% available).");
+  }
+
+  @Test
+  void givesTheCulpritsWholeRateBesideAStallFromItsFirstSeconds() {
+    Finding slow =
+        loaded(WeekBuilder.finding("m2", Cause.DISK_SLOW, 1, 0), 29e6)
+            .withSeverity(Severity.CRITICAL);
+    Finding stall =
+        loaded(WeekBuilder.finding("m2", Cause.DISK_STALL, 1, 900 * WeekBuilder.MS), 3e6)
+            .withSeverity(Severity.WARNING);
+    HistoryRecord record =
+        WeekBuilder.record(
+            "20261201T010000Z", "", true, WeekBuilder.recorded(slow, stall), List.of());
+    History history = new History(WeekBuilder.at(2), List.of(), List.of(record));
+
+    assertThat(new Week(history, SidecarReports.healthy(), Map.of(), "").listed())
+        .singleElement()
+        .satisfies(entry -> assertThat(entry.facts()).contains("29 MB/s"));
+  }
+
+  private static Finding loaded(Finding finding, double perSecond) {
+    return finding.withCulprit(
+        Culprit.of(
+            List.of(RecordBuilder.from(WeekBuilder.BACKUP).with("perSecond", perSecond).build())));
+  }
+
+  @Test
+  void doesNotRuleOutAnOutageWhileTheSidecarWasStopped() {
+    Duration length = HistoryInterval.LENGTH;
+    List<HistoryInterval> watched =
+        Stream.of(EARLIER, EARLIER.plus(length).plusSeconds(90))
+            .map(from ->
+                new HistoryInterval(from, from.plus(length), "", Map.of(), null, List.of(), length))
+            .toList();
+    History history = new History(NOW, watched, List.of(record(MemberPeriod.State.FAILING)));
+    Week week = new Week(history, SidecarReports.healthy(), Map.of(), "");
+
+    assertThat(week.availability()).doesNotContain("No cluster-wide outage");
+    assertThat(week.members().getFirst())
+        .contains(
+            HistoryText.time(watched.getFirst().to(), NOW),
+            HistoryText.time(watched.getLast().from(), NOW));
   }
 
   private static HistoryRecord record(MemberPeriod.State state) {

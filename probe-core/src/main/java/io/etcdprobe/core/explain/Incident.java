@@ -21,7 +21,6 @@ import io.etcdprobe.core.explain.evidence.ClientRequests;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
-import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.core.timeline.Restart;
@@ -31,8 +30,10 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -323,9 +324,22 @@ public record Incident(
         .filter(each -> each.cause() == culprit.cause() && each.member().equals(culprit.member()))
         .filter(_ -> culprit.reason() == null && culprit.alternative() == null)
         // The incident may know more about the quorum than the finding did.
-        .filter(each -> !Measure.QUORUM_UNSEEN.isIn(each.evidence()))
+        .filter(each -> !each.isolated() || stillIsolated(each.member()))
         .map(Headline::detailed)
         .orElseGet(culprit::why);
+  }
+
+  /**
+   * Returns whether a member reaches no quorum now, and no other sidecar shows that it is the one
+   * at fault.
+   */
+  private boolean stillIsolated(String member) {
+    return recorded != null
+        && recorded.present()
+        && findings().stream()
+            .map(RecordedFinding::finding)
+            .filter(each -> each.member().equals(member))
+            .allMatch(Finding::isolated);
   }
 
   /** Returns whether this incident began after another one had ended. */
@@ -382,6 +396,31 @@ public record Incident(
   /** Returns the harm if it is a lost quorum. */
   public Optional<Harm> noQuorum() {
     return Optional.ofNullable(harm()).filter(each -> each.is(Harm.Kind.NO_QUORUM));
+  }
+
+  /**
+   * Returns how long the quorum may have been lost, if that is longer than the sources prove. A
+   * survivor then had no leader before the missing members were known to be down.
+   */
+  public Optional<Duration> longestPossibleOutage() {
+    return noQuorum()
+        .flatMap(lost ->
+            all(Harm.Kind.LEADER_LOST)
+                .filter(
+                    gap -> gap.to().equals(lost.from()) && gap.length().compareTo(Timeline.GAP) > 0)
+                .filter(gap -> gap.members().stream().noneMatch(lost.members()::contains))
+                .map(gap -> Duration.between(gap.from(), lost.to()))
+                .findFirst());
+  }
+
+  /**
+   * Describes the main harm, which must exist, with each member's name as the function gives it.
+   */
+  public String harmText(UnaryOperator<String> names) {
+    Harm harm = Objects.requireNonNull(harm());
+    return new Harm(
+            harm.kind(), harm.members().stream().map(names).toList(), harm.from(), harm.to())
+        .text(longestPossibleOutage().orElse(null));
   }
 
   /** Returns the times at which the trouble showed. Only slowness has gaps within the incident. */

@@ -7,7 +7,6 @@ import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.explain.evidence.MemberDirectory;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
-import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.core.timeline.Outage;
@@ -279,7 +278,7 @@ final class Trouble {
    * takes some seconds to recognize, and the members take up to a minute to reconnect after it.
    */
   private boolean hidesPeersDuring(Trouble other) {
-    List<Claim> inside = found(each -> Measure.QUORUM_UNSEEN.isIn(each.finding().evidence()));
+    List<Claim> inside = found(each -> each.finding().isolated());
     TimeRange cut = inside.stream().map(Claim::time).reduce(TimeRange::and).orElse(null);
     if (cut == null
         || other.time.fromNanos() < time.fromNanos() - Grouping.NEAR_NANOS
@@ -348,9 +347,23 @@ final class Trouble {
     return disrupts(during)
         && (outage.members().contains(member())
             || family() == Family.UNKNOWN
+            || isolatedDuring(during)
             // In its own log, a survivor looks cut off.
             || ((support() == Support.SYMPTOM || cause() == Cause.NETWORK_PARTITION)
                 && during.overlaps(time.fromNanos(), time.fromNanos())));
+  }
+
+  /**
+   * Returns whether the member reached no quorum at a time, and only its own sidecar blames it.
+   * Hosts without power are silent, so they are known to be down only when they boot, at the end of
+   * the outage.
+   */
+  private boolean isolatedDuring(TimeRange when) {
+    List<Claim> inside =
+        found(each -> each.finding().isolated() && each.finding().member().equals(member()));
+    return inside.stream().anyMatch(each -> each.time().gapNanos(when) == 0)
+        && records(inside)
+            .containsAll(records(found(each -> each.finding().member().equals(member()))));
   }
 
   /** Takes over the claims and the harm of other trouble. */
@@ -380,14 +393,19 @@ final class Trouble {
         || harms.stream().anyMatch(each -> each.kind().outage());
   }
 
-  /** A member that was a little slow and then exited was missing because it exited. */
-  private boolean isMildBesideExit(Claim claim) {
+  /**
+   * A member that was a little slow and then exited was missing because it exited. So was one that
+   * seemed slow or cut off only later, while it started again.
+   */
+  private boolean isMinorBesideExit(Claim claim) {
     RecordedFinding found = claim.finding();
     return found != null
-        && found.finding().severity() != Severity.CRITICAL
         && family(claim) == Family.DELAY
         && claims.stream()
             .filter(each -> family(each) == Family.EXIT)
+            .filter(each ->
+                found.finding().severity() != Severity.CRITICAL
+                    || claim.time().fromNanos() - each.time().fromNanos() > Grouping.NEAR_NANOS)
             .flatMap(each -> each.culprit().stream())
             .anyMatch(each -> each.member().equals(found.finding().member()));
   }
@@ -428,7 +446,7 @@ final class Trouble {
             .filter(each -> each.is(Harm.Kind.NO_QUORUM))
             .flatMap(each -> each.members().stream())
             .toList();
-    Predicate<Claim> secondary = each -> !missing.isEmpty() && isMildBesideExit(each);
+    Predicate<Claim> secondary = each -> !missing.isEmpty() && isMinorBesideExit(each);
     List<Claim> ranked =
         claims.stream()
             .filter(each -> !secondary.test(each) || support(each) != Support.SYMPTOM)

@@ -21,6 +21,7 @@ import io.etcdprobe.core.member.VersionedOptions;
 import io.etcdprobe.watch.client.access.Credentials;
 import io.etcdprobe.watch.client.grpc.HoldKey;
 import io.etcdprobe.watch.client.grpc.KubernetesKeys;
+import io.etcdprobe.watch.client.grpc.LateResponse;
 import io.etcdprobe.watch.client.grpc.MemberGrpc;
 import io.etcdprobe.watch.client.grpc.PatroniKeys;
 import io.etcdprobe.watch.client.http.CertificateReader;
@@ -311,8 +312,8 @@ final class RemoteSource implements MemberSource {
   }
 
   @Override
-  public ReadResult<Long> emptyWrite(String key) {
-    return overGrpc(() -> grpc.emptyWrite(key));
+  public ReadResult<Long> emptyWrite(String key, @Nullable LateResponse<Long> late) {
+    return overGrpc(() -> grpc.emptyWrite(key, late));
   }
 
   @Override
@@ -321,8 +322,8 @@ final class RemoteSource implements MemberSource {
   }
 
   @Override
-  public ReadResult<Long> linearizableRead(String key) {
-    return overGrpc(() -> grpc.linearizableRead(key));
+  public ReadResult<Long> linearizableRead(String key, @Nullable LateResponse<Long> late) {
+    return overGrpc(() -> grpc.linearizableRead(key, late));
   }
 
   @Override

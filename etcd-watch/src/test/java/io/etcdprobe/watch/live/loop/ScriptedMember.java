@@ -14,6 +14,7 @@ import io.etcdprobe.core.member.RaftReading;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.member.StatusReading;
+import io.etcdprobe.watch.client.grpc.LateResponse;
 import io.etcdprobe.watch.timer.ScriptedClock;
 import java.util.List;
 import java.util.Map;
@@ -389,7 +390,7 @@ public final class ScriptedMember implements PollingOnlySource {
   }
 
   @Override
-  public ReadResult<Long> emptyWrite(String key) {
+  public ReadResult<Long> emptyWrite(String key, @Nullable LateResponse<Long> late) {
     writes++;
     if (writeNanos > 0) {
       return answered(revision, writeNanos);
@@ -406,7 +407,7 @@ public final class ScriptedMember implements PollingOnlySource {
   }
 
   @Override
-  public ReadResult<Long> linearizableRead(String key) {
+  public ReadResult<Long> linearizableRead(String key, @Nullable LateResponse<Long> late) {
     if (stuck || (recorded != null && hangsForSeconds() >= 0)) {
       return timesOut();
     }

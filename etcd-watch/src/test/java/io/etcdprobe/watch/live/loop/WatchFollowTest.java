@@ -13,6 +13,7 @@ import io.etcdprobe.core.member.RaftReading;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.member.StatusReading;
+import io.etcdprobe.watch.client.grpc.LateResponse;
 import io.etcdprobe.watch.timer.SleepClock;
 import java.net.URI;
 import java.time.Duration;
@@ -172,7 +173,7 @@ class WatchFollowTest {
     }
 
     @Override
-    public ReadResult<Long> emptyWrite(String key) {
+    public ReadResult<Long> emptyWrite(String key, @Nullable LateResponse<Long> late) {
       return outcome(id -> 1L);
     }
 
@@ -182,7 +183,7 @@ class WatchFollowTest {
     }
 
     @Override
-    public ReadResult<Long> linearizableRead(String key) {
+    public ReadResult<Long> linearizableRead(String key, @Nullable LateResponse<Long> late) {
       return outcome(id -> 1L);
     }
 

@@ -7,6 +7,8 @@ import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the test requests that failed or were slow, but not from planned work or a late probe. */
@@ -28,6 +30,13 @@ public final class HarmedRequests {
                 ? each.nanos() >= slow
                 : RequestWait.waited(each) || Objects.requireNonNull(each.error()).alarm())
         .filter(each -> !facts.probe().explains(each) && !planned(each, member, facts));
+  }
+
+  /** Returns the test requests through a member that fail for a client that waits that long. */
+  public static Set<ReadResult<Long>> failed(MemberWindow member, long now, long limitNanos) {
+    return Stream.of(member.canary().puts(), member.canary().linearizable())
+        .flatMap(results -> RequestWait.failed(results, now, limitNanos).stream())
+        .collect(Collectors.toSet());
   }
 
   /**

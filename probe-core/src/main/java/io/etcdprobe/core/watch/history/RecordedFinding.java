@@ -4,6 +4,7 @@ import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Contributor;
 import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
@@ -14,6 +15,7 @@ import io.etcdprobe.core.finding.StallPeriod;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.core.watch.Thresholds;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
@@ -71,6 +73,9 @@ public record RecordedFinding(Finding finding, Instant from, Instant to) {
           Measure.UNANSWERED_SECONDS,
           Measure.WITHOUT_COMMIT_SECONDS);
 
+  /** The time over which a culprit's rate is measured. */
+  private static final Duration RATE_SPAN = Duration.ofSeconds(5);
+
   /** Returns the record of a finding that is open at a time. */
   public static RecordedFinding of(Finding found, Instant now) {
     StallPeriod stall = found.latestStall();
@@ -107,6 +112,7 @@ public record RecordedFinding(Finding finding, Instant from, Instant to) {
     if (sameStall(kept, other)) {
       kept = completed(kept, other);
     }
+    kept = withHeaviestLoad(kept, other);
     // An operator who looks for a limit finds its latest value.
     StallReason latest = later.finding.reason();
     if (latest != null && latest.changesLimitOf(kept.reason())) {
@@ -123,6 +129,14 @@ public record RecordedFinding(Finding finding, Instant from, Instant to) {
             kept,
             Collections.min(List.of(from, later.from)),
             Collections.max(List.of(to, later.to)));
+  }
+
+  /**
+   * Returns a copy with another finding's rate of the same culprit, if that describes the load
+   * better.
+   */
+  public RecordedFinding withLoadOf(RecordedFinding other) {
+    return new RecordedFinding(withHeaviestLoad(finding, other.finding), from, to);
   }
 
   /** Returns whether the finding has a measured stall. */
@@ -197,6 +211,31 @@ public record RecordedFinding(Finding finding, Instant from, Instant to) {
     return reason != null && (kept.reason() == null || names)
         ? full.withReason(full.cause(), reason)
         : full;
+  }
+
+  /**
+   * Keeps the highest rate of a culprit that both findings name. A rate from the first seconds of
+   * its load is only an estimate, so any later one replaces it.
+   */
+  private static Finding withHeaviestLoad(Finding kept, Finding other) {
+    Culprit culprit = other.culprit();
+    if (culprit == null || !isNamed(kept) || !isNamed(other)) {
+      return kept;
+    }
+    Contributor known = kept.contributors().getFirst();
+    Contributor seen = other.contributors().getFirst();
+    Comparator<Contributor> byLoad =
+        Comparator.comparing(RecordedFinding::isSettled)
+            .thenComparingDouble(Contributor::perSecond);
+    return seen.isSameAs(known) && byLoad.compare(seen, known) > 0
+        ? kept.withCulprit(culprit)
+        : kept;
+  }
+
+  private static boolean isSettled(Contributor load) {
+    Instant since = load.since();
+    Instant until = load.until();
+    return since == null || until == null || !since.plus(RATE_SPAN).isAfter(until);
   }
 
   private static boolean isNamed(Finding finding) {
