@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.kubernetes;
 
+import java.util.IdentityHashMap;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -85,7 +86,7 @@ final class Calls implements AutoCloseable {
    */
   void toNodes(Map<String, Callable<Boolean>> calls) throws InterruptedException {
     CompletionService<Boolean> finished = new ExecutorCompletionService<>(threads);
-    Map<Future<Boolean>, String> awaited = new HashMap<>();
+    IdentityHashMap<Future<Boolean>, String> awaited = new IdentityHashMap<>();
     calls.forEach((name, call) -> {
       Future<Boolean> earlier = latest.get(name);
       if (!silent.contains(name)) {

@@ -24,7 +24,6 @@ import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.explain.LookbackPeriod;
 import io.etcdprobe.core.explain.MemberLog;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.timeline.MemberPeriod;
 import io.etcdprobe.core.watch.pod.PodFindings;
 import io.etcdprobe.core.watch.pod.PodReadings;
 import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
@@ -194,15 +193,15 @@ final class Check {
 
   /** Starts to read the history. Returns null if only the present is checked. */
   private @Nullable PastCheck past(Target target) throws UsageException, ProbeException {
-    return past(target, List.of());
+    return past(target, null);
   }
 
-  private @Nullable PastCheck past(Target target, List<MemberPeriod> replaced)
+  private @Nullable PastCheck past(Target target, @Nullable PodReadings pods)
       throws UsageException, ProbeException {
     Function<Instant, LookbackPeriod> period = request.past();
     return period == null
         ? null
-        : PastCheck.of(environment, target, replaced, history, cluster.access(), period, request);
+        : PastCheck.of(environment, target, pods, history, cluster.access(), period, request);
   }
 
   private CheckReport inPods(Target.InPods target)
@@ -218,7 +217,7 @@ final class Check {
     boolean polls = first.bestView().isEmpty() || (request.duration() != null && !first.direct());
     CheckReport report =
         polls
-            ? watch(target, PodText.place(first), past(target, first.replacements()))
+            ? watch(target, PodText.place(first), past(target, first))
             : fromSidecars(target, first);
     PodReadings readings = pods.readings();
     return PodText.addTo(report, report.with(readings), readings);
@@ -242,7 +241,7 @@ final class Check {
     }
     report = ClusterProbe.withSteps(report, installation(target));
     CheckReport present = new ClusterChecklist(report).report(tool(), PodText.place(first));
-    PastCheck past = past(target, first.replacements());
+    PastCheck past = past(target, first);
     return past == null ? present : past.lookBack(present, report, List.of(), "", false);
   }
 

@@ -18,8 +18,8 @@ import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.timeline.MemberPeriod;
 import io.etcdprobe.core.watch.history.History;
+import io.etcdprobe.core.watch.pod.PodReadings;
 import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
 import io.etcdprobe.export.text.check.PastText;
 import io.etcdprobe.fsync.ProbeException;
@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  * @param history the history on this machine, which is being read
  * @param local the member on this machine, or null
  * @param podLogs the logs of all members, if they run in pods
- * @param replaced the starts of pods that Kubernetes has replaced
+ * @param pods what the plugin has read from Kubernetes and the sidecars; otherwise null
  * @param period how far to look back from the end of the check
  * @param localOnly whether to leave out what the other members caused
  * @param scrubbed whether to remove keys and credentials from the log first
@@ -56,7 +56,7 @@ record PastCheck(
     HistoryOption.Reading history,
     @Nullable LocalEtcd local,
     List<LogSource> podLogs,
-    List<MemberPeriod> replaced,
+    @Nullable PodReadings pods,
     Function<Instant, LookbackPeriod> period,
     boolean localOnly,
     boolean scrubbed) {
@@ -67,7 +67,7 @@ record PastCheck(
   static PastCheck of(
       Environment environment,
       Target target,
-      List<MemberPeriod> replaced,
+      @Nullable PodReadings pods,
       HistoryOption files,
       AccessOptions access,
       Function<Instant, LookbackPeriod> period,
@@ -91,7 +91,7 @@ record PastCheck(
         history,
         target.local(),
         podLogs,
-        replaced,
+        pods,
         period,
         request.localOnly(),
         request.bundle());
@@ -188,7 +188,7 @@ record PastCheck(
             all.findings(),
             period.apply(present.time()),
             all.flappedInterface().isPresent() ? Set.of(member) : Set.of(),
-            replaced);
+            pods == null ? List.of() : pods.replacements());
     ElectionTiming timing =
         all.members().stream()
             .flatMap(each -> Stream.ofNullable(each.timing()))
@@ -202,7 +202,12 @@ record PastCheck(
             all.known(),
             earlier.risks(names(all), timing),
             name -> !localOnly || shown.contains(name));
-    CheckReport report = new PastText(present.with(past)).describe(log, member);
+    CheckReport report =
+        new PastText(present.with(past))
+            .describe(
+                log,
+                member,
+                name -> name.equals(member) || (pods != null && pods.hasReportOf(name)));
     return found.problem() == null || !onNode
         ? report
         : new PastText(report).withHistoryProblem(found.problem());

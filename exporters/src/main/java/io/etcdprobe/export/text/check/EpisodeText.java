@@ -220,9 +220,10 @@ record EpisodeText(Episode episode, Instant now) {
    * Returns what to do.
    *
    * @param local the name of the member on this machine; empty if there is none
+   * @param recorded whether the history of a member's own node was read
    * @param read whether the log of a member, or those of the whole {@code cluster}, were read
    */
-  List<Step> next(String local, Predicate<String> read) {
+  List<Step> next(String local, Predicate<String> recorded, Predicate<String> read) {
     if (quorumInDoubt()) {
       List<String> witnesses = incident().missing().getFirst().members();
       return List.of(
@@ -246,7 +247,7 @@ record EpisodeText(Episode episode, Instant now) {
         && !harm.members().stream().allMatch(read)) {
       steps.add(Step.readLog("See why they were missing", WordList.of(harm.members())));
     } else if (main != null) {
-      steps.addAll(HistoryText.next(main.finding(), episode.member().equals(local)));
+      steps.addAll(HistoryText.next(main.finding(), recorded.test(episode.member())));
     } else if (episode.cause() == Cause.NETWORK_PARTITION && episode.member().equals(local)) {
       steps.add(
           Step.of("Check the cable and the switch port.")

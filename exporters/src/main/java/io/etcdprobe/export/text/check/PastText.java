@@ -65,6 +65,15 @@ public record PastText(CheckReport present) {
    * @param local the name of the member on this machine; empty if there is none
    */
   public CheckReport describe(@Nullable MemberLog log, String local) {
+    return describe(log, local, local::equals);
+  }
+
+  /**
+   * Works like {@link #describe(MemberLog, String)}, with the histories of other nodes.
+   *
+   * @param recorded whether the history of a member's own node was read
+   */
+  public CheckReport describe(@Nullable MemberLog log, String local, Predicate<String> recorded) {
     PastReport past = Objects.requireNonNull(present.earlier());
     boolean problemNow = past.present().atLeast(Status.WARNING);
     boolean warns = past.status() == Status.WARNING;
@@ -115,7 +124,7 @@ public record PastText(CheckReport present) {
     String unknown = past.present() == Status.OK ? "" : ". " + present.headline();
     if (report.lead() == Lead.RISK) {
       Risk risk = past.risks().getFirst();
-      List<Step> next = HistoryText.next(risk, risk.member().equals(local));
+      List<Step> next = HistoryText.next(risk, recorded.test(risk.member()));
       return report.withLead(
           HistoryText.title(risk) + unknown,
           HistoryText.impact(risk),
@@ -132,7 +141,7 @@ public record PastText(CheckReport present) {
             + now
             + unknown,
         main.impact(),
-        related.orElse(main).next(local, member -> wasRead(member, log)));
+        related.orElse(main).next(local, recorded, member -> wasRead(member, log)));
   }
 
   private boolean wasRead(String member, @Nullable MemberLog log) {

@@ -35,6 +35,7 @@ import io.etcdprobe.core.watch.window.MemberWindow;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -72,6 +73,9 @@ public record PodFindings(
   /** The causes that a node shows from outside when it is off or frozen. */
   private static final Set<Cause> MISSED =
       Set.of(Cause.MEMBER_DOWN, Cause.NETWORK_PARTITION, Cause.UNRESPONSIVE);
+
+  /** A leader and its follower exchange dozens of heartbeats in this time. */
+  private static final Duration SILENCE = Duration.ofSeconds(4);
 
   private static final String SOURCE = "pod status";
 
@@ -221,8 +225,7 @@ public record PodFindings(
   }
 
   private @Nullable MemberWindow member(PodState pod) {
-    return Stream.ofNullable(window)
-        .flatMap(polled -> polled.members().stream())
+    return (window == null ? List.<MemberWindow>of() : window.members()).stream()
         .filter(member -> member.endpoint().equals(pod.endpoint()))
         .findFirst()
         .orElse(null);
@@ -257,9 +260,43 @@ public record PodFindings(
             .anyMatch(each -> MISSED.contains(each.cause()) && each.severity() != Severity.INFO);
     return !pod.phase().runs()
         || (exit != null && age(exit).compareTo(RESTARTING) < 0 && response == Response.NONE)
-        || (missed && nodeSilent(pod))
+        || (nodeSilent(pod) && (missed || peersHearOnlyEachOther()))
         || (pod.phase() == Phase.NOT_READY
             && own.stream().anyMatch(each -> each.cause() == Cause.MEMBER_DOWN));
+  }
+
+  /**
+   * Returns whether the members that respond to us receive nothing from any other member. Without
+   * this, a lost kubelet would look like a lost node, because it also carries the tunnel.
+   */
+  private boolean peersHearOnlyEachOther() {
+    if (window == null) {
+      return false;
+    }
+    Set<String> heard = new HashSet<>();
+    int witnesses = 0;
+    for (MemberWindow member : window.members()) {
+      if (Response.of(member) != Response.RECEIVED) {
+        continue;
+      }
+      List<ReadResult<MetricsReading>> pages =
+          member.metrics().stream().filter(ReadResult::ok).toList();
+      MetricsReading last = Lookback.last(pages);
+      MetricsReading before =
+          Lookback.last(
+              pages.stream()
+                  .filter(page -> pages.getLast().startNanos() - page.endNanos() >= SILENCE.toNanos())
+                  .toList());
+      if (last == null || before == null) {
+        return false;
+      }
+      witnesses++;
+      last.growthByLabel(EtcdMetric.PEER_RECEIVED_BYTES, before).entrySet().stream()
+          // etcd counts the link heartbeats of all peers under the ID 0.
+          .filter(peer -> peer.getValue() > 0 && !peer.getKey().equals("0"))
+          .forEach(peer -> heard.add(peer.getKey()));
+    }
+    return witnesses > 1 && heard.size() == witnesses;
   }
 
   /** Returns whether the pod's kubelet does not respond to the API server, or report to it. */

@@ -146,6 +146,11 @@ public record PodReadings(
     return direct() ? (lacking + " " + missing).strip() : missing;
   }
 
+  /** Returns whether a member's own sidecar has responded. */
+  public boolean hasReportOf(String member) {
+    return sidecars.values().stream().anyMatch(sidecar -> sidecar.member().equals(member));
+  }
+
   /** Returns whether a member loses its data when its pod is deleted. */
   public boolean ephemeral() {
     return pods.stream().anyMatch(pod -> pod.volume() != null && pod.volume().ephemeral());

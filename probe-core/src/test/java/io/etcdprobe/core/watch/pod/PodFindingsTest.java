@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -44,12 +45,14 @@ class PodFindingsTest {
   private final Map<String, PodReadings.LoggedExit> exits = new HashMap<>();
   private final Map<String, NodeState> nodes = new HashMap<>();
   private final List<String> silent = new ArrayList<>();
+  private BiFunction<Samples, String, Samples> peers = (member, _) -> member.healthy(30);
   private int initialMembers = 3;
   private String statefulSet = "etcd";
   private UnaryOperator<RecordBuilder<PodState>> m2Pod = pod -> pod;
 
   private ClusterWindow window() {
-    return Samples.cluster(Samples.leader().healthy(30), m2, Samples.follower("m3").healthy(30));
+    return Samples.cluster(
+        peers.apply(Samples.leader(), "c"), m2, peers.apply(Samples.follower("m3"), "a"));
   }
 
   private static WatchReport report(Finding... findings) {
@@ -181,6 +184,25 @@ class PodFindingsTest {
 
     assertThat(found.cause()).isEqualTo(Cause.MEMBER_DOWN);
     assertThat(commands(found)).contains("describe node node-m2");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 1", "100, 0"})
+  void asksThePeersAboutAMemberBehindALostKubelet(double bytesFromM2, int findings) {
+    m2.silent(ReadError.Kind.TIMEOUT, 30);
+    silent.add("m2");
+    peers =
+        (member, other) -> {
+          for (int second = 0; second < 30; second++) {
+            Map<String, Double> received = Map.of(other, 100.0 * second, "b", bytesFromM2 * second);
+            member.byLabel(EtcdMetric.PEER_RECEIVED_BYTES, received).healthy(1);
+          }
+          return member;
+        };
+
+    assertThat(judge().findings())
+        .hasSize(findings)
+        .allMatch(each -> each.cause() == Cause.MEMBER_DOWN && each.member().equals("m2"));
   }
 
   @Test
