@@ -1,8 +1,7 @@
 package io.etcdprobe.watch.kubernetes;
 
-import java.util.IdentityHashMap;
 import java.time.Duration;
-import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

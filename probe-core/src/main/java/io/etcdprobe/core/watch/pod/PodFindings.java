@@ -225,10 +225,11 @@ public record PodFindings(
   }
 
   private @Nullable MemberWindow member(PodState pod) {
-    return (window == null ? List.<MemberWindow>of() : window.members()).stream()
-        .filter(member -> member.endpoint().equals(pod.endpoint()))
-        .findFirst()
-        .orElse(null);
+    return (window == null ? List.<MemberWindow>of() : window.members())
+        .stream()
+            .filter(member -> member.endpoint().equals(pod.endpoint()))
+            .findFirst()
+            .orElse(null);
   }
 
   /** How the last request to a member ended. */
@@ -285,7 +286,8 @@ public record PodFindings(
       MetricsReading before =
           Lookback.last(
               pages.stream()
-                  .filter(page -> pages.getLast().startNanos() - page.endNanos() >= SILENCE.toNanos())
+                  .filter(
+                      page -> pages.getLast().startNanos() - page.endNanos() >= SILENCE.toNanos())
                   .toList());
       if (last == null || before == null) {
         return false;
