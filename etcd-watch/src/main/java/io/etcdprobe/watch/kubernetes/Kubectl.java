@@ -49,7 +49,7 @@ public record Kubectl(List<String> program) {
 
   /** Matches the API server's failure to connect to a kubelet. */
   private static final Pattern NODE_DOWN =
-      Pattern.compile("error dialing backend|Error from server.*(dial tcp|TLS handshake timeout)");
+      Pattern.compile("error dialing backend|Error from server.*(dial tcp|: Get \"https://)");
 
   private static final Pattern API_SERVER_DOWN =
       Pattern.compile(

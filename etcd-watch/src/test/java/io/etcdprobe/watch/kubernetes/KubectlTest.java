@@ -32,6 +32,7 @@ class KubectlTest {
           """
           error: error upgrading connection: error dialing backend: dial tcp 192.0.2.12:10250: connect: no route to host | NODE
           Error from server: Get "https://192.0.2.12:10250/containerLogs/kube-system/etcd-cp-2/etcd": dial tcp 192.0.2.12:10250: i/o timeout | NODE
+          Error from server: Get "https://192.0.2.12:10250/containerLogs/kube-system/etcd-cp-2/etcd": http2: client connection lost | NODE
           Unable to connect to the server: EOF | API_SERVER
           Error from server: etcdserver: request timed out | API_SERVER
           error: You must be logged in to the server (Unauthorized) | OTHER
