@@ -273,7 +273,7 @@ class HostCommandsIT {
       try (Stream<Path> files = Files.walk(Path.of("..", module, "src/main/java"))) {
         for (Path file : files.filter(Files::isRegularFile).toList()) {
           // These need a kubelet. steps.md says what runs them.
-          if (Stream.of("PodAdvice", "KubectlCall")
+          if (Stream.of("PodAdvice", "KubectlCall", "ControlPlaneCall")
               .anyMatch(name -> file.endsWith(name + ".java"))) {
             continue;
           }
@@ -285,7 +285,7 @@ class HostCommandsIT {
       }
     }
     // SupervisorIT runs the steps for systemd. steps.md says how the one for Docker was checked.
-    // The echo writes to a cgroup file.
+    // The echo writes to a cgroup file. The trials on kubeadm run the steps that move a pod.
     assertThat(programs)
         .contains("etcd-probe")
         .filteredOn(program -> !program.equals("etcd-probe"))
@@ -296,6 +296,9 @@ class HostCommandsIT {
             "systemctl",
             "systemctl",
             "systemctl",
+            "kubectl",
+            "kubectl",
+            "kubectl",
             "docker",
             "echo");
   }

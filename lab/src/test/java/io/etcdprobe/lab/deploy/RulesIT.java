@@ -93,7 +93,12 @@ class RulesIT {
                 .flatMap(alert -> alert.path("annotations").valueStream())
                 .flatMap(text -> command.matcher(text.asText()).results())
                 .map(match -> match.group(1)))
-        .containsOnly("sudo etcd-probe check", "sudo journalctl -u etcd-probe -n 20");
+        .containsOnly(
+            "sudo etcd-probe check",
+            "sudo journalctl -u etcd-probe -n 20",
+            "kubectl get --raw /readyz/etcd",
+            "kubectl logs -n kube-system -l app.kubernetes.io/name=etcd-probe --prefix"
+                + " --ignore-errors");
   }
 
   @Test

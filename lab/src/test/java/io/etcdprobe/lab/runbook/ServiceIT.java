@@ -33,7 +33,7 @@ ETCD_PEER_AUTO_TLS=true\
     restartWithANewCa();
     node.eventually(LEADS.formatted(3));
 
-    node.eventually("test -s /var/lib/etcd-probe/history/running");
+    node.eventually("test -s /var/lib/etcd-probe/history/boot");
     node.run("systemctl kill -s KILL etcd-probe");
     node.eventually(METRICS + "'^etcd_probe_self_restarted_after_crash 1'");
     assertThat(node.run("curl -s 127.0.0.1:9579/")).contains("crashed");
