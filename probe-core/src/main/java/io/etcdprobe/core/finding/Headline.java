@@ -213,6 +213,9 @@ public record Headline(String title, Optional<Finding> finding) {
           ? "cut off from the leader"
           : cause.text() + " on one link";
     }
+    if (Measure.HOST_SILENT.isIn(evidence)) {
+      return "off, frozen or cut off";
+    }
     return cause.text() + (finding.isolated() ? ", or they are down" : "");
   }
 

@@ -151,9 +151,8 @@ record KernelLink(MemberWindow local, PathState state, Facts facts) implements L
           .orElse(
               blame.same().size() == 1 ? found.evidence(Measure.ONE_LINK, 1, "etcd-probe") : found);
     }
-    if (!own && is(PathState.Fault.CUT) && blame.member().equals(facts.window().leaderName())) {
-      // Soon, either it is replaced, or its other followers show that only this link is down.
-      return found.after(Thresholds.LASTING_NANOS);
+    if (!own && is(PathState.Fault.CUT)) {
+      return remoteCut(found, blame.member());
     }
     if (!own) {
       boolean open =
@@ -167,6 +166,16 @@ record KernelLink(MemberWindow local, PathState state, Facts facts) implements L
     return device()
         .map(each -> each.addTo(rated, is(PathState.Fault.FAR) && state.path().queues()))
         .orElse(rated);
+  }
+
+  /** A host that does not respond to us either may be off, which looks the same from here. */
+  private Suspicion remoteCut(Suspicion found, String peer) {
+    boolean silent =
+        facts.members().stream()
+            .anyMatch(each -> each.member().name().equals(peer) && each.unresponsive());
+    Suspicion cut = silent ? found.evidence(Measure.HOST_SILENT, 1, "etcd-probe") : found;
+    // Soon, either a leader is replaced, or its other followers show that only this link is down.
+    return peer.equals(facts.window().leaderName()) ? cut.after(Thresholds.LASTING_NANOS) : cut;
   }
 
   /** Raises a fault that keeps the local member from a quorum. TCP gets through loss and delay. */

@@ -232,6 +232,7 @@ class KernelLinkTest {
           assertThat(cut.cause()).isEqualTo(Cause.NETWORK_PARTITION);
           assertThat(cut.severity()).isEqualTo(Severity.WARNING);
           assertThat(cut.afterNanos()).isZero();
+          assertThat(Measure.HOST_SILENT.isIn(cut.evidence())).as("m2 responds to us").isFalse();
           assertThat(cut.text()).contains("m1 gets nothing back from m2", "no data for 3.03s");
         });
   }
@@ -246,6 +247,7 @@ class KernelLinkTest {
         .satisfies(cut -> {
           assertThat(cut.cause()).isEqualTo(Cause.NETWORK_PARTITION);
           assertThat(cut.severity()).as("2 of 3 are left").isEqualTo(Severity.CRITICAL);
+          assertThat(Measure.HOST_SILENT.isIn(cut.evidence())).as("m2 may be off").isTrue();
         });
   }
 
