@@ -70,6 +70,12 @@ public record History(
     }
     Map<Long, List<HistoryInterval>> longest = new HashMap<>();
     List<HistoryRecord> records = new ArrayList<>();
+    List<RecordedFinding> named =
+        all.stream()
+            .flatMap(one -> one.records.stream())
+            .flatMap(record -> record.findings().stream())
+            .filter(each -> !each.finding().contributors().isEmpty())
+            .toList();
     for (History one : all) {
       one.intervals.stream()
           .collect(
@@ -82,7 +88,7 @@ public record History(
       for (HistoryRecord record : one.records) {
         List<MemberPeriod> periods = new ArrayList<>(one.periods(record));
         periods.addAll(one.poweredOff(record, all));
-        records.add(record.with(periods, !one.lasts(record)));
+        records.add(record.with(periods, !one.lasts(record)).withCulpritsOf(named));
       }
     }
     return Optional.of(

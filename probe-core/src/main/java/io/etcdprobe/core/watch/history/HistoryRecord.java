@@ -77,6 +77,12 @@ public record HistoryRecord(
     return new HistoryRecord(id, clusterId, to, complete, names, all, findings, leaderChanges);
   }
 
+  /** Returns a copy whose findings have the culprits that were named for them on another node. */
+  HistoryRecord withCulpritsOf(List<RecordedFinding> named) {
+    List<RecordedFinding> all = findings.stream().map(each -> each.withCulpritOf(named)).toList();
+    return new HistoryRecord(id, clusterId, to, ended, names, periods, all, leaderChanges);
+  }
+
   /** Returns the earliest time in it. */
   public Instant from() {
     return Stream.of(

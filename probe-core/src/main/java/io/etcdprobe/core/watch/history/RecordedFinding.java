@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.history;
 
+import io.etcdprobe.core.attribution.host.Resource;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.stall.StallReason;
@@ -23,6 +24,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A finding over its whole life.
@@ -211,6 +213,23 @@ public record RecordedFinding(Finding finding, Instant from, Instant to) {
     return reason != null && (kept.reason() == null || names)
         ? full.withReason(full.cause(), reason)
         : full;
+  }
+
+  /**
+   * Returns a copy with the culprit of another finding about the same member, resource and time.
+   * Every node sees a member's stall, but only its own node sees the load.
+   */
+  RecordedFinding withCulpritOf(List<RecordedFinding> named) {
+    Resource resource = Resource.of(finding);
+    return named.stream()
+        .filter(_ -> resource != null && finding.culprit() == null)
+        .filter(other -> other.finding.member().equals(finding.member()))
+        .filter(other -> Resource.of(other.finding) == resource)
+        .filter(other -> !other.from.isAfter(to) && !from.isAfter(other.to))
+        .flatMap(other -> Stream.ofNullable(other.finding.culprit()))
+        .findFirst()
+        .map(culprit -> new RecordedFinding(finding.withCulprit(culprit), from, to))
+        .orElse(this);
   }
 
   /**
