@@ -37,7 +37,7 @@ record ControlPlaneCall(Installation here, ControlPlane plane) {
       return readLog(step);
     }
     if (plane.apiServerDown()) {
-      return List.of(onNode(through(step, plane.runtime().enter(plane.namespace()))));
+      return List.of(onNode(step));
     }
     List<Step> steps = new ArrayList<>();
     for (String member : members(step)) {
@@ -64,8 +64,13 @@ record ControlPlaneCall(Installation here, ControlPlane plane) {
         : call;
   }
 
-  /** Returns a step that needs a shell on a node, with that node named. */
-  Step onNode(Step step) {
+  /**
+   * Returns a step that needs a shell on a node, with that node named. There, only the container
+   * runtime leads to etcd-probe.
+   */
+  Step onNode(Step given) {
+    boolean chart = plane.inPod() || plane.apiServerDown() || !plane.sidecars().isEmpty();
+    Step step = chart ? through(given, plane.runtime().enter(plane.namespace())) : given;
     if (step.node() != null) {
       return step;
     }
@@ -131,7 +136,8 @@ record ControlPlaneCall(Installation here, ControlPlane plane) {
     return step.withCommand(
         Call.join(
             Call.parse(step.command()).stream()
-                .map(call -> withOptions(call).withSudo(false).through(launcher))
+                .map(call ->
+                    call.isProbe() ? withOptions(call).withSudo(false).through(launcher) : call)
                 .toList()));
   }
 

@@ -1,6 +1,5 @@
 package io.etcdprobe.core.watch.history;
 
-import io.etcdprobe.core.attribution.host.Resource;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.stall.StallReason;
@@ -216,20 +215,23 @@ public record RecordedFinding(Finding finding, Instant from, Instant to) {
   }
 
   /**
-   * Returns a copy with the culprit of another finding about the same member, resource and time.
-   * Every node sees a member's stall, but only its own node sees the load.
+   * Returns a copy with the culprit of another finding about the same member, cause and time. Every
+   * node sees a member's stall, but only its own node sees the load.
    */
   RecordedFinding withCulpritOf(List<RecordedFinding> named) {
-    Resource resource = Resource.of(finding);
     return named.stream()
-        .filter(_ -> resource != null && finding.culprit() == null)
+        .filter(_ -> finding.culprit() == null)
         .filter(other -> other.finding.member().equals(finding.member()))
-        .filter(other -> Resource.of(other.finding) == resource)
+        .filter(other -> other.finding.cause() == finding.cause() || (other.ofDisk() && ofDisk()))
         .filter(other -> !other.from.isAfter(to) && !from.isAfter(other.to))
         .flatMap(other -> Stream.ofNullable(other.finding.culprit()))
         .findFirst()
         .map(culprit -> new RecordedFinding(finding.withCulprit(culprit), from, to))
         .orElse(this);
+  }
+
+  private boolean ofDisk() {
+    return finding.cause() == Cause.DISK_SLOW || finding.cause() == Cause.DISK_STALL;
   }
 
   /**

@@ -149,6 +149,17 @@ class ControlPlaneCallTest {
   }
 
   @Test
+  void reachesTheSidecarFromACommandThatAlsoNeedsTheNode() {
+    Step both = Step.run("Block it", "sudo etcd-probe can-stop cp-3 && sudo ss -K").on("cp-3");
+
+    assertThat(commands(IN_POD, both))
+        .singleElement()
+        .asString()
+        .startsWith("sudo ctr")
+        .endsWith("etcd-probe can-stop cp-3 && sudo ss -K on cp-3");
+  }
+
+  @Test
   void saysThatAHostCommandNeedsTheNode() {
     assertThat(commands(IN_POD, Step.run("Look", HostCommand.FREE_SPACE)))
         .containsExactly("df -h on cp-1");
