@@ -2,6 +2,7 @@ package io.etcdprobe.watch.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.etcdprobe.core.common.installation.ContainerRuntime;
 import io.etcdprobe.core.common.installation.ControlPlane;
 import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.installation.Shell;
@@ -287,7 +288,8 @@ public final class PodCluster implements Workload {
       Optional.ofNullable(sidecars.target(pod))
           .ifPresent(target -> sidecarOfNode.put(pod.node(), target.pod()));
     }
-    return ControlPlane.throughApiServer(nodeOfMember, sidecarOfNode);
+    return ControlPlane.throughApiServer(
+        nodeOfMember, sidecarOfNode, ContainerRuntime.named(example().runtime()));
   }
 
   @Override

@@ -29,7 +29,8 @@ public record ControlPlane(
   public static final String SYSTEM = "kube-system";
 
   /** A control plane without the chart. */
-  static final ControlPlane BARE = throughApiServer(Map.of(), Map.of());
+  static final ControlPlane BARE =
+      throughApiServer(Map.of(), Map.of(), ContainerRuntime.CONTAINERD);
 
   /**
    * Matches the name of a Kubernetes object. No shell or selector gives its characters a meaning.
@@ -50,9 +51,8 @@ public record ControlPlane(
 
   /** Returns the control plane as the plugin has listed it. */
   public static ControlPlane throughApiServer(
-      Map<String, String> nodes, Map<String, String> sidecars) {
-    return new ControlPlane(
-        SYSTEM, nodes, sidecars, "", ContainerRuntime.CONTAINERD, Set.of(), false);
+      Map<String, String> nodes, Map<String, String> sidecars, ContainerRuntime runtime) {
+    return new ControlPlane(SYSTEM, nodes, sidecars, "", runtime, Set.of(), false);
   }
 
   /** Returns the control plane of a plugin that has asked the sidecars directly. */

@@ -30,9 +30,11 @@ class ControlPlaneCallTest {
           + " --field-selector spec.nodeName=%s )";
 
   private static final Installation WITH_CHART =
-      plugin(ControlPlane.throughApiServer(NODES, Map.of("cp-1", "probe-a", "cp-3", "probe-c")));
+      plugin(
+          ControlPlane.throughApiServer(
+              NODES, Map.of("cp-1", "probe-a", "cp-3", "probe-c"), ContainerRuntime.OTHER));
   private static final Installation WITHOUT_CHART =
-      plugin(ControlPlane.throughApiServer(NODES, Map.of()));
+      plugin(ControlPlane.throughApiServer(NODES, Map.of(), ContainerRuntime.OTHER));
   private static final Installation DIRECT =
       plugin(ControlPlane.withoutApiServer(ContainerRuntime.CONTAINERD));
   private static final Installation IN_POD = pod(Shell.User.ROOT, "probe-a", "cp-1", "cp-1");
@@ -157,6 +159,7 @@ class ControlPlaneCallTest {
         .asString()
         .startsWith("sudo ctr")
         .endsWith("etcd-probe can-stop cp-3 && sudo ss -K on cp-3");
+    assertThat(commands(WITH_CHART, both)).singleElement().asString().startsWith("sudo crictl");
   }
 
   @Test
