@@ -119,7 +119,8 @@ public record Timeline(
             case FAILING -> Kind.FAILED_REQUESTS;
             case REFUSING -> Kind.WRITES_REFUSED;
             case NOT_SERVING, HUNG, DOWN -> Kind.MEMBER_OUT;
-            default -> null;
+            case VOTER, LED, RUNNING, STALLED, LEADERLESS, ELECTED, UNREACHABLE, STOPPED -> null;
+            case UPGRADED, BOOTED, SPARED, REPLACED, LEFT, JOINED -> null;
           };
       if (kind != null) {
         harms.add(harm(kind, List.of(period.member()), period));
