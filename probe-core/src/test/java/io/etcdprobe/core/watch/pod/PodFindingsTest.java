@@ -215,6 +215,16 @@ class PodFindingsTest {
     assertThat(judge().findings()).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({"quorum_unseen, 1", "peers, 0"})
+  void addsAStepAboutTheOtherNodesOnlyForAMemberWithoutAQuorum(String evidence, int added) {
+    Finding cutOff = finding(Cause.NETWORK_PARTITION, evidence);
+
+    List<Step> steps = only(new SidecarVerdict("m2", report(cutOff)).watch()).advice();
+
+    assertThat(steps.subList(added, steps.size())).isEqualTo(cutOff.advice());
+  }
+
   @Test
   void addsNothingToAHealthySet() {
     m2.healthy(30);
