@@ -1,7 +1,6 @@
 package io.etcdprobe.watch.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.watch.pod.NodeState;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -22,11 +21,7 @@ final class Nodes {
     return new NodeState(
         readiness,
         time(ready.path("lastTransitionTime")),
-        readiness == NodeState.Readiness.NOT_READY
-            ? OneLine.cut(OneLine.of(ready.path("message").asText()), 200)
-            : "",
         time(node.at("/metadata/creationTimestamp")),
-        node.at("/status/nodeInfo/bootID").asText(),
         node.at("/spec/unschedulable").asBoolean());
   }
 

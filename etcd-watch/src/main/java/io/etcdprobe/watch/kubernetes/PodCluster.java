@@ -125,7 +125,8 @@ public final class PodCluster implements Workload {
         known.add(new KnownNodes.Node(state(pod).member(), page));
       }
     }
-    return new KnownNodes(known, !sidecarPods().isEmpty(), example().runtime());
+    return new KnownNodes(
+        known, pods.stream().anyMatch(pod -> sidecars.target(pod) != null), example().runtime());
   }
 
   private List<EtcdPod> list() throws InterruptedException {
@@ -368,17 +369,8 @@ public final class PodCluster implements Workload {
         sidecars.refused(),
         example().initialMembers(),
         nodes,
-        sidecarPods(),
         silent,
         nodesDenied);
-  }
-
-  private Map<String, String> sidecarPods() {
-    Map<String, String> names = new TreeMap<>();
-    for (EtcdPod pod : pods) {
-      Optional.ofNullable(sidecars.target(pod)).ifPresent(its -> names.put(pod.name(), its.pod()));
-    }
-    return names;
   }
 
   private List<PodState> states() {

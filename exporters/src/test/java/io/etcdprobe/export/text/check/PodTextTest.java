@@ -52,7 +52,6 @@ class PodTextTest {
             List.of(),
             0,
             Map.of(),
-            Map.of(),
             List.of(),
             "");
     return PodText.addTo(report, report.with(readings), readings);

@@ -8,18 +8,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param readiness its Ready condition
  * @param since when that condition last changed; null if unknown
- * @param reason why it is not ready, in the kubelet's words; empty if that is not stated
  * @param created when the node joined the cluster; null if unknown
- * @param bootId the kernel's boot ID, as the kubelet last reported it; empty if unknown
  * @param cordoned whether it is marked as unschedulable, as during a drain
  */
 public record NodeState(
-    Readiness readiness,
-    @Nullable Instant since,
-    String reason,
-    @Nullable Instant created,
-    String bootId,
-    boolean cordoned) {
+    Readiness readiness, @Nullable Instant since, @Nullable Instant created, boolean cordoned) {
 
   /** Returns whether the node is ready. */
   public boolean ready() {

@@ -35,8 +35,6 @@ import java.util.stream.Collectors;
  * @param strangers the pods whose sidecars were ignored, because they report other members
  * @param initialMembers how many members the pods' --initial-cluster names; 0 if unknown
  * @param nodes the pods' nodes by name; empty if they could not be read
- * @param sidecarPods the pod in which each pod's sidecar runs, by pod name. It is in the same
- *     namespace, and may not respond
  * @param silent the pods whose nodes do not respond, or without the API server those nodes
  * @param nodesDenied the permission that is missing to read the nodes, as a sentence; else empty
  */
@@ -52,7 +50,6 @@ public record PodReadings(
     @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> strangers,
     int initialMembers,
     @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, NodeState> nodes,
-    @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> sidecarPods,
     @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> silent,
     @JsonSetter(nulls = Nulls.AS_EMPTY) String nodesDenied) {
 
@@ -77,7 +74,6 @@ public record PodReadings(
         reason,
         List.of(),
         0,
-        Map.of(),
         Map.of(),
         silent,
         "");

@@ -105,7 +105,6 @@ class PodFindingsTest {
             List.of(),
             initialMembers,
             nodes,
-            Map.of(),
             silent,
             "");
     return new PodFindings(readings, window.now(), window, Duration.ofHours(1))
@@ -173,8 +172,7 @@ class PodFindingsTest {
   void callsAMemberDownWhoseNodeIsLostToo(boolean notReady, boolean noResponse) {
     m2.healthy(10).silent(ReadError.Kind.TIMEOUT, 20);
     if (notReady) {
-      nodes.put(
-          "node-m2", new NodeState(NodeState.Readiness.SILENT, Instant.EPOCH, "", null, "", false));
+      nodes.put("node-m2", new NodeState(NodeState.Readiness.SILENT, Instant.EPOCH, null, false));
     }
     if (noResponse) {
       silent.add("m2");
@@ -208,8 +206,7 @@ class PodFindingsTest {
   @Test
   void findsNoFaultInAMemberWhoseKubeletIsDown() {
     m2.healthy(30);
-    nodes.put(
-        "node-m2", new NodeState(NodeState.Readiness.SILENT, Instant.EPOCH, "", null, "", false));
+    nodes.put("node-m2", new NodeState(NodeState.Readiness.SILENT, Instant.EPOCH, null, false));
     silent.add("m2");
 
     assertThat(judge().findings()).isEmpty();
