@@ -55,7 +55,10 @@ record KubectlCall(Installation here) {
   }
 
   private static boolean pluginSuffices(Step step, @Nullable ControlPlane plane, boolean denied) {
-    if (step.action() == Step.Action.CHECK || step.action() == Step.Action.FAIL_OVER) {
+    boolean changesNode =
+        step.action() == Step.Action.FAIL_OVER
+            || Call.parse(step.command()).stream().anyMatch(call -> call.sudo() && !call.isProbe());
+    if (step.action() == Step.Action.CHECK || changesNode) {
       return false;
     }
     if (plane == null) {
