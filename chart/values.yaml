@@ -95,6 +95,8 @@ podMonitor:
 prometheusRule:
   enabled: false
   labels: {}
+  # Sends a test page and a test ticket, until you turn it off again. It does not touch etcd or restart the sidecars.
+  test: false
 
 # A ConfigMap with the Grafana dashboard. Grafana's dashboard sidecar finds it by this label.
 dashboard:

@@ -12,4 +12,7 @@ spec:
     {{- $job := `job="control-plane-probe"` }}
     {{- $ours := printf "%s, namespace=%q" $job .Release.Namespace }}
     {{- (.Files.Get "files/alerts.rules.yml" | replace "http://" $scheme | replace $job $ours | fromYaml).groups | toYaml | nindent 4 }}
+    {{- if .Values.prometheusRule.test }}
+    {{- (.Files.Get "files/test.rules.yml" | replace $job $ours | fromYaml).groups | toYaml | nindent 4 }}
+    {{- end }}
 {{- end }}

@@ -50,6 +50,10 @@
   {{- fail "listener.basicAuth needs a Secret with web.yml, username and password. Set listener.secretName." -}}
 {{- end -}}
 
+{{- if and $v.prometheusRule.test (not $v.prometheusRule.enabled) -}}
+  {{- fail "prometheusRule.test needs the chart's alert rules. Set prometheusRule.enabled, or load examples/prometheus/test.rules.yml into your Prometheus." -}}
+{{- end -}}
+
 {{- if $onNode -}}
   {{- if lookup "v1" "Namespace" "" "kube-system" -}}
     {{- fail (printf "mode=%s makes a file for the node, which Helm cannot install. Use `helm template`." $v.mode) -}}

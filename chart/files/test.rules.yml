@@ -1,0 +1,20 @@
+# Sends a test page and a test ticket for each cluster whose sidecars Prometheus scrapes. It does not touch etcd.
+# Load this file next to alerts.rules.yml, wait for both notifications, and remove it again.
+groups:
+  - name: etcd-probe-test
+    interval: 5s
+    rules:
+      # The names and severities take the same routes as the real alerts.
+      - alert: EtcdTestPage
+        expr: &sidecars count by (job, namespace, cluster) (etcd_probe_build_info{job="control-plane-probe"})
+        labels: {severity: critical}
+        annotations: &text
+          summary: '{{ or $labels.cluster $externalLabels.cluster "etcd" }}: This is a test. Sidecars that Prometheus scrapes: {{ $value }}'
+          description: >-
+            This alert says nothing about the health of etcd. To end the test, remove test.rules.yml from Prometheus,
+            or set prometheusRule.test=false in the Helm chart.
+
+      - alert: EtcdTestTicket
+        expr: *sidecars
+        labels: {severity: warning}
+        annotations: *text
