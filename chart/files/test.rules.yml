@@ -6,7 +6,7 @@ groups:
     rules:
       # The names and severities take the same routes as the real alerts.
       - alert: EtcdTestPage
-        expr: &sidecars count by (job, namespace, cluster) (etcd_probe_build_info{job="control-plane-probe"})
+        expr: count by (job, namespace, cluster) (etcd_probe_build_info{job="control-plane-probe"})
         labels: {severity: critical}
         annotations: &text
           summary: '{{ or $labels.cluster $externalLabels.cluster "etcd" }}: This is a test. Sidecars that Prometheus scrapes: {{ $value }}'
@@ -15,6 +15,6 @@ groups:
             or set prometheusRule.test=false in the Helm chart.
 
       - alert: EtcdTestTicket
-        expr: *sidecars
+        expr: count by (job, namespace, cluster) (etcd_probe_build_info{job="control-plane-probe"})
         labels: {severity: warning}
         annotations: *text
