@@ -5,6 +5,7 @@ import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.MemberLog;
 import io.etcdprobe.core.explain.evidence.MemberCoverage;
 import io.etcdprobe.core.explain.evidence.SourceFacts;
+import io.etcdprobe.core.watch.pod.PodState;
 import io.etcdprobe.logs.log.EvidenceReader;
 import io.etcdprobe.logs.log.UnsupportedInputException;
 import io.etcdprobe.watch.discovery.LogSource;
@@ -62,15 +63,21 @@ public record LocalLog(
    * Reads the logs of several members, which together show more than each one does.
    *
    * @param names the names of the members, by ID
+   * @param pods the members' pods, which name those that have no log
    */
   public static MemberLog ofAll(
-      Inputs inputs, List<LogSource> sources, Map<String, String> names, boolean scrubbed)
+      Inputs inputs,
+      List<LogSource> sources,
+      Map<String, String> names,
+      List<PodState> pods,
+      boolean scrubbed)
       throws InterruptedException {
     EvidenceReader reader =
         new EvidenceReader(
             new EvidenceReader.Given(ZoneOffset.UTC, Long.MIN_VALUE, Long.MAX_VALUE, null));
     List<String> problems = feedAll(inputs, sources, scrubbed, reader);
     reader.identify("", names);
+    pods.forEach(pod -> reader.name(pod.member(), pod.peerUrl()));
     String problem = problems.isEmpty() ? null : problems.getFirst();
     try {
       return new MemberLog(

@@ -563,6 +563,11 @@ public final class EvidenceReader {
     reported.addAll(periods);
   }
 
+  /** Gives the name of the member at a peer URL, in case no log has it. */
+  public void name(String member, String peerUrl) {
+    logs.peers().name(member, peerUrl);
+  }
+
   /**
    * Adds a sidecar's history that has already been read.
    *

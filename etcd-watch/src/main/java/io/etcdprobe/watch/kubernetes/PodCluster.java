@@ -27,6 +27,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -492,18 +493,40 @@ public final class PodCluster implements Workload {
     boolean counts = names.size() == 1 && pods.size() > 1;
     List<String> arguments = new ArrayList<>(List.of("nodes", "--ignore-not-found"));
     arguments.addAll(counts ? List.of() : names);
+    Future<Map<String, Instant>> reboots = calls.start(this::readReboots);
     try {
       JsonNode found = set.kubectl().get("", arguments.toArray(String[]::new));
       Map<String, NodeState> states = new TreeMap<>();
       // A single node is not printed as a list.
       for (JsonNode node : found.has("items") ? found.path("items") : List.of(found)) {
-        states.put(node.at("/metadata/name").asText(), Nodes.state(node));
+        String name = node.at("/metadata/name").asText();
+        states.put(name, Nodes.state(node, Calls.await(reboots).get(name)));
       }
       singleNode = counts && states.size() == 1;
       states.keySet().retainAll(names);
       nodes = states;
     } catch (KubernetesException failed) {
       nodesDenied = failed.kind() == Kind.FORBIDDEN ? String.valueOf(failed.getMessage()) : "";
+    } finally {
+      reboots.cancel(true);
+    }
+  }
+
+  /** A Node has only its present boot ID, but the kubelet reports each change as an event. */
+  private Map<String, Instant> readReboots() throws InterruptedException {
+    if (!set.name().isEmpty() || pods.stream().allMatch(pod -> pod.exit() == null)) {
+      return Map.of();
+    }
+    try {
+      return Nodes.reboots(
+          set.kubectl()
+              .get(
+                  "default",
+                  "events",
+                  "--field-selector=reason=Rebooted,involvedObject.kind=Node"));
+    } catch (KubernetesException failed) {
+      // The reboot is then only called a restart.
+      return Map.of();
     }
   }
 

@@ -132,7 +132,16 @@ record PastCheck(
 
     if (!podLogs.isEmpty()) {
       return judge(
-          present, all, totals, LocalLog.ofAll(environment.inputs(), podLogs, names, scrubbed), "");
+          present,
+          all,
+          totals,
+          LocalLog.ofAll(
+              environment.inputs(),
+              podLogs,
+              names,
+              pods == null ? List.of() : pods.pods(),
+              scrubbed),
+          "");
     }
     LogSource source = local == null || !local.running() ? null : environment.machine().log(local);
     MemberLog log =
@@ -188,7 +197,7 @@ record PastCheck(
             all.findings(),
             period.apply(present.time()),
             all.flappedInterface().isPresent() ? Set.of(member) : Set.of(),
-            pods == null ? List.of() : pods.replacements());
+            pods == null ? List.of() : pods.starts());
     ElectionTiming timing =
         all.members().stream()
             .flatMap(each -> Stream.ofNullable(each.timing()))

@@ -209,7 +209,8 @@ public final class ExplainCommand extends ProbeCommand implements KubernetesOpti
     }
     problems.forEach(problem -> environment().err().println("etcd-probe: " + problem));
     PodReadings readings = pods.readings();
-    reader.add(readings.replacements());
+    reader.add(readings.starts());
+    readings.pods().forEach(pod -> reader.name(pod.member(), pod.peerUrl()));
     String unseen = readings.unread();
     if (!unseen.isEmpty()) {
       environment().err().println(OneLine.of("etcd-probe: " + unseen));

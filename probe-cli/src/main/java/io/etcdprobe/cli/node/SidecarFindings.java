@@ -13,7 +13,6 @@ import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Doubt;
 import io.etcdprobe.core.finding.Finding;
-import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
@@ -237,7 +236,6 @@ public record SidecarFindings(@Nullable WatchReport watch, String obstacle) {
     return ours.member().equals(theirs.member())
         && ours.severity().atLeast(theirs.severity())
         && (ours.cause() == theirs.cause()
-            || (Measure.HOST_SILENT.isIn(ours.evidence()) && theirs.cause() == Cause.MEMBER_DOWN)
             || (ours.cause() == Cause.UNRESPONSIVE && theirs.cause() == Cause.NOT_SERVING)
             || (ours.cause().affectsAllMembers() && theirs.cause().affectsAllMembers()));
   }

@@ -21,6 +21,7 @@ import io.etcdprobe.core.explain.evidence.ClientRequests;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
+import io.etcdprobe.core.finding.Remedies;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.core.timeline.Restart;
@@ -622,10 +623,24 @@ public record Incident(
                       .map(error -> error.advice(member, event.quote()))
                       .stream())
               .findFirst()
-              .orElse(cause.advice(member));
+              .orElse(hostSilent() ? silentHostSteps() : cause.advice(member));
       return alternative == null || alternative.advice(member).equals(first)
           ? first
           : Step.concat(first, alternative.advice(member));
+    }
+
+    /** Returns whether the cause rests on a host that acknowledged nothing. */
+    public boolean hostSilent() {
+      return (cause == Cause.UNRESPONSIVE || cause == Cause.MEMBER_DOWN)
+          && alternative == null
+          && !evidence.isEmpty()
+          && evidence.getFirst().says(ErrorSign.HOST_SILENT);
+    }
+
+    private List<Step> silentHostSteps() {
+      return cause == Cause.UNRESPONSIVE
+          ? List.of(Remedies.FIND_PAUSE)
+          : Remedies.silentHost(member);
     }
 
     /**
@@ -644,6 +659,9 @@ public record Incident(
           && !evidence.isEmpty()
           && evidence.stream().allMatch(each -> each.says(ErrorSign.READ_ONLY))) {
         return Headline.READ_ONLY;
+      }
+      if (hostSilent()) {
+        return cause == Cause.UNRESPONSIVE ? Headline.FROZEN : Headline.SILENT;
       }
       // No other maintenance is ever blamed for an incident.
       return (cause == Cause.MAINTENANCE && reason == null

@@ -94,6 +94,11 @@ public record Contributor(
     return safe.apply(process) + (place.isEmpty() ? "" : " (" + OneLine.brief(place) + ")");
   }
 
+  /** Returns whether anything is known by which a user could find the load. */
+  public boolean identified() {
+    return process != null || pod != null || container != null || unit != null;
+  }
+
   /** Returns the amount of load with its unit, such as {@code 31 MB/s} or {@code 1.9 CPUs}. */
   public String amount() {
     if (use != Use.CPU) {

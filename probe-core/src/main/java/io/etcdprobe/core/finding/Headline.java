@@ -37,6 +37,12 @@ public record Headline(String title, Optional<Finding> finding) {
   /** The cause if a disk refuses all writes, which need not be because of an error. */
   public static final String READ_ONLY = "disk is read-only";
 
+  /** The cause if a member's whole node stood still, and then went on. */
+  public static final String FROZEN = "its node was frozen";
+
+  /** The cause if a member's host acknowledges nothing. From outside, the three look the same. */
+  public static final String SILENT = "off, frozen or cut off";
+
   /** A stall that was seen this recently goes on, because its samples arrive every second. */
   private static final Duration STALL_GAP = Duration.ofSeconds(2);
 
@@ -188,7 +194,7 @@ public record Headline(String title, Optional<Finding> finding) {
     Cause cause = finding.cause();
     List<Evidence> evidence = finding.evidence();
     if (Measure.NODE_FROZEN_SECONDS.isIn(evidence)) {
-      return "its node was frozen";
+      return FROZEN;
     }
     if (Measure.SWAPPED_BYTES.isIn(evidence)) {
       return "etcd is in swap";
@@ -214,7 +220,7 @@ public record Headline(String title, Optional<Finding> finding) {
           : cause.text() + " on one link";
     }
     if (Measure.HOST_SILENT.isIn(evidence)) {
-      return "off, frozen or cut off";
+      return SILENT;
     }
     return cause.text() + (finding.isolated() ? ", or they are down" : "");
   }

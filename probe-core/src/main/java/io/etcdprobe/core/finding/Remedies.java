@@ -25,7 +25,18 @@ public final class Remedies {
   private static final Pattern POD =
       Pattern.compile("([a-z0-9][a-z0-9-]{0,62})/([a-z0-9][a-z0-9.-]{0,252})");
 
+  /** The step after a whole node stood still. */
+  public static final Step FIND_PAUSE =
+      Step.of("Find what paused the node at that time, such as a migration or a VM snapshot.");
+
   private Remedies() {}
+
+  /** Returns the steps for a member whose host acknowledges nothing. */
+  public static List<Step> silentHost(String member) {
+    return List.of(
+        Step.of("If the node of " + Step.name(member) + " is off or hangs, restart it."),
+        Step.check("If it is up, see its interface and its other links", member));
+  }
 
   /** Returns what keeps a load on a member's node from coming back. There must be a load. */
   public static List<Step> load(String member, List<Contributor> contributors) {

@@ -270,6 +270,8 @@ record EpisodeText(Episode episode, Instant now) {
               ? Role.OTHER_MEMBERS
               : Where.of(episode.member());
       steps.add(Step.check("This node's log does not show the reason. Look for it", where));
+    } else if (culprit().filter(Culprit::hostSilent).isPresent()) {
+      steps.addAll(IncidentSummary.general(incident(), culprit().orElseThrow()));
     } else if (culprit().filter(each -> each.cause().affectsAllMembers()).isPresent()) {
       steps.add(HistoryText.WATCH);
     }

@@ -246,7 +246,7 @@ public final class HistoryText {
           ? List.of(Step.run("See what fills the database", "sudo etcd-probe top"))
           : Cause.DATA_DIVERGED.advice(finding.member());
     }
-    if (!finding.contributors().isEmpty()) {
+    if (!finding.contributors().isEmpty() && finding.contributors().getFirst().identified()) {
       Contributor load = finding.contributors().getFirst();
       boolean disk =
           load.use() == Contributor.Use.DISK_WRITES || Resource.of(finding) == Resource.DISK;
@@ -268,8 +268,7 @@ public final class HistoryText {
       return linkSteps(finding, local);
     }
     if (Measure.NODE_FROZEN_SECONDS.isIn(finding.evidence())) {
-      return List.of(
-          Step.of("Find what paused the node at that time, such as a migration or a VM snapshot."));
+      return List.of(Remedies.FIND_PAUSE);
     }
     if (!local && (finding.stallNanos() > 0 || finding.cause() != Cause.CPU_STARVED)) {
       return List.of(Step.check("Only its own node sees the reason", finding.member()));

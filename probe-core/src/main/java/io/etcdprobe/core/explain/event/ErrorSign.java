@@ -33,6 +33,8 @@ public enum ErrorSign {
   ABRUPT_CLOSE("^unexpected"),
   /** There is no route to the network (ENETUNREACH). */
   NO_ROUTE("^network is unreachable$"),
+  /** The other host acknowledges nothing. Its kernel would, even if its etcd did not run. */
+  HOST_SILENT("^(no route to host|connection timed out)$"),
   /** A client asked for a revision that the member does not have yet. */
   FUTURE_REVISION("future revision");
 

@@ -262,7 +262,8 @@ public final class LoggedPeriods {
         case PEER_INACTIVE -> miss(event, at);
         default -> {
           // etcd goes on logging its last failed probe for some seconds after a peer is back.
-          if (connectedSince == null || closedJustBefore(at)) {
+          // Later, a failed probe is the only sign of a host without power, which closes nothing.
+          if (connectedSince == null || closedJustBefore(at) || at - connectedSince > PROBE_NANOS) {
             miss(event, at);
           }
         }

@@ -219,7 +219,13 @@ final class CauseScorer {
     }
     List<Event> silent = incident.silent(member);
     add(member, Cause.CPU_STARVED, slowDisk ? 0 : MEDIUM, silent);
-    add(member, Cause.CPU_STARVED, slowDisk ? 0 : STRONG, incident.unaware(member));
+    List<Event> unaware = incident.unaware(member);
+    List<Event> frozen = unaware.isEmpty() ? List.of() : incident.hostSilent(member);
+    if (!frozen.isEmpty()) {
+      add(member, Cause.UNRESPONSIVE, DECISIVE, frozen);
+      return;
+    }
+    add(member, Cause.CPU_STARVED, slowDisk ? 0 : STRONG, unaware);
     // TLS handshakes with this member timed out. This is not strong evidence of CPU starvation,
     // because a link that drops large packets causes the same timeouts.
     add(member, Cause.CPU_STARVED, slowDisk ? 0 : MEDIUM + WEAK, incident.acceptedOnly(member));

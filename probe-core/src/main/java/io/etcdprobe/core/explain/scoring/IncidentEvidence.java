@@ -299,6 +299,13 @@ final class IncidentEvidence extends ProcessEvidence {
         : List.of();
   }
 
+  /** Returns the errors of peers which show that the member's whole host did not respond. */
+  List<Event> hostSilent(String member) {
+    return where(
+        about(member, EventType.UNREACHABLE, EventType.STREAM_LOST, EventType.PEER_INACTIVE),
+        event -> event.says(ErrorSign.HOST_SILENT));
+  }
+
   /**
    * Removes the events that happened while the member was paused. A pause looks like a network
    * fault, because a paused member is unreachable and reports lost peers when it resumes.

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Scores the evidence that a member's network link was down, slow or lossy. */
 record PathCauses(IncidentEvidence incident, EvidenceSink taker) {
@@ -99,11 +100,19 @@ record PathCauses(IncidentEvidence incident, EvidenceSink taker) {
     // If a member loses several running peers at once, the fault is in that member's own network.
     boolean ownPath =
         counts && by.isEmpty() && lost.size() > 1 && incident.onlySource(member) && !alone;
+    // Without a sign of life, a member whose host is silent may as well be off or frozen.
+    boolean unseen =
+        !incident.logs(member)
+            && !incident.measured(member)
+            && incident.about(member, EventType.VOTE_IGNORED, EventType.LATE_MESSAGE).isEmpty()
+            && !incident.hostSilent(member).isEmpty();
     taker.add(
         member,
-        Cause.NETWORK_PARTITION,
+        unseen ? Cause.MEMBER_DOWN : Cause.NETWORK_PARTITION,
         WEAK * sides + (together ? MEDIUM : ownPath ? WEAK : 0),
-        evidence);
+        unseen
+            ? Stream.concat(incident.hostSilent(member).stream(), evidence.stream()).toList()
+            : evidence);
     taker.add(member, Cause.NETWORK_PARTITION, WEAK, incident.silent(member));
     taker.add(member, Cause.NETWORK_PARTITION, MEDIUM, incident.readLate(member));
     List<Event> held = incident.about(member, EventType.LATE_MESSAGE);

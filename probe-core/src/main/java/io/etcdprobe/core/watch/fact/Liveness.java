@@ -43,6 +43,15 @@ final class Liveness {
         .anyMatch(each -> Objects.requireNonNull(each.error()).kind() == ReadError.Kind.REFUSED);
   }
 
+  /** Returns whether a member worked, fell silent some time ago, and later refused a connection. */
+  static boolean refusedWithin(MemberWindow member, ClusterWindow cluster, long silentNanos) {
+    return silentNanos >= PathState.SILENT_NANOS
+        && Lookback.within(member.raft(), cluster.nowNanos(), silentNanos - PathState.SILENT_NANOS)
+            .stream()
+            .map(ReadResult::error)
+            .anyMatch(error -> error != null && error.kind() == ReadError.Kind.REFUSED);
+  }
+
   private static boolean lasting(MemberWindow member, ClusterWindow cluster) {
     return Lookback.failures(member.raft()) > 1
         && Lookback.failing(member.raft(), cluster.nowNanos()) >= Thresholds.OUTAGE_NANOS;

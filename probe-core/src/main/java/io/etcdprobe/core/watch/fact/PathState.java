@@ -231,10 +231,7 @@ public record PathState(PeerPath path, Fault fault) {
   }
 
   private static Fault fault(PeerPath path, MemberWindow member, ClusterWindow cluster) {
-    // A host that goes silent after its etcd has exited is rebooting.
-    if (path.open().isEmpty()
-        && cluster.members().stream()
-            .anyMatch(each -> each.id().equals(path.peer()) && Liveness.stopped(each))) {
+    if (leadsToExitedProcess(path, cluster)) {
       return Fault.NONE;
     }
     PeerReading latest = Lookback.last(member.local().connections());
@@ -297,6 +294,20 @@ public record PathState(PeerPath path, Fault fault) {
     return sent.recurs() && sent.share() >= Thresholds.RETRANSMITTED_SHARE
         ? Fault.LOSES_FEW
         : Fault.NONE;
+  }
+
+  /**
+   * Returns whether the peer's etcd has exited, so that silence says nothing about the link. Its
+   * host goes silent if it reboots. After a power loss, the connections to the old process stay
+   * open until their next retransmission, which can be two minutes away.
+   */
+  private static boolean leadsToExitedProcess(PeerPath path, ClusterWindow cluster) {
+    return cluster.members().stream()
+        .filter(each -> each.id().equals(path.peer()))
+        .anyMatch(each ->
+            path.open().isEmpty()
+                ? Liveness.stopped(each)
+                : Liveness.refusedWithin(each, cluster, path.unacknowledgedNanos()));
   }
 
   /**

@@ -104,7 +104,7 @@ public record RecordedFinding(Finding finding, Instant from, Instant to) {
     boolean longer = later.lengthNanos() > lengthNanos();
     // Without a measured length, the first description is the best, because later ones fade.
     boolean worse = longer || later.finding.severity().above(finding.severity());
-    worse |= later.withoutQuorum();
+    worse |= later.withoutQuorum() || (later.finding.isolated() && !finding.isolated());
     Finding kept = worse ? later.finding : finding;
     Finding other = worse ? finding : later.finding;
     if (worse && better) {

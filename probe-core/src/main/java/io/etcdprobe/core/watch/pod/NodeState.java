@@ -10,9 +10,15 @@ import org.jspecify.annotations.Nullable;
  * @param since when that condition last changed; null if unknown
  * @param created when the node joined the cluster; null if unknown
  * @param cordoned whether it is marked as unschedulable, as during a drain
+ * @param rebooted when its kubelet last reported a new boot ID; null if unknown. Kubernetes keeps
+ *     that event for an hour by default
  */
 public record NodeState(
-    Readiness readiness, @Nullable Instant since, @Nullable Instant created, boolean cordoned) {
+    Readiness readiness,
+    @Nullable Instant since,
+    @Nullable Instant created,
+    boolean cordoned,
+    @Nullable Instant rebooted) {
 
   /** Returns whether the node is ready. */
   public boolean ready() {

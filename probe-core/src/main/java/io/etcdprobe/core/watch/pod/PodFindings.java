@@ -312,10 +312,9 @@ public record PodFindings(
   private String lostNode(PodState pod) {
     NodeState node = readings.nodes().get(pod.node());
     Instant since = node == null || node.ready() ? null : node.since();
-    return (since == null
-            ? "its node does not respond to the API server either"
-            : "its node became NotReady " + ago(since))
-        + ", so it is off, frozen or disconnected";
+    return since == null
+        ? "its node does not respond to the API server either"
+        : "its node became NotReady " + ago(since);
   }
 
   private Duration age(PodState.Exit exit) {
@@ -333,12 +332,15 @@ public record PodFindings(
     Cause cause = Cause.MEMBER_DOWN;
     String text;
     List<Step> steps = advice.describe();
+    List<Evidence> evidence =
+        new ArrayList<>(List.of(new Evidence("restarts", pod.restarts(), SOURCE)));
     if (pod.phase() == Phase.MISSING) {
       text = "its pod does not exist";
     } else if (nodeSilent(pod)) {
       // The rest of the pod's status is from before the node was lost.
       text = lostNode(pod);
       steps = advice.lostNode();
+      evidence.add(new Evidence(Measure.HOST_SILENT, 1, SOURCE));
     } else if (pod.phase() == Phase.PENDING) {
       text = "its pod is pending" + (pod.reason().isEmpty() ? "" : " (" + pod.reason() + ")");
     } else if (exit == null || (pod.phase().runs() && age(exit).compareTo(RESTARTING) >= 0)) {
@@ -367,7 +369,7 @@ public record PodFindings(
             critical ? Severity.CRITICAL : Severity.WARNING,
             seen.map(Finding::since).orElse(now),
             text,
-            List.of(new Evidence("restarts", pod.restarts(), SOURCE)),
+            evidence,
             steps);
     return seen.map(Finding::impact)
         .map(impact -> quorumLost(report) ? with(impact, Impact.Effect.QUORUM_LOST) : impact)

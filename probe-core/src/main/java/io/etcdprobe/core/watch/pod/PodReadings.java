@@ -11,6 +11,7 @@ import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.timeline.MemberPeriod;
+import io.etcdprobe.core.timeline.MemberPeriod.State;
 import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
 import java.time.Duration;
 import java.time.Instant;
@@ -53,8 +54,8 @@ public record PodReadings(
     @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> silent,
     @JsonSetter(nulls = Nulls.AS_EMPTY) String nodesDenied) {
 
-  /** A node that joins starts its first pods within this time. */
-  private static final Duration JOINING = Duration.ofMinutes(5);
+  /** A node that joins or boots starts its static pods within this time. */
+  private static final Duration STARTUP = Duration.ofMinutes(5);
 
   /**
    * Returns what the sidecars of a control plane said when they were asked directly.
@@ -102,21 +103,45 @@ public record PodReadings(
    */
   public record LoggedExit(Cause cause, String text, List<Step> advice) {}
 
-  /**
-   * Returns the starts of the static pods that replaced an earlier one, as after a change of the
-   * manifest. The first pod of a node has no restarts either, so this needs the nodes.
-   */
-  public List<MemberPeriod> replacements() {
+  /** Returns what Kubernetes knows about why the static pods last started. */
+  public List<MemberPeriod> starts() {
     List<MemberPeriod> all = new ArrayList<>();
     for (PodState pod : pods) {
       NodeState node = statefulSet.isEmpty() ? nodes.get(pod.node()) : null;
-      Instant joined = node == null ? null : node.created();
-      Instant started = pod.restarts() == 0 ? pod.started() : null;
-      if (joined != null && started != null && started.isAfter(joined.plus(JOINING))) {
-        all.add(MemberPeriod.at(pod.member(), MemberPeriod.State.REPLACED, started));
+      Instant started = pod.started();
+      if (node != null && started != null) {
+        all.addAll(pod.restarts() == 0 ? replaced(pod, node, started) : booted(pod, node, started));
       }
     }
     return all;
+  }
+
+  /** A changed manifest gives a pod without restarts. So does a new node, but only at first. */
+  private static List<MemberPeriod> replaced(PodState pod, NodeState node, Instant started) {
+    Instant joined = node.created();
+    return joined != null && started.isAfter(joined.plus(STARTUP))
+        ? List.of(MemberPeriod.at(pod.member(), State.REPLACED, started))
+        : List.of();
+  }
+
+  /** After a power loss, the container runtime reports the exit status 255 instead of 0. */
+  private static List<MemberPeriod> booted(PodState pod, NodeState node, Instant started) {
+    Instant rebooted = node.rebooted();
+    PodState.Exit exit = pod.exit();
+    if (rebooted == null
+        || exit == null
+        || exit.time().isAfter(rebooted)
+        || exit.time().isAfter(started)
+        || Duration.between(started, rebooted).abs().compareTo(STARTUP) > 0) {
+      return List.of();
+    }
+    MemberPeriod boot = MemberPeriod.at(pod.member(), State.BOOTED, started);
+    return exit.status() == 0
+        ? List.of(
+            new MemberPeriod(
+                pod.member(), State.STOPPED, exit.time(), started, MemberPeriod.POLLED),
+            boot)
+        : List.of(boot);
   }
 
   /** Returns whether the sidecars were asked directly, without the API server. */

@@ -128,4 +128,10 @@ public record Suspicion(
     return new Suspicion(
         member, cause, other, text, evidence, advice, afterNanos, unrelatedToDisk, measured);
   }
+
+  /** Returns a copy with another cause. */
+  public Suspicion withCause(Cause other) {
+    return new Suspicion(
+        member, other, severity, text, evidence, advice, afterNanos, unrelatedToDisk, measured);
+  }
 }

@@ -172,7 +172,8 @@ class PodFindingsTest {
   void callsAMemberDownWhoseNodeIsLostToo(boolean notReady, boolean noResponse) {
     m2.healthy(10).silent(ReadError.Kind.TIMEOUT, 20);
     if (notReady) {
-      nodes.put("node-m2", new NodeState(NodeState.Readiness.SILENT, Instant.EPOCH, null, false));
+      nodes.put(
+          "node-m2", new NodeState(NodeState.Readiness.SILENT, Instant.EPOCH, null, false, null));
     }
     if (noResponse) {
       silent.add("m2");
@@ -206,7 +207,8 @@ class PodFindingsTest {
   @Test
   void findsNoFaultInAMemberWhoseKubeletIsDown() {
     m2.healthy(30);
-    nodes.put("node-m2", new NodeState(NodeState.Readiness.SILENT, Instant.EPOCH, null, false));
+    nodes.put(
+        "node-m2", new NodeState(NodeState.Readiness.SILENT, Instant.EPOCH, null, false, null));
     silent.add("m2");
 
     assertThat(judge().findings()).isEmpty();

@@ -2,14 +2,18 @@ package io.etcdprobe.core.watch.rule.network;
 
 import io.etcdprobe.core.common.quorum.Majority;
 import io.etcdprobe.core.common.text.WordList;
+import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Measure;
+import io.etcdprobe.core.finding.Remedies;
 import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.fact.PathState;
 import io.etcdprobe.core.watch.fact.PathTraffic;
 import io.etcdprobe.core.watch.rule.ClusterSteps;
 import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import java.util.Comparator;
 import java.util.List;
@@ -168,14 +172,30 @@ record KernelLink(MemberWindow local, PathState state, Facts facts) implements L
         .orElse(rated);
   }
 
-  /** A host that does not respond to us either may be off, which looks the same from here. */
+  /**
+   * Calls a peer cut off only if it responds to us. A host that sends nothing at all may as well be
+   * off or frozen.
+   */
   private Suspicion remoteCut(Suspicion found, String peer) {
     boolean silent =
-        facts.members().stream()
-            .anyMatch(each -> each.member().name().equals(peer) && each.unresponsive());
-    Suspicion cut = silent ? found.evidence(Measure.HOST_SILENT, 1, "etcd-probe") : found;
+        facts.window().members().stream()
+            .anyMatch(each -> each.name().equals(peer) && !respondedDuringCut(each));
+    Suspicion cut =
+        silent
+            ? found
+                .withCause(Cause.MEMBER_DOWN)
+                .evidence(Measure.HOST_SILENT, 1, "etcd-probe")
+                .advice(Remedies.silentHost(peer))
+            : found;
     // Soon, either a leader is replaced, or its other followers show that only this link is down.
     return peer.equals(facts.window().leaderName()) ? cut.after(Thresholds.LASTING_NANOS) : cut;
+  }
+
+  private boolean respondedDuringCut(MemberWindow peer) {
+    long cut = Math.min(state.path().unacknowledgedNanos() / 2, Thresholds.FRESH_NANOS);
+    return Lookback.within(peer.raft(), facts.window().nowNanos(), Math.max(cut, Lookback.SECOND))
+        .stream()
+        .anyMatch(ReadResult::ok);
   }
 
   /** Raises a fault that keeps the local member from a quorum. TCP gets through loss and delay. */

@@ -142,15 +142,19 @@ public final class AvailabilityRule implements Rule {
     ClusterWindow cluster = facts.window();
     Quorum quorum = facts.quorum();
     double since = Lookback.failing(member.raft(), cluster.nowNanos());
-    return Suspicion.of(
-            member,
-            Cause.MEMBER_DOWN,
-            facts.cannotSpare(member) ? Severity.CRITICAL : Severity.WARNING)
-        .text(
-            "no response for %s (%s)%s"
-                .formatted(Absence.length(since), reason(member, error), others))
-        .evidence(Measure.SILENT_SECONDS, since / 1e9, "/debug/vars")
-        .evidence(Measure.MEMBERS_RESPONDING, quorum.serving(), "/debug/vars");
+    Suspicion down =
+        Suspicion.of(
+                member,
+                Cause.MEMBER_DOWN,
+                facts.cannotSpare(member) ? Severity.CRITICAL : Severity.WARNING)
+            .text(
+                "no response for %s (%s)%s"
+                    .formatted(Absence.length(since), reason(member, error), others))
+            .evidence(Measure.SILENT_SECONDS, since / 1e9, "/debug/vars")
+            .evidence(Measure.MEMBERS_RESPONDING, quorum.serving(), "/debug/vars");
+    boolean silent =
+        error.kind() == ReadError.Kind.NO_ROUTE || error.kind() == ReadError.Kind.NO_CONNECTION;
+    return silent ? down.evidence(Measure.HOST_SILENT, 1, "/debug/vars") : down;
   }
 
   private static String alone(ClusterWindow cluster) {

@@ -238,14 +238,14 @@ class KernelLinkTest {
   }
 
   @Test
-  void ratesPartitionAsCriticalWhenNoFurtherMemberMayFail() {
+  void ratesSilentHostAsCriticalWhenNoFurtherMemberMayFail() {
     seconds(20, Wire::healthy, Wire::healthy);
     silentSecond(3, Wire::cut);
 
     assertThat(found())
         .singleElement()
         .satisfies(cut -> {
-          assertThat(cut.cause()).isEqualTo(Cause.NETWORK_PARTITION);
+          assertThat(cut.cause()).isEqualTo(Cause.MEMBER_DOWN);
           assertThat(cut.severity()).as("2 of 3 are left").isEqualTo(Severity.CRITICAL);
           assertThat(Measure.HOST_SILENT.isIn(cut.evidence())).as("m2 may be off").isTrue();
         });
@@ -694,6 +694,10 @@ class KernelLinkTest {
    * The callback updates m2's connections each second.
    */
   private void silentSecond(int count, Consumer<Wire> m2) {
+    failingSecond(ReadError.Kind.TIMEOUT, count, m2);
+  }
+
+  private void failingSecond(ReadError.Kind error, int count, Consumer<Wire> m2) {
     for (int i = 0; i < count; i++) {
       m2.accept(toM2);
       toM3.healthy();
@@ -701,9 +705,29 @@ class KernelLinkTest {
       toM2.all.forEach(stream -> connections.add(stream.connection()));
       toM3.all.forEach(stream -> connections.add(stream.connection()));
       leader.healthy(1).peers(new PeerReading(true, connections, List.of(), null));
-      second.silent(ReadError.Kind.TIMEOUT, 1);
+      second.silent(error, 1);
       third.healthy(1);
     }
+  }
+
+  @Test
+  void ignoresTheDeadConnectionsToAHostThatHasBootedSince() {
+    seconds(20, Wire::healthy, Wire::healthy);
+    silentSecond(20, Wire::cut);
+    failingSecond(ReadError.Kind.REFUSED, 2, Wire::cut);
+    seconds(3, Wire::cut, Wire::healthy);
+
+    assertThat(found()).extracting(Suspicion::cause).noneMatch(Cause::ofLink);
+  }
+
+  @Test
+  void reportsACutThatBeginsSoonAfterARestart() {
+    seconds(20, Wire::healthy, Wire::healthy);
+    failingSecond(ReadError.Kind.REFUSED, 2, Wire::healthy);
+    seconds(2, Wire::healthy, Wire::healthy);
+    seconds(5, Wire::cut, Wire::healthy);
+
+    assertThat(found()).extracting(Suspicion::cause).contains(Cause.NETWORK_PARTITION);
   }
 
   @Test
@@ -715,11 +739,11 @@ class KernelLinkTest {
   }
 
   @Test
-  void reportsPartitionInsteadOfUnresponsiveMemberWhenNetworkPathIsBroken() {
+  void blamesNeitherTheProcessNorTheNetworkOfAHostThatIsSilentOnAllPorts() {
     seconds(20, Wire::healthy, Wire::healthy);
     silentSecond(3, Wire::cut);
 
-    assertThat(found()).extracting(Suspicion::cause).containsExactly(Cause.NETWORK_PARTITION);
+    assertThat(found()).extracting(Suspicion::cause).containsExactly(Cause.MEMBER_DOWN);
   }
 
   @Test
