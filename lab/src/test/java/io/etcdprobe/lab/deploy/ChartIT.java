@@ -137,6 +137,7 @@ class ChartIT {
           distribution=custom,etcd.dataDir=/a,nodeSelector.a=b      | certificates are incomplete
           podMonitor.enabled=true                                   | no PodMonitor CRD
           prometheusRule.enabled=true                               | no PrometheusRule CRD
+          prometheusRule.test=true                                  | Set prometheusRule.enabled
           listener.basicAuth=true                                   | Set listener.secretName
           attribution.enabled=true,podSecurityContext.runAsUser=1   | needs root
           protection.mode=on,settings.no-writes=true                | needs test writes
@@ -187,6 +188,7 @@ class ChartIT {
   @ParameterizedTest
   @CsvSource({
     "../examples/prometheus/alerts.rules.yml, alerts.rules.yml",
+    "../examples/prometheus/test.rules.yml, test.rules.yml",
     "../examples/grafana/etcd-probe.json, dashboard.json"
   })
   void containsUpToDateCopiesOfRulesAndDashboard(Path source, String copy) throws IOException {

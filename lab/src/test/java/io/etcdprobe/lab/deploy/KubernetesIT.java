@@ -146,6 +146,22 @@ class KubernetesIT {
   }
 
   @Test
+  void turningOnTheTestNotificationOnlyAddsItsRules() throws Exception {
+    List<JsonNode> before = Yaml.documents(Helm.render(Helm.OPERATOR));
+    List<JsonNode> changed =
+        Yaml.documents(Helm.render(Helm.OPERATOR + ",prometheusRule.test=true")).stream()
+            .filter(object -> !before.contains(object))
+            .toList();
+
+    assertThat(changed).hasSize(1);
+    JsonNode groups = changed.getFirst().at("/spec/groups");
+    assertThat(groups.findValuesAsText("alert"))
+        .contains("EtcdUnavailable", "EtcdTestPage", "EtcdTestTicket");
+    assertThat(Rules.selectors(groups))
+        .allSatisfy(selector -> assertThat(selector).contains("namespace=\"kube-system\""));
+  }
+
+  @Test
   void ourJobInAnotherNamespaceFiresNoAlert(@TempDir Path directory) throws Exception {
     for (JsonNode object : Yaml.documents(Helm.render(Helm.OPERATOR))) {
       if (object.path("kind").asText().equals("PrometheusRule")) {

@@ -12,6 +12,7 @@ final class Rules {
 
   static final Path DIRECTORY = Path.of("../examples/prometheus");
   static final Path ALERTS = DIRECTORY.resolve("alerts.rules.yml");
+  static final Path TEST_NOTIFICATION = DIRECTORY.resolve("test.rules.yml");
   static final Path TESTS = DIRECTORY.resolve("tests/alerts.test.yml");
 
   /** The matcher that each selector starts with. */

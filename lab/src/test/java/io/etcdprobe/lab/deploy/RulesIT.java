@@ -11,6 +11,7 @@ import io.etcdprobe.testing.Require;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -39,6 +40,37 @@ class RulesIT {
   @MethodSource("releases")
   void passesItsPromtoolTests(PrometheusRelease release) throws Exception {
     Tool.Result result = Rules.test(release, Rules.TESTS, memory);
+
+    assertThat(result.status()).as(result.output()).isZero();
+  }
+
+  @Concurrent
+  @ParameterizedTest
+  @MethodSource("releases")
+  void testNotificationFiresOnePageAndOneTicketForEachScrapedCluster(PrometheusRelease release)
+      throws Exception {
+    Path tests =
+        Files.writeString(
+            memory.resolve("notification.test.yml"),
+            """
+            rule_files: [RULES]
+            tests:
+              - interval: 15s
+                input_series:
+                  - {series: 'etcd_probe_build_info{JOB, cluster="prod", instance="a"}', values: 1x4}
+                  - {series: 'etcd_probe_build_info{JOB, cluster="prod", instance="b"}', values: 1x4}
+                  - {series: 'etcd_probe_build_info{job="other", cluster="other"}', values: 1x4}
+                promql_expr_test:
+                  - expr: count by (cluster, severity) (ALERTS{alertstate="firing"})
+                    eval_time: 1m
+                    exp_samples:
+                      - {labels: '{cluster="prod", severity="critical"}', value: 1}
+                      - {labels: '{cluster="prod", severity="warning"}', value: 1}
+            """
+                .replace("JOB", Rules.JOB)
+                .replace("RULES", Rules.TEST_NOTIFICATION.toAbsolutePath().toString()));
+
+    Tool.Result result = Rules.test(release, tests, memory);
 
     assertThat(result.status()).as(result.output()).isZero();
   }
@@ -128,7 +160,9 @@ class RulesIT {
         .isNotEmpty()
         .isSubsetOf(names());
 
-    for (JsonNode alert : Rules.alerts()) {
+    List<JsonNode> alerts = new ArrayList<>(Rules.alerts());
+    Yaml.read(Rules.TEST_NOTIFICATION).at("/groups/0/rules").forEach(alerts::add);
+    for (JsonNode alert : alerts) {
       String name = "alertname=" + alert.path("alert").asText();
       String severity = alert.at("/labels/severity").asText();
       Tool.Result routed =

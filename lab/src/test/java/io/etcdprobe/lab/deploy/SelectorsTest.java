@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Any target can export our metric names, so only the job tells a sidecar from a stranger. */
@@ -36,6 +37,19 @@ class SelectorsTest {
         .isNotEmpty()
         .allSatisfy(rule ->
             assertThat(rule.path("equal")).map(JsonNode::asText).contains("job", "namespace"));
+  }
+
+  @Test
+  void valuesForKubePrometheusStackStartWithOurRoutesAndInhibitions() {
+    JsonNode ours = Yaml.read(Rules.DIRECTORY.resolve("alertmanager.yml"));
+    JsonNode stack =
+        Yaml.read(Rules.DIRECTORY.resolve("kube-prometheus-stack.yaml")).at("/alertmanager/config");
+
+    for (String list : List.of("/route/routes", "/inhibit_rules")) {
+      assertThat(stack.at(list)).startsWith(ours.at(list).valueStream().toArray(JsonNode[]::new));
+    }
+    assertThat(stack.path("receivers").findValuesAsText("name"))
+        .containsAll(stack.path("route").findValuesAsText("receiver"));
   }
 
   @Test
