@@ -258,7 +258,7 @@ public final class PreflightListener implements AutoCloseable {
         left = Math.max(left, PAUSE_NANOS);
       }
     }
-    log.accept(ended ? "stopped" : "stopped at the end of --duration");
+    log.accept(ended ? "stopped" : "stopped after --idle-timeout");
   }
 
   /**

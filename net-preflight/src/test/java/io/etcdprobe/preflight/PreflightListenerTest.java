@@ -210,7 +210,7 @@ class PreflightListenerTest {
     assertThat(end.join(Duration.ofSeconds(30)))
         .as("the wait ends after the client disconnects")
         .isTrue();
-    assertThat(logLines).containsExactly("stopped at the end of --duration");
+    assertThat(logLines).containsExactly("stopped after --idle-timeout");
   }
 
   private void awaitAMoment() {
@@ -435,6 +435,6 @@ class PreflightListenerTest {
   void stopsAfterIdleTimeout() throws Exception {
     listener.await(Duration.ofMillis(50));
 
-    assertThat(logLines).containsExactly("stopped at the end of --duration");
+    assertThat(logLines).containsExactly("stopped after --idle-timeout");
   }
 }

@@ -28,6 +28,7 @@ import picocli.CommandLine.Model.CommandSpec;
     description = {"Find out whether a disk, CPU or network problem will take etcd down."},
     exitCodeList = {"0:OK", "1:WARNING", "2:CRITICAL", "3:UNKNOWN: no result, or a usage error"})
 @CommandHelp(
+    page = "docs/README.md",
     examples = {
       "sudo etcd-probe check # check this node and its cluster",
       "etcd-probe check --endpoints 10.0.0.1:2379 # check a remote cluster",

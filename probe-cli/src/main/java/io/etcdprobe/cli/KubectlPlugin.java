@@ -29,6 +29,7 @@ import picocli.CommandLine.Model.PositionalParamSpec;
     description = {"Find out what endangers an etcd that runs in pods. Installs nothing."},
     exitCodeList = {"0:OK", "1:WARNING", "2:CRITICAL", "3:UNKNOWN: no result, or a usage error"})
 @CommandHelp(
+    page = "docs/reference/kubectl.md",
     examples = {
       "kubectl etcd-probe check # the control plane",
       "kubectl etcd-probe check -n milvus statefulset/etcd # an application",
@@ -55,7 +56,7 @@ final class KubectlPlugin {
 
   private static final Set<String> OF_EXPLAIN =
       Set.of(
-          "--from",
+          "--since",
           "--to",
           "--timezone",
           "--output",

@@ -111,7 +111,8 @@ public final class Main {
     return run(arguments, Environment.system(out, err), out);
   }
 
-  private static int run(String[] arguments, Environment environment, OutputStream raw) {
+  /** Runs the command in an environment, which may be a recorded one. */
+  static int run(String[] arguments, Environment environment, OutputStream raw) {
     if (arguments.length > 0 && arguments[0].equals("ioping")) {
       List<String> words = List.of(arguments).subList(1, arguments.length);
       return new IopingCommand(raw, environment.err()).run(words);

@@ -92,7 +92,7 @@ class HelpTest {
     for (OptionSpec option : visibleOptions(name).values()) {
       assertThat(option.description()).as(option.longestName()).isNotEmpty();
       if (command.subcommands().isEmpty()) {
-        assertThat(help).containsPattern("(?m)^  (-., )?" + option.longestName() + "( |$)");
+        assertThat(help).containsPattern("(?m)^  " + String.join(", ", option.names()) + "( |$)");
       }
     }
   }
@@ -165,6 +165,36 @@ class HelpTest {
   void printsFullHelpAlthoughRequiredOptionsAreMissing() {
     assertThat(ProbeProcess.inside("preflight", "run", "--help-all"))
         .isEqualTo(new Result(0, Help.full(spec("etcd-probe preflight run")), ""));
+  }
+
+  static Stream<String> allCommands() {
+    return Stream.concat(
+        SPECS.keySet().stream().sorted(), Stream.of("etcd-probe kubectl", "etcd-probe kubectl top"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("allCommands")
+  void bothHelpsEndWithAPageThatMentionsTheCommand(String name) {
+    for (String option : List.of("--help", "--help-all")) {
+      Result help =
+          ProbeProcess.inside(
+              Stream.of((name + " " + option).split(" ", -1)).skip(1).toArray(String[]::new));
+      String last = help.out().lines().toList().getLast();
+
+      assertThat(help.status()).as("%s", help).isZero();
+      assertThat(last).startsWith("Documentation: docs/");
+      assertThat(MarkdownPage.ROOT.resolve(last.replaceAll(".* |#.*", "")))
+          .content()
+          .contains(name.replaceFirst(".* ", ""));
+    }
+  }
+
+  @Test
+  void usesDurationOnlyForTheTimeToMeasure() {
+    assertThat(SPECS.values().stream().flatMap(each -> Stream.ofNullable(each.findOption("--duration"))))
+        .filteredOn(option -> !option.hidden())
+        .isNotEmpty()
+        .allSatisfy(option -> assertThat(option.description()[0]).contains("time to measure"));
   }
 
   @Test

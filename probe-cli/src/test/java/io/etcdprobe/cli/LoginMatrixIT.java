@@ -109,8 +109,8 @@ class LoginMatrixIT {
     List<String> earlier = refusals();
     CompletableFuture<Result> check = start(login, "check --duration=2s");
     CompletableFuture<Result> watch = start(login, "watch --duration=2s");
-    CompletableFuture<Result> canStop = start(login, "can-stop m1 --duration=1s");
-    CompletableFuture<Result> top = start(login, "top --duration=1s --prefix=etcd-probe/");
+    CompletableFuture<Result> canStop = start(login, "can-stop m1 --observe=1s");
+    CompletableFuture<Result> top = start(login, "top --scan-time=1s --prefix=etcd-probe/");
     Result defrag = start(login, "defrag --dry-run").join();
 
     for (Result result : List.of(check.join(), watch.join(), canStop.join(), top.join())) {
@@ -143,10 +143,10 @@ class LoginMatrixIT {
 
     ProbeProcess byVariables =
         ProbeProcess.start(
-            directory, variables, "top", "--duration=1s", "--timeout=30s", "--user=root");
-    CompletableFuture<Result> byFile = start(List.of("top", "--duration=1s", config));
+            directory, variables, "top", "--scan-time=1s", "--timeout=30s", "--user=root");
+    CompletableFuture<Result> byFile = start(List.of("top", "--scan-time=1s", config));
     CompletableFuture<Result> discovered =
-        start(List.of("top", "--duration=1s", endpoints, "--user=root:secret"));
+        start(List.of("top", "--scan-time=1s", endpoints, "--user=root:secret"));
     for (Result result : List.of(byVariables.await(), byFile.join(), discovered.join())) {
       assertThat(result.status()).as("%s", result).isZero();
     }
@@ -164,7 +164,7 @@ class LoginMatrixIT {
   private void expectRefused(List<Login> logins) throws IOException {
     List<CompletableFuture<Result>> checks =
         logins.stream().map(login -> start(login, "check")).toList();
-    for (String command : List.of("top --duration=1s", "defrag --dry-run", "can-stop m1")) {
+    for (String command : List.of("top --scan-time=1s", "defrag --dry-run", "can-stop m1")) {
       for (Login login : logins) {
         Result result = start(login, command).join();
         assertThat(result.status()).as("%s", result).isEqualTo(3);

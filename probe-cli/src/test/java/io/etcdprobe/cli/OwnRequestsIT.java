@@ -120,7 +120,7 @@ class OwnRequestsIT {
     return List.of(
         answer(Stream.concat(Stream.of("check", timeout), access.stream())),
         answer(
-            Stream.concat(Stream.of("can-stop", "m1", "--duration=1s", timeout), access.stream())),
+            Stream.concat(Stream.of("can-stop", "m1", "--observe=1s", timeout), access.stream())),
         answer(Stream.of("explain", members.getFirst().log().toString())));
   }
 

@@ -60,7 +60,7 @@ class RecordingIT {
       check = ProbeProcess.inside("check", endpoints, "--timeout=30s", "--json", trace("check"));
       canStop =
           ProbeProcess.inside(
-              "can-stop", "m2", "--duration=0s", endpoints, "--timeout=30s", trace("stop"));
+              "can-stop", "m2", "--observe=0s", endpoints, "--timeout=30s", trace("stop"));
       refused = ProbeProcess.inside("check", "--endpoints=" + cluster.url(2), trace("refused"));
     }
 

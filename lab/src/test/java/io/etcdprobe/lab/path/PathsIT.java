@@ -159,7 +159,7 @@ class PathsIT {
             "preflight",
             "listen",
             "--token-file=" + scratch.resolve(token),
-            "--duration=10m"));
+            "--idle-timeout=10m"));
     await("the process is listening")
         .atMost(TIMEOUT)
         .untilAsserted(() -> assertThat(log).content().contains("listening on 2380 and 2379"));

@@ -78,6 +78,7 @@ import picocli.CommandLine.Spec;
       "3:UNKNOWN: there is no proof that it is safe, or a usage error"
     })
 @CommandHelp(
+    page = "docs/reference/can-stop.md",
     task = CommandHelp.Task.OPERATE,
     examples = {
       "sudo etcd-probe can-stop --move-leader && sudo reboot",
@@ -107,7 +108,7 @@ public final class CanStopCommand extends ProbeCommand {
                   "--trace",
                   "--purpose",
                   "--wait",
-                  "--duration",
+                  "--observe",
                   "--format",
                   "--verbose",
                   "--no-color"),
@@ -139,7 +140,7 @@ public final class CanStopCommand extends ProbeCommand {
   private Duration wait;
 
   @Option(
-      names = "--duration",
+      names = "--observe",
       paramLabel = "TIME",
       converter = DurationText.class,
       defaultValue = "35s",
@@ -147,7 +148,7 @@ public final class CanStopCommand extends ProbeCommand {
         "watch for this long before a yes (default: 35s)",
         "A shorter time misses a member that pauses every 30s."
       })
-  private Duration duration;
+  private Duration observe;
 
   @Option(
       names = "--move-leader",
@@ -316,7 +317,7 @@ public final class CanStopCommand extends ProbeCommand {
             environment()::nanoTime,
             new Interrupt(stop, environment().inputs()),
             this::progress)
-        .watching(duration);
+        .watching(observe);
   }
 
   /**
@@ -372,12 +373,12 @@ public final class CanStopCommand extends ProbeCommand {
         access.checkConnection(target, sources, probe.watch()::source);
       }
       access.announce(target);
-      if (duration.isPositive()
+      if (observe.isPositive()
           && purpose().kind() != StopPurpose.Kind.DEFRAG
           && Terminal.STDERR.interactive()) {
         environment()
             .err()
-            .println("Watching for pauses. A yes takes about " + LatencyText.span(duration) + ".");
+            .println("Watching for pauses. A yes takes about " + LatencyText.span(observe) + ".");
       }
       installation = probe.installation();
       HistoryOption.Found past = reading.await(environment().now());

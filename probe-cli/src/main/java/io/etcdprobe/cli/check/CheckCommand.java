@@ -1,5 +1,6 @@
 package io.etcdprobe.cli.check;
 
+import io.etcdprobe.cli.common.TimeArgument;
 import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.common.Deadline;
 import io.etcdprobe.cli.common.Display;
@@ -47,11 +48,12 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "check",
     description = {
-      "Check a local or remote cluster for current and past trouble.",
+      "Check a local or remote cluster for current and past problems.",
       "Stores nothing in etcd. Without etcd, checks the machine as a future member."
     },
     exitCodeList = {"0:OK", "1:WARNING", "2:CRITICAL", "3:UNKNOWN: no result, or a usage error"})
 @CommandHelp(
+    page = "docs/reference/check.md",
     task = CommandHelp.Task.DIAGNOSE,
     examples = {
       "sudo etcd-probe check # finds etcd and its certificates",
@@ -69,6 +71,8 @@ import picocli.CommandLine.Spec;
       "--verbose"
     })
 public final class CheckCommand extends ProbeCommand {
+
+  private static final Duration LONGEST_PERIOD = Duration.ofDays(366);
 
   private static final Set<String> WITH_SIDECAR =
       Stream.concat(
@@ -105,22 +109,22 @@ public final class CheckCommand extends ProbeCommand {
       paramLabel = "TIME",
       converter = DurationText.class,
       description = {
-        "longest time to check (default: 10s, or 20s if in doubt)",
+        "longest time to measure (default: 10s, or 20s to confirm a problem)",
         "Without etcd, the default is 100s. With this option, check measures by itself even if this"
             + " node's sidecar says that all is well."
       })
   private @Nullable Duration duration;
 
   @Option(
-      names = "--since",
+      names = {"--since", "--from"},
       paramLabel = "TIME",
-      converter = DurationText.class,
       description = {
-        "warn about all trouble this far back, such as 10m or 7d",
-        "By default, check looks back one day. It warns about trouble in the last hour, and about"
-            + " trouble that recurs. With 0s, it checks only the present."
+        "warn about all incidents since then, such as 3h (ago), 06:30 or 2026-12-01T06:30",
+        "By default, check reads the last day. It warns about incidents in the last hour, and about"
+            + " those that recur. With 0s, it checks only the present. A time without a zone is"
+            + " local time, as in the output."
       })
-  private @Nullable Duration since;
+  private @Nullable String since;
 
   @Option(
       names = "--no-keys",
@@ -215,7 +219,7 @@ public final class CheckCommand extends ProbeCommand {
     boolean npd = format.get() == Format.npd;
     return new Check.Request(
         duration == null && npd ? OutputAudience.NPD_MAX_DURATION : duration,
-        monitors || Duration.ZERO.equals(since) ? null : period(),
+        monitors ? null : period(),
         local || npd, // A condition of node-problem-detector describes one node.
         monitors,
         output.isBundle(),
@@ -223,14 +227,23 @@ public final class CheckCommand extends ProbeCommand {
         !noKeys && !monitors && !output.isBundle() && !environment().inputs().recorded());
   }
 
-  /** Returns how far to look back from the time at which the check ends. */
-  private Function<Instant, LookbackPeriod> period() {
-    Duration length = since;
-    if (length == null) {
+  /**
+   * Returns how far to look back from the time at which the check ends, or null for {@code --since
+   * 0s}.
+   */
+  private @Nullable Function<Instant, LookbackPeriod> period() throws UsageException {
+    if (since == null) {
       return _ -> LookbackPeriod.DEFAULT;
     }
+    String option = TimeArgument.startOption(command);
     Instant start = environment().now();
-    return end -> LookbackPeriod.chosen(length, start, end);
+    Duration length =
+        Duration.between(TimeArgument.of(option, since, environment().zone(), start), start);
+    if (length.isNegative() || length.compareTo(LONGEST_PERIOD) > 0) {
+      throw new UsageException(
+          "%s: '%s' is not in the last year. Use a value such as 3h (ago).".formatted(option, since));
+    }
+    return length.isZero() ? null : end -> LookbackPeriod.chosen(length, start, end);
   }
 
   private void validate(OutputAudience audience) throws UsageException {
@@ -246,7 +259,7 @@ public final class CheckCommand extends ProbeCommand {
       }
       if (audience.monitors() && name.matches("--since|--history")) {
         throw new UsageException(
-            "--format " + format.get() + " reports only the present. Remove " + name + ".");
+            "--format %s reports only the present. Remove %s.".formatted(format.get(), name.equals("--since") ? TimeArgument.startOption(command) : name));
       }
     }
     if (duration != null && duration.isZero()) {

@@ -37,6 +37,9 @@ public @interface CommandHelp {
   /** Returns the heading under which {@code etcd-probe --help} lists this command. */
   Task task() default Task.OTHER;
 
+  /** Returns the page that the help ends with, as a path from the root of the repository. */
+  String page();
+
   /** Returns example shell commands that work as written. Each may end with " # " and a comment. */
   String[] examples();
 

@@ -53,6 +53,7 @@ import picocli.CommandLine.Option;
       "3:UNKNOWN: not confirmed, interrupted, a failed request, or a usage error"
     })
 @CommandHelp(
+    page = "docs/reference/defrag.md",
     task = CommandHelp.Task.OPERATE,
     examples = {
       "sudo etcd-probe defrag",

@@ -48,6 +48,7 @@ import picocli.CommandLine.Parameters;
       "3:UNKNOWN: too close to call, the disk could not be tested, or a usage error"
     })
 @CommandHelp(
+    page = "docs/reference/disk.md",
     task = CommandHelp.Task.TEST,
     examples = {
       "sudo etcd-probe disk /mnt/new # test an unused disk",

@@ -1,5 +1,8 @@
 package io.etcdprobe.cli.explain;
 
+import io.etcdprobe.cli.common.TimeArgument;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
 import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.common.Display;
 import io.etcdprobe.cli.common.ExitStatus;
@@ -73,13 +76,14 @@ import picocli.CommandLine.Parameters;
       "3:UNKNOWN: the sources show too little, or a usage error"
     })
 @CommandHelp(
+    page = "docs/reference/explain.md",
     task = CommandHelp.Task.DIAGNOSE,
     examples = {
       "sudo etcd-probe explain # finds the log and the history on this node",
       "etcd-probe explain m1.log m2.log m3.log",
-      "etcd-probe explain --prometheus http://prometheus:9090 --from 3h"
+      "etcd-probe explain --prometheus http://prometheus:9090 --since 3h"
     },
-    options = {"--from", "--to", "--prometheus", "--output", "--format", "--verbose"})
+    options = {"--since", "--to", "--prometheus", "--output", "--format", "--verbose"})
 public final class ExplainCommand extends ProbeCommand implements KubernetesOptions.User {
 
   private static final String STANDARD_INPUT = "-";
@@ -96,9 +100,9 @@ public final class ExplainCommand extends ProbeCommand implements KubernetesOpti
   private List<String> sources = List.of();
 
   @Option(
-      names = "--from",
+      names = {"--since", "--from"},
       paramLabel = "TIME",
-      description = "start, such as 2026-12-01T06:30, 06:30 or 3h (ago)")
+      description = "start, such as 3h (ago), 06:30 or 2026-12-01T06:30")
   private @Nullable String from;
 
   @Option(names = "--to", paramLabel = "TIME", description = "end (default: now)")
@@ -124,6 +128,8 @@ public final class ExplainCommand extends ProbeCommand implements KubernetesOpti
       new ResultOutput<>(DocumentType.EXPLAIN, ExplainChapter::new);
 
   @Mixin private final Display display = new Display();
+
+  @Spec private CommandSpec command;
 
   private @Nullable KubernetesOptions kubernetes;
 
@@ -314,19 +320,20 @@ public final class ExplainCommand extends ProbeCommand implements KubernetesOpti
   }
 
   private EvidenceReader.Given given(ZoneId ofZone, Instant now) throws UsageException {
-    Instant first = from == null ? null : TimeArgument.of("--from", from, ofZone, now);
+    String option = TimeArgument.startOption(command);
+    Instant first = from == null ? null : TimeArgument.of(option, from, ofZone, now);
     Instant last = to == null ? null : TimeArgument.of("--to", to, ofZone, now);
     if (first != null && !first.isBefore(last == null ? now : last)) {
-      throw new UsageException("--from: " + first + " is not before the end. Use an earlier time.");
+      throw new UsageException(option + ": " + first + " is not before the end. Use an earlier time.");
     }
     if (prometheus.given()) {
       if (first == null) {
         throw new UsageException(
-            "--prometheus needs a start time. Add --from, for example --from 3h.");
+            "--prometheus needs a start time. Add --since, for example --since 3h.");
       }
       if (Duration.between(first, last == null ? now : last).compareTo(LONGEST_QUERY) > 0) {
         throw new UsageException(
-            "--from: a range of more than 31 days would overload Prometheus. Use a shorter one.");
+            option + ": a range of more than 31 days would overload Prometheus. Use a shorter one.");
       }
       last = last == null ? now : last;
     }

@@ -33,7 +33,7 @@ final class PrometheusOptions {
   @Option(
       names = "--prometheus",
       paramLabel = "URL",
-      description = "read etcd's metrics from Prometheus (needs --from)")
+      description = "read etcd's metrics from Prometheus (needs --since)")
   private @Nullable String url;
 
   @Option(

@@ -120,7 +120,8 @@ final class IopingArguments {
         "from-intended",
         "measure each request from its scheduled start,\nand catch up after late requests"),
     VERDICT("verdict", "list the slow requests and print a verdict"),
-    THRESHOLD("threshold", Value.TIME, "latency limit for --verdict (default: 10ms)");
+    THRESHOLD("threshold", Value.TIME, "latency limit for --verdict (default: 10ms)"),
+    HELP_ALL("help-all", "print this help");
 
     /**
      * The flag letters, in the order that the original ioping uses when it lists the matches for an
@@ -252,6 +253,9 @@ final class IopingArguments {
    * so later arguments are ignored.
    */
   private boolean found(Flag flag, @Nullable String argument) throws UsageException {
+    if (flag == Flag.HELP_ALL) {
+      return found(Flag.HELP, null);
+    }
     given.add(flag);
     if (argument != null) {
       take(flag, argument);

@@ -12,5 +12,6 @@ import picocli.CommandLine.Command;
     description = {"Time single disk requests, with ioping's options and output."},
     customSynopsis = "etcd-probe ioping [OPTIONS] DIR|FILE|DEVICE",
     modelTransformer = IopingFlags.class)
-@CommandHelp(examples = {"etcd-probe ioping -c 10 -W -Y . # time 10 synchronous writes"})
+@CommandHelp(
+    page = "docs/reference/ioping.md",examples = {"etcd-probe ioping -c 10 -W -Y . # time 10 synchronous writes"})
 public final class IopingHelp {}

@@ -1,5 +1,8 @@
 package io.etcdprobe.cli.ioping;
 
+import io.etcdprobe.cli.usage.Help;
+import io.etcdprobe.cli.common.CommandHelp;
+import java.util.Objects;
 import io.etcdprobe.cli.ioping.IopingArguments.Flag;
 import io.etcdprobe.cli.ioping.IopingArguments.Section;
 
@@ -36,12 +39,14 @@ final class IopingUsage {
     Exit status: 0 success, 1 usage error, 2 the target cannot be used, 3 a request
     failed, 4 interrupted twice. With --verdict: 0 no request was slow, 1 only
     warm-up requests were slow, 2 others were slow, 3 failed or inconclusive.
-    """
+
+    %s"""
         .formatted(
             lines(Section.REQUEST),
             lines(Section.AMOUNT),
             lines(Section.OUTPUT),
-            lines(Section.OWN));
+            lines(Section.OWN),
+ Help.pageLine(Objects.requireNonNull(IopingHelp.class.getAnnotation(CommandHelp.class))));
   }
 
   private static String lines(Section section) {

@@ -12,6 +12,7 @@ import picocli.CommandLine.Command;
     },
     subcommands = {PreflightListen.class, PreflightRun.class})
 @CommandHelp(
+    page = "docs/reference/preflight.md",
     task = CommandHelp.Task.TEST,
     examples = {
       "head -c 24 /dev/urandom | base64 > token # copy this file to all nodes",

@@ -44,15 +44,16 @@ import picocli.CommandLine.Option;
       "Responds only to clients with the token, and exits when idle."
     },
     exitCodeList = {
-      "0:OK: it was idle for --duration, or a signal stopped it",
+      "0:OK: it was idle for --idle-timeout, or a signal stopped it",
       "3:UNKNOWN: a port cannot be opened, or a usage error"
     })
 @CommandHelp(
+    page = "docs/reference/preflight.md",
     examples = {
       "head -c 24 /dev/urandom | base64 > token # copy this file to all nodes",
       "etcd-probe preflight listen --token-file token"
     },
-    options = {"--token-file", "--listen", "--duration"})
+    options = {"--token-file", "--listen", "--idle-timeout"})
 final class PreflightListen extends ProbeCommand {
 
   private static final int PEER_PORT = 2380;
@@ -74,11 +75,11 @@ final class PreflightListen extends ProbeCommand {
   private Path tokenFile;
 
   @Option(
-      names = "--duration",
+      names = "--idle-timeout",
       paramLabel = "TIME",
       converter = DurationText.class,
       defaultValue = "15m",
-      description = "exit after this idle time (default: ${DEFAULT-VALUE})")
+      description = "exit after this long without a test (default: ${DEFAULT-VALUE})")
   private Duration lasting;
 
   @Option(

@@ -57,6 +57,7 @@ import picocli.CommandLine.Option;
       "3:UNKNOWN: too close to call, a listener cannot be reached, or a usage error"
     })
 @CommandHelp(
+    page = "docs/reference/preflight.md",
     examples = {
       "etcd-probe preflight run --token-file token --members node1,node2,node3",
       "etcd-probe preflight run --token-file token --members a=10.0.0.1,b=10.0.0.2"

@@ -51,6 +51,7 @@ import picocli.CommandLine.Spec;
       "75:temporary failure, such as too few threads. Start it again"
     })
 @CommandHelp(
+    page = "docs/reference/sidecar.md",
     task = CommandHelp.Task.OPERATE,
     examples = {
       "sudo etcd-probe sidecar --probe-dir /var/lib/etcd",

@@ -45,13 +45,14 @@ import picocli.CommandLine.Option;
       "3:UNKNOWN: no member could be read, or a usage error"
     })
 @CommandHelp(
+    page = "docs/reference/top.md",
     task = CommandHelp.Task.DIAGNOSE,
     examples = {
       "sudo etcd-probe top # the etcd on this node",
-      "etcd-probe top --endpoints 10.0.0.1:2379 --duration 1m",
+      "etcd-probe top --endpoints 10.0.0.1:2379 --scan-time 1m",
       "sudo etcd-probe top --prefix /registry/events/ # only Kubernetes events"
     },
-    options = {"--endpoints", "--duration", "--prefix", "--format"})
+    options = {"--endpoints", "--scan-time", "--prefix", "--format"})
 public final class TopCommand extends ProbeCommand {
   private static final Duration COUNT = Duration.ofSeconds(5);
   private static final Duration LONGEST_COUNT = Duration.ofSeconds(30);
@@ -59,10 +60,10 @@ public final class TopCommand extends ProbeCommand {
   @Mixin private final AccessOptions access = new AccessOptions();
 
   @Option(
-      names = "--duration",
+      names = "--scan-time",
       paramLabel = "TIME",
       converter = DurationText.class,
-      description = "longest time for each of two passes over the keys (default: 5s to 30s)")
+      description = "longest time for each of two scans of the keys (default: 5s to 30s)")
   private @Nullable Duration length;
 
   @Option(
@@ -83,7 +84,7 @@ public final class TopCommand extends ProbeCommand {
     LibraryLogs.silence();
     CarrierWatchdog.start();
     if (length != null && length.isZero()) {
-      throw new UsageException("--duration must be more than 0, for example 10s.");
+      throw new UsageException("--scan-time must be more than 0, for example 10s.");
     }
     Target target = access.target();
     try (MemberSources sources = access.sources(target)) {

@@ -95,6 +95,11 @@ public final class Help {
     return notes;
   }
 
+  /** Returns the last line of a help text, which names the page to read. */
+  public static String pageLine(CommandHelp help) {
+    return "Documentation: " + help.page() + "\n";
+  }
+
   private static boolean isPlugin(CommandSpec command) {
     return command.optionsMap().containsKey("--kubeconfig");
   }
@@ -125,6 +130,7 @@ public final class Help {
     } else {
       sections.put("more", _ -> lastLines(command));
     }
+    sections.put("page", _ -> (full ? "\n" : "") + pageLine(usage(isPlugin(command) ? command.root() : command)));
     return command
         .commandLine()
         .setHelpSectionMap(sections)

@@ -27,6 +27,9 @@ public final class Mistakes {
           new Synonyms("sidecar", "serve exporter"),
           new Synonyms("--purpose", "--for"),
           new Synonyms("--duration", "--for --time --runtime"),
+          new Synonyms("--observe", "--duration"),
+          new Synonyms("--scan-time", "--duration --for --time"),
+          new Synonyms("--idle-timeout", "--duration --for --time --timeout"),
           new Synonyms("--endpoints", "--url --host"),
           new Synonyms("--members", "--endpoints --endpoint"),
           new Synonyms("--prometheus", "--endpoints --endpoint"),
@@ -35,7 +38,6 @@ public final class Mistakes {
           new Synonyms("--key", "--key-file"),
           new Synonyms("--insecure-skip-tls-verify", "-k"),
           new Synonyms("--verbose", "--debug"),
-          new Synonyms("--from", "--since"),
           new Synonyms("--to", "--until"));
 
   /**

@@ -18,7 +18,6 @@ import io.etcdprobe.export.text.Page;
 import io.etcdprobe.fsync.ProbeException;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -31,11 +30,12 @@ import picocli.CommandLine.Option;
     description = {
       "Replay a recorded incident. Needs no cluster.",
       "",
-      "Shows what watch reports when the leader's disk hangs for 20s in a three-member Kubernetes"
-          + " control plane. Takes about 45s."
+      "Shows what watch reports when a large copy slows the leader's disk in a three-member cluster,"
+ + " and how the cluster recovers. Takes about 45s."
     },
     exitCodeList = {"0:OK: the recording was replayed", "3:UNKNOWN: a usage error"})
 @CommandHelp(
+    page = "docs/reference/demo.md",
     task = CommandHelp.Task.DIAGNOSE,
     examples = {
       "etcd-probe demo # on the live screen",
@@ -45,17 +45,7 @@ import picocli.CommandLine.Option;
 public final class DemoCommand extends ProbeCommand {
 
   private static final String RECORDING =
-      "Not your cluster. In this replay the leader's disk hangs for 20s.";
-
-  /**
-   * A copy of kubernetes-leader-disk-hangs.3.5.30.3.trace.xz in lab/traces. The disk starts to hang
-   * 15s into the trace.
-   */
-  private static final TraceReplay TRACE =
-      new TraceReplay(
-          "the demo's trace",
-          () -> Objects.requireNonNull(DemoCommand.class.getResourceAsStream("demo.trace.xz")),
-          Duration.ofSeconds(12));
+      "Not your cluster. In this replay, a large copy slows the leader's disk for 20s.";
 
   @Option(
       names = "--listen",
@@ -86,7 +76,7 @@ public final class DemoCommand extends ProbeCommand {
   }
 
   /**
-   * Replays the trace in real time on the live screen. Without a live screen, it prints the whole
+   * Replays the trace on the live screen. Without a live screen, it prints the whole
    * replay at once as plain lines.
    */
   private void print() throws IOException, InterruptedException, ProbeException {
@@ -95,12 +85,14 @@ public final class DemoCommand extends ProbeCommand {
       if (!live) {
         System.out.println("RECORDING " + RECORDING);
       }
-      TRACE.run(
-          live,
+      DemoStory.TRACE.run(
+          live ? DemoStory::playTime : TraceReplay.AT_ONCE,
           step -> {
-            if (step.elapsedNanos() < TRACE.start().toNanos()) {
+            Duration time = Duration.ofNanos(step.elapsedNanos());
+            if (time.compareTo(DemoStory.START) < 0) {
               output.skip(step.report());
             } else {
+              output.describe(DemoStory.at(time).caption());
               output.show(step.report(), null);
             }
           },
@@ -124,12 +116,13 @@ public final class DemoCommand extends ProbeCommand {
               + "/ in a browser. Press Ctrl-C to stop.");
       while (stop.getCount() > 0) {
         ClusterHistory history = new ClusterHistory();
-        TRACE.run(
-            true,
+        DemoStory.TRACE.run(
+            DemoStory::playTime,
             step -> {
               history.add(step.evaluation().facts().window());
+              String caption = DemoStory.at(Duration.ofNanos(step.elapsedNanos())).caption();
               latest =
-                  new RecordingPage(RECORDING + " It repeats every 45s.", step.report(), history);
+                  new RecordingPage(caption + " The recording repeats.", step.report(), history);
             },
             stop);
       }

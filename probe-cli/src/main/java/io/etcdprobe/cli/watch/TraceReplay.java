@@ -1,5 +1,6 @@
 package io.etcdprobe.cli.watch;
 
+import java.util.function.UnaryOperator;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.trace.Replay;
@@ -14,10 +15,11 @@ import java.util.concurrent.TimeUnit;
  * Replays a trace (a recording of a monitored cluster) for {@code watch --replay} and {@code demo}.
  *
  * @param name the name of the trace, for error messages
- * @param start the length of the first part of the trace. This part is always replayed at full
- *     speed
  */
-record TraceReplay(String name, TraceReader.Source source, Duration start) {
+record TraceReplay(String name, TraceReader.Source source) {
+
+  /** The schedule of a replay at full speed. */
+  static final UnaryOperator<Duration> AT_ONCE = _ -> Duration.ZERO;
 
   /** Receives the steps of a replay. */
   @FunctionalInterface
@@ -28,27 +30,27 @@ record TraceReplay(String name, TraceReader.Source source, Duration start) {
   /**
    * Replays the trace until it ends or the {@code stop} latch is released. Returns the last report.
    *
-   * @param realTime whether to replay at the recorded speed instead of at full speed
+   * @param schedule maps a time in the trace to the time at which it is due. The clock starts after
+   *     the steps that are due at zero
    * @throws ProbeException if the trace cannot be read to its end. The listener has already
    *     received the steps before the error
    */
-  WatchReport run(boolean realTime, Listener listener, CountDownLatch stop)
+  WatchReport run(UnaryOperator<Duration> schedule, Listener listener, CountDownLatch stop)
       throws InterruptedException, ProbeException {
     try (Replay replay = new Replay(TraceReader.open(name, source))) {
       Replay.Step step = Objects.requireNonNull(replay.next());
-      Long origin = null;
+      long origin = System.nanoTime();
       while (true) {
         listener.accept(step);
-        if (origin == null && step.elapsedNanos() >= start.toNanos()) {
-          origin = System.nanoTime() - step.elapsedNanos();
+        if (schedule.apply(Duration.ofNanos(step.elapsedNanos())).isZero()) {
+          origin = System.nanoTime();
         }
         Replay.Step next = replay.next();
         if (next == null) {
           return step.report();
         }
-        long nanos =
-            realTime && origin != null ? origin + next.elapsedNanos() - System.nanoTime() : 0;
-        if (stop.await(nanos, TimeUnit.NANOSECONDS)) {
+        long due = origin + schedule.apply(Duration.ofNanos(next.elapsedNanos())).toNanos();
+        if (stop.await(due - System.nanoTime(), TimeUnit.NANOSECONDS)) {
           return step.report();
         }
         step = next;

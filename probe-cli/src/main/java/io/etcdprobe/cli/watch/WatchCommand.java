@@ -45,7 +45,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "watch",
     description = {
-      "Watch a cluster live, and see which member is in trouble and why.",
+      "Watch a cluster live, and see which member has a problem and why.",
       "Its test writes store nothing in etcd."
     },
     footer = {
@@ -53,6 +53,7 @@ import picocli.CommandLine.Spec;
     },
     exitCodeList = {"0:OK", "1:WARNING", "2:CRITICAL", "3:UNKNOWN: no verdict, or a usage error"})
 @CommandHelp(
+    page = "docs/reference/watch.md",
     task = CommandHelp.Task.DIAGNOSE,
     examples = {
       "sudo etcd-probe watch # the etcd on this node",
@@ -82,7 +83,7 @@ public final class WatchCommand extends ProbeCommand {
       names = "--duration",
       paramLabel = "TIME",
       converter = DurationText.class,
-      description = "stop after this time (default: run until you quit)")
+      description = "time to measure (default: until you quit)")
   private @Nullable Duration length;
 
   @Mixin
@@ -134,9 +135,9 @@ public final class WatchCommand extends ProbeCommand {
     try (WatchOutput output = new WatchOutput(format.get(), display.style(), why)) {
 
       WatchReport last =
-          new TraceReplay(trace.toString(), () -> Files.newInputStream(trace), Duration.ZERO)
+          new TraceReplay(trace.toString(), () -> Files.newInputStream(trace))
               .run(
-                  false,
+                  TraceReplay.AT_ONCE,
                   step -> {
                     if (!warned.getAndSet(true)) {
                       environment().err().println(RecordingOptions.REPLAY_WARNING);

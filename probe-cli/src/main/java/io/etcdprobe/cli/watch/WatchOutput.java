@@ -59,6 +59,11 @@ final class WatchOutput implements AutoCloseable {
     return true;
   }
 
+  /** Changes the description of the recording, from the next report on. */
+  void describe(String replayed) {
+    recording = replayed;
+  }
+
   /** Adds a report to the screen's history without showing it. */
   void skip(WatchReport report) {
     history = history.with(report);

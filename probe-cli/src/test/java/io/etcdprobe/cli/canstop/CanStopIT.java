@@ -57,7 +57,7 @@ class CanStopIT {
 
   private static Result ask(EtcdCluster cluster, String... words) {
     List<String> all =
-        new ArrayList<>(List.of("can-stop", "--duration=0s", "--endpoints", cluster.endpoints()));
+        new ArrayList<>(List.of("can-stop", "--observe=0s", "--endpoints", cluster.endpoints()));
     all.addAll(List.of(words));
     return ProbeProcess.inside(all.toArray(String[]::new));
   }
@@ -627,7 +627,7 @@ class CanStopIT {
 
   private static Result sidecar(int port, String... words) {
     List<String> all =
-        new ArrayList<>(List.of("can-stop", "--duration=0s", "--sidecar=http://127.0.0.1:" + port));
+        new ArrayList<>(List.of("can-stop", "--observe=0s", "--sidecar=http://127.0.0.1:" + port));
     all.addAll(List.of(words));
     return ProbeProcess.inside(all.toArray(String[]::new));
   }

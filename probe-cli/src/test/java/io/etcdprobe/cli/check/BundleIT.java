@@ -29,7 +29,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -137,16 +136,16 @@ class BundleIT {
   }
 
   /**
-   * Returns a history with the trace of the demo, whose members are m1 to m3 at 192.0.2.x. The
+   * Returns a history with a trace of the lab, whose members are m1 to m3 at 192.0.2.x. The
    * trace is unfinished, like that of a running sidecar.
    */
   private Path historyWithTrace() throws IOException {
     Path history = Files.createDirectory(scratch.resolve("history"));
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try (InputStream demo =
-            BundleIT.class.getResourceAsStream("/io/etcdprobe/cli/watch/demo.trace.xz");
+    try (InputStream trace =
+            Files.newInputStream(Path.of("../lab/traces/kubernetes-leader-disk-hangs.3.5.30.3.trace.xz"));
         OutputStream out = new GZIPOutputStream(bytes, true)) {
-      Decompression.open(Objects.requireNonNull(demo), Decompression.XZ_BEST_KIB).transferTo(out);
+      Decompression.open(trace, Decompression.XZ_BEST_KIB).transferTo(out);
       out.flush();
       Files.write(history.resolve(TRACE), bytes.toByteArray());
     }

@@ -53,9 +53,11 @@ class ExplainUsageTest {
       value = {
         "explain /no/such.log|/no/such.log does not exist",
         "explain --from soon x|--from: 'soon' is not a time. Use a value such as 2026-12-01T06:30",
+        "explain --since soon x|--since: 'soon' is not a time",
+        "explain --since 2h --to 3h x|is not before the end. Use an earlier time.",
         "explain --from 2h --to 3h x|is not before the end. Use an earlier time.",
         "explain --timezone Moon x|--timezone: unknown zone 'Moon'. Use a value such as UTC",
-        "explain --prometheus http://127.0.0.1:1|needs a start time. Add --from",
+        "explain --prometheus http://127.0.0.1:1|needs a start time. Add --since",
         "explain --prometheus ftp://x --from 1h|--prometheus",
         "explain --prometheus http://127.0.0.1:1 --from 90d|more than 31 days",
         "explain --prometheus http://127.0.0.1:1 --from 1h|127.0.0.1:1: nothing is listening there",

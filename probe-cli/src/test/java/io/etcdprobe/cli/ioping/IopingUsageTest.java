@@ -55,7 +55,7 @@ class IopingUsageTest {
                                          and catch up after late requests
             """,
             "\n\nTimes take the suffix ns, us, ms, s (the default), m or h.")
-        .endsWith("3 failed or inconclusive.\n");
+        .endsWith("3 failed or inconclusive.\n\nDocumentation: docs/reference/ioping.md\n");
   }
 
   @Test

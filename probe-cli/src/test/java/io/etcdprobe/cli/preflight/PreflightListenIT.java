@@ -52,12 +52,12 @@ class PreflightListenIT {
             listen[1],
             listen[2],
             listen[3],
-            "--duration=100ms",
+            "--idle-timeout=100ms",
             "--data-dir=/dev/shm/no/such/directory");
     assertThat(ended.status()).isZero();
     assertThat(ended.err())
         .contains(
             "disk of /dev/shm/no/such/directory: tmpfs is in memory, so a reboot erases",
-            "stopped at the end of --duration");
+            "stopped after --idle-timeout");
   }
 }

@@ -64,7 +64,7 @@ class PreflightUsageTest {
         "listen --listen nowhere|'nowhere' is not an address. Use a value such as :2380",
         "listen --listen :99999|has an invalid port",
         "listen --listen no-such-host.invalid:1|cannot resolve 'no-such-host.invalid'",
-        "listen --duration soon|'soon' is not a duration"
+        "listen --idle-timeout soon|'soon' is not a duration"
       })
   void reportsUsageErrorInOneLine(String words, String line) {
     List<String> arguments = new ArrayList<>(List.of("preflight"));

@@ -75,7 +75,7 @@ class LocalEtcdIT {
   @Test
   void findsEtcdOfDebianPackageAndItsDisk() throws Exception {
     String both = "\"$@\" disk --count=5 --warmup=0s >/dev/null || true\n";
-    Result result = start(DEBIAN + both + "set -- \"$@\" top --duration=1s\n").await();
+    Result result = start(DEBIAN + both + "set -- \"$@\" top --scan-time=1s\n").await();
 
     assertThat(result.status()).as(result.err()).isZero();
     assertThat(result.errLines())
@@ -93,7 +93,7 @@ class LocalEtcdIT {
         iptables -I INPUT -p tcp --dport 2379 -j REJECT --reject-with tcp-reset
         "$@" check 2>/var/lib/error || cat /var/lib/error >&2
         eval "$(grep -o 'iptables [^`]*' /var/lib/error)"
-        set -- "$@" top --duration=1s
+        set -- "$@" top --scan-time=1s
         """;
 
     Result result = start(DEBIAN + script).await();

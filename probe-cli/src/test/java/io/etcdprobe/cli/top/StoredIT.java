@@ -82,7 +82,7 @@ class StoredIT {
 
   private static JsonNode stored(EtcdMember member) throws IOException {
     Result result =
-        ProbeProcess.inside("top", "--duration=5m", "--format=json", "--endpoints=" + member.url());
+        ProbeProcess.inside("top", "--scan-time=5m", "--format=json", "--endpoints=" + member.url());
     assertThat(result.status()).as(result.text()).isZero();
     return new ObjectMapper().readTree(result.out());
   }
@@ -168,7 +168,7 @@ class StoredIT {
       }
       CompletableFuture<Result> top =
           CompletableFuture.supplyAsync(
-              () -> ProbeProcess.inside("top", "--duration=5m", "--endpoints=" + member.url()));
+              () -> ProbeProcess.inside("top", "--scan-time=5m", "--endpoints=" + member.url()));
       await("the count has started").until(() -> top.isDone() || sentBytes(member) > 1e6);
       member.put("/blobs/60", new byte[1]);
       member.ctl("compact", "62");

@@ -111,8 +111,8 @@ class TopIT {
   @CsvSource(
       delimiter = '|',
       value = {
-        "--duration=0s|--duration must be more than 0, for example 10s.",
-        "--duration=3|'3' has no unit",
+        "--scan-time=0s|--scan-time must be more than 0, for example 10s.",
+        "--scan-time=3|'3' has no unit",
         "--endpoints=127.0.0.1:1|cannot connect to 127.0.0.1:1: connection refused",
         "--endpoints=ftp://a:1|--endpoints: ",
         "--format=xml|--format: invalid value 'xml'"

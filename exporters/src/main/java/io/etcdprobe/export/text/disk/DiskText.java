@@ -62,7 +62,7 @@ public final class DiskText {
   /**
    * Works like {@link #render(DiskReport, Style, Appendable)}, but prints times in the given zone.
    */
-  static void render(DiskReport report, Style style, ZoneId zone, Appendable out) {
+  public static void render(DiskReport report, Style style, ZoneId zone, Appendable out) {
     new DiskText(report, new Page(out, style), zone).render();
   }
 

@@ -58,7 +58,7 @@ public record TopText(TopReport report) {
     }
     if (stored.estimated()) {
       page.text(
-          "~ is an estimate from %d of %d keys. To read more, raise --duration."
+          "~ is an estimate from %d of %d keys. To read more, raise --scan-time."
               .formatted(stored.readKeys(), stored.keys()));
     }
     page.blank();
@@ -194,7 +194,7 @@ public record TopText(TopReport report) {
         < writes.revisions() / 2.0) {
       page.text(
           !writes.complete()
-              ? "Not all keys were searched. To search more, raise --duration."
+              ? "Not all keys were searched. To search more, raise --scan-time."
               : writes.puts() >= writes.revisions() / 2.0
                   ? "Most writes are spread over many prefixes."
                   : report.prefix().isEmpty()

@@ -57,7 +57,7 @@ class TopTextTest {
 
   @Test
   void saysWhyMostWritesAreMissing() {
-    assertThat(text(KeyWrites.of(PERIOD, 900, false, Map.of("/a", 3L)))).contains("--duration");
+    assertThat(text(KeyWrites.of(PERIOD, 900, false, Map.of("/a", 3L)))).contains("--scan-time");
     assertThat(text(KeyWrites.of(PERIOD, 900, true, Map.of("/a", 3L)))).contains("deleted");
   }
 

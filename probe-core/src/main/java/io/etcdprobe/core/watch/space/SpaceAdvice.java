@@ -34,7 +34,7 @@ public record SpaceAdvice(
   private static final long MAX_QUOTA = 8L << 30;
 
   private static final String TOP = "sudo etcd-probe top";
-  private static final String LONGER = TOP + " --duration 2m";
+  private static final String LONGER = TOP + " --scan-time 2m";
   private static final String DEFRAG = "sudo etcd-probe defrag";
   private static final String COMPACT = DEFRAG + " --compact";
 

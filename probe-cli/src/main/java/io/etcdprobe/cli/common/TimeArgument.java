@@ -1,7 +1,6 @@
-package io.etcdprobe.cli.explain;
+package io.etcdprobe.cli.common;
 
-import io.etcdprobe.cli.common.DurationText;
-import io.etcdprobe.cli.common.UsageException;
+import picocli.CommandLine.Model.CommandSpec;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -14,7 +13,7 @@ import java.util.function.Function;
 import picocli.CommandLine.TypeConversionException;
 
 /** Parses the time arguments of the command line. */
-final class TimeArgument {
+public final class TimeArgument {
 
   private TimeArgument() {}
 
@@ -25,7 +24,7 @@ final class TimeArgument {
    * @param option the option name, for the error message
    * @param zone the time zone for times that do not specify one
    */
-  static Instant of(String option, String text, ZoneId zone, Instant now) throws UsageException {
+  public static Instant of(String option, String text, ZoneId zone, Instant now) throws UsageException {
     String moment = text.strip().replace(' ', 'T');
     List<Function<String, Instant>> forms =
         List.of(
@@ -44,6 +43,14 @@ final class TimeArgument {
     throw new UsageException(
         "%s: '%s' is not a time. Use a value such as 2026-12-01T06:30, 06:30 or 3h (ago)."
             .formatted(option, text));
+  }
+
+  /** Returns {@code --since} or {@code --from}, whichever the user wrote, for error messages. */
+  public static String startOption(CommandSpec command) {
+    return command.commandLine().getParseResult().originalArgs().stream()
+            .anyMatch(word -> word.matches("--from(=.*)?"))
+        ? "--from"
+        : "--since";
   }
 
   private static Instant last(LocalTime time, ZoneId zone, Instant now) {
