@@ -146,6 +146,22 @@ class KubernetesIT {
   }
 
   @Test
+  void podMonitorForStatefulSetGivesOnlyTheSidecarOurJob() throws Exception {
+    Path examples = DIRECTORY.resolve("statefulset");
+    PodMonitor monitor =
+        (PodMonitor) objects(Files.readString(examples.resolve("podmonitor.yaml"))).getFirst();
+    JsonNode sidecar =
+        Yaml.read(examples.resolve("sidecar.yaml")).at("/spec/template/spec/containers/1");
+    var endpoint = monitor.getSpec().getPodMetricsEndpoints().getFirst();
+
+    assertThat(endpoint.getPort()).isEqualTo(sidecar.at("/ports/0/name").asText());
+    assertThat(endpoint.getRelabelings().getFirst().getRegex())
+        .isEqualTo(sidecar.path("name").asText());
+    assertThat("job=\"" + endpoint.getRelabelings().getLast().getReplacement() + "\"")
+        .isEqualTo(Rules.JOB);
+  }
+
+  @Test
   void turningOnTheTestNotificationOnlyAddsItsRules() throws Exception {
     List<JsonNode> before = Yaml.documents(Helm.render(Helm.OPERATOR));
     List<JsonNode> changed =
