@@ -96,11 +96,11 @@ class CommandLineTest {
         "can-stop --duration 10s|unknown option '--duration'. Did you mean '--observe'?",
         "top --duration 10s|unknown option '--duration'. Did you mean '--scan-time'?",
         "check --from soon|--from: 'soon' is not a time. Use a value such as 2026-12-01T06:30,"
- + " 06:30 or 3h (ago).",
+            + " 06:30 or 3h (ago).",
         "check --since 2999-01-01|--since: '2999-01-01' is not in the last year. Use a"
- + " value such as 3h (ago).",
+            + " value such as 3h (ago).",
         "check --from 1999-01-01T06:30|--from: '1999-01-01T06:30' is not in the last year."
- + " Use a value such as 3h (ago).",
+            + " Use a value such as 3h (ago).",
         "disk --for 10s .|unknown option '--for'. Did you mean '--duration'?",
         "can-stop --for defrag|unknown option '--for'. Did you mean '--purpose'?",
         "disk -output=x|unknown option '-output'. Did you mean '--output'?",

@@ -169,7 +169,8 @@ class HelpTest {
 
   static Stream<String> allCommands() {
     return Stream.concat(
-        SPECS.keySet().stream().sorted(), Stream.of("etcd-probe kubectl", "etcd-probe kubectl top"));
+        SPECS.keySet().stream().sorted(),
+        Stream.of("etcd-probe kubectl", "etcd-probe kubectl top"));
   }
 
   @ParameterizedTest
@@ -191,7 +192,9 @@ class HelpTest {
 
   @Test
   void usesDurationOnlyForTheTimeToMeasure() {
-    assertThat(SPECS.values().stream().flatMap(each -> Stream.ofNullable(each.findOption("--duration"))))
+    assertThat(
+            SPECS.values().stream()
+                .flatMap(each -> Stream.ofNullable(each.findOption("--duration"))))
         .filteredOn(option -> !option.hidden())
         .isNotEmpty()
         .allSatisfy(option -> assertThat(option.description()[0]).contains("time to measure"));

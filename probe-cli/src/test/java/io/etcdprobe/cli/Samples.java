@@ -275,8 +275,8 @@ final class Samples {
         ALL.stream()
             .filter(each -> each.name().equals(name))
             .findFirst()
-            .orElseThrow(() ->
-                new AssertionError("docs/samples/README.md lists no sample named " + name));
+            .orElseThrow(
+                () -> new AssertionError("docs/samples/README.md lists no sample named " + name));
     return TEXTS.computeIfAbsent(
         name,
         _ -> {
@@ -331,7 +331,8 @@ final class Samples {
   }
 
   private static byte[] json(String name) throws IOException {
-    try (InputStream file = Files.newInputStream(ROOT.resolve("docs/samples/" + name + ".json.xz"))) {
+    try (InputStream file =
+        Files.newInputStream(ROOT.resolve("docs/samples/" + name + ".json.xz"))) {
       return Decompression.open(file, Decompression.XZ_BEST_KIB).readAllBytes();
     }
   }
@@ -375,7 +376,10 @@ final class Samples {
     StringWriter out = new StringWriter();
     IopingText<StringWriter> text =
         new IopingText<>(
-            out, style(true), new IopingText.Content(false, true, false, false, false, false), null);
+            out,
+            style(true),
+            new IopingText.Content(false, true, false, false, false, false),
+            null);
     text.begin(target);
     for (JsonNode io : entries.findValues("io")) {
       boolean warmup = io.path("ignored").asBoolean();

@@ -55,7 +55,9 @@ class SamplesTest {
   @Test
   void showsEverySampleOnSomePage() throws IOException {
     assertThat(
-            pages().flatMap(page -> MARKER.matcher(page.prose()).results()).map(use -> use.group(2)))
+            pages()
+                .flatMap(page -> MARKER.matcher(page.prose()).results())
+                .map(use -> use.group(2)))
         .containsAll(Samples.ALL.stream().map(Samples.Sample::name).toList());
   }
 

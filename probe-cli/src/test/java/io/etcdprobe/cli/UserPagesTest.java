@@ -49,8 +49,7 @@ class UserPagesTest {
         .map(MarkdownPage::toString)
         .contains("README.md", "docs/guides/talos.md", "examples/systemd/README.md");
     assertThat(pages)
-        .flatMap(page ->
-            internals(page, classes).map(found -> "\n" + page + ": " + found).toList())
+        .flatMap(page -> internals(page, classes).map(found -> "\n" + page + ": " + found).toList())
         .isEmpty();
   }
 

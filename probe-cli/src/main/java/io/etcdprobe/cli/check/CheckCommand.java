@@ -1,6 +1,5 @@
 package io.etcdprobe.cli.check;
 
-import io.etcdprobe.cli.common.TimeArgument;
 import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.common.Deadline;
 import io.etcdprobe.cli.common.Display;
@@ -12,6 +11,7 @@ import io.etcdprobe.cli.common.LibraryLogs;
 import io.etcdprobe.cli.common.OutputAudience;
 import io.etcdprobe.cli.common.ProbeCommand;
 import io.etcdprobe.cli.common.ResultOutput;
+import io.etcdprobe.cli.common.TimeArgument;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.node.NodeSidecar;
 import io.etcdprobe.cli.settings.AccessOptions;
@@ -241,7 +241,8 @@ public final class CheckCommand extends ProbeCommand {
         Duration.between(TimeArgument.of(option, since, environment().zone(), start), start);
     if (length.isNegative() || length.compareTo(LONGEST_PERIOD) > 0) {
       throw new UsageException(
-          "%s: '%s' is not in the last year. Use a value such as 3h (ago).".formatted(option, since));
+          "%s: '%s' is not in the last year. Use a value such as 3h (ago)."
+              .formatted(option, since));
     }
     return length.isZero() ? null : end -> LookbackPeriod.chosen(length, start, end);
   }
@@ -259,7 +260,10 @@ public final class CheckCommand extends ProbeCommand {
       }
       if (audience.monitors() && name.matches("--since|--history")) {
         throw new UsageException(
-            "--format %s reports only the present. Remove %s.".formatted(format.get(), name.equals("--since") ? TimeArgument.startOption(command) : name));
+            "--format %s reports only the present. Remove %s."
+                .formatted(
+                    format.get(),
+                    name.equals("--since") ? TimeArgument.startOption(command) : name));
       }
     }
     if (duration != null && duration.isZero()) {

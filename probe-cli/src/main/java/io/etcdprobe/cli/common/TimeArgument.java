@@ -1,6 +1,5 @@
 package io.etcdprobe.cli.common;
 
-import picocli.CommandLine.Model.CommandSpec;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -10,6 +9,7 @@ import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.function.Function;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.TypeConversionException;
 
 /** Parses the time arguments of the command line. */
@@ -24,7 +24,8 @@ public final class TimeArgument {
    * @param option the option name, for the error message
    * @param zone the time zone for times that do not specify one
    */
-  public static Instant of(String option, String text, ZoneId zone, Instant now) throws UsageException {
+  public static Instant of(String option, String text, ZoneId zone, Instant now)
+      throws UsageException {
     String moment = text.strip().replace(' ', 'T');
     List<Function<String, Instant>> forms =
         List.of(

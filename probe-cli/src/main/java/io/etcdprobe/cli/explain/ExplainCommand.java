@@ -1,14 +1,12 @@
 package io.etcdprobe.cli.explain;
 
-import io.etcdprobe.cli.common.TimeArgument;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.common.Display;
 import io.etcdprobe.cli.common.ExitStatus;
 import io.etcdprobe.cli.common.FormatOption;
 import io.etcdprobe.cli.common.ProbeCommand;
 import io.etcdprobe.cli.common.ResultOutput;
+import io.etcdprobe.cli.common.TimeArgument;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.common.Version;
 import io.etcdprobe.cli.settings.HistoryOption;
@@ -50,8 +48,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /**
  * Implements {@code etcd-probe explain}, which finds the cause of a past incident in logs and
@@ -325,7 +325,8 @@ public final class ExplainCommand extends ProbeCommand implements KubernetesOpti
     Instant first = from == null ? null : TimeArgument.of(option, from, ofZone, now);
     Instant last = to == null ? null : TimeArgument.of("--to", to, ofZone, now);
     if (first != null && !first.isBefore(last == null ? now : last)) {
-      throw new UsageException(option + ": " + first + " is not before the end. Use an earlier time.");
+      throw new UsageException(
+          option + ": " + first + " is not before the end. Use an earlier time.");
     }
     if (prometheus.given()) {
       if (first == null) {
@@ -334,7 +335,8 @@ public final class ExplainCommand extends ProbeCommand implements KubernetesOpti
       }
       if (Duration.between(first, last == null ? now : last).compareTo(LONGEST_QUERY) > 0) {
         throw new UsageException(
-            option + ": a range of more than 31 days would overload Prometheus. Use a shorter one.");
+            option
+                + ": a range of more than 31 days would overload Prometheus. Use a shorter one.");
       }
       last = last == null ? now : last;
     }

@@ -13,5 +13,6 @@ import picocli.CommandLine.Command;
     customSynopsis = "etcd-probe ioping [OPTIONS] DIR|FILE|DEVICE",
     modelTransformer = IopingFlags.class)
 @CommandHelp(
-    page = "docs/reference/ioping.md",examples = {"etcd-probe ioping -c 10 -W -Y . # time 10 synchronous writes"})
+    page = "docs/reference/ioping.md",
+    examples = {"etcd-probe ioping -c 10 -W -Y . # time 10 synchronous writes"})
 public final class IopingHelp {}

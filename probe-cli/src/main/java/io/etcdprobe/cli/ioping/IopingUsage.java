@@ -1,10 +1,10 @@
 package io.etcdprobe.cli.ioping;
 
-import io.etcdprobe.cli.usage.Help;
 import io.etcdprobe.cli.common.CommandHelp;
-import java.util.Objects;
 import io.etcdprobe.cli.ioping.IopingArguments.Flag;
 import io.etcdprobe.cli.ioping.IopingArguments.Section;
+import io.etcdprobe.cli.usage.Help;
+import java.util.Objects;
 
 /** Builds the help text of {@code ioping -h}. */
 final class IopingUsage {
@@ -40,13 +40,15 @@ final class IopingUsage {
     failed, 4 interrupted twice. With --verdict: 0 no request was slow, 1 only
     warm-up requests were slow, 2 others were slow, 3 failed or inconclusive.
 
-    %s"""
+    %s\
+    """
         .formatted(
             lines(Section.REQUEST),
             lines(Section.AMOUNT),
             lines(Section.OUTPUT),
             lines(Section.OWN),
- Help.pageLine(Objects.requireNonNull(IopingHelp.class.getAnnotation(CommandHelp.class))));
+            Help.pageLine(
+                Objects.requireNonNull(IopingHelp.class.getAnnotation(CommandHelp.class))));
   }
 
   private static String lines(Section section) {

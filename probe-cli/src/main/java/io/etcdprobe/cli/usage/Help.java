@@ -130,7 +130,9 @@ public final class Help {
     } else {
       sections.put("more", _ -> lastLines(command));
     }
-    sections.put("page", _ -> (full ? "\n" : "") + pageLine(usage(isPlugin(command) ? command.root() : command)));
+    sections.put(
+        "page",
+        _ -> (full ? "\n" : "") + pageLine(usage(isPlugin(command) ? command.root() : command)));
     return command
         .commandLine()
         .setHelpSectionMap(sections)

@@ -1,6 +1,5 @@
 package io.etcdprobe.cli.watch;
 
-import java.util.function.UnaryOperator;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.trace.Replay;
@@ -10,6 +9,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 
 /**
  * Replays a trace (a recording of a monitored cluster) for {@code watch --replay} and {@code demo}.

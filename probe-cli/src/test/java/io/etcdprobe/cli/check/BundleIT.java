@@ -136,14 +136,15 @@ class BundleIT {
   }
 
   /**
-   * Returns a history with a trace of the lab, whose members are m1 to m3 at 192.0.2.x. The
-   * trace is unfinished, like that of a running sidecar.
+   * Returns a history with a trace of the lab, whose members are m1 to m3 at 192.0.2.x. The trace
+   * is unfinished, like that of a running sidecar.
    */
   private Path historyWithTrace() throws IOException {
     Path history = Files.createDirectory(scratch.resolve("history"));
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (InputStream trace =
-            Files.newInputStream(Path.of("../lab/traces/kubernetes-leader-disk-hangs.3.5.30.3.trace.xz"));
+            Files.newInputStream(
+                Path.of("../lab/traces/kubernetes-leader-disk-hangs.3.5.30.3.trace.xz"));
         OutputStream out = new GZIPOutputStream(bytes, true)) {
       Decompression.open(trace, Decompression.XZ_BEST_KIB).transferTo(out);
       out.flush();

@@ -82,7 +82,8 @@ class StoredIT {
 
   private static JsonNode stored(EtcdMember member) throws IOException {
     Result result =
-        ProbeProcess.inside("top", "--scan-time=5m", "--format=json", "--endpoints=" + member.url());
+        ProbeProcess.inside(
+            "top", "--scan-time=5m", "--format=json", "--endpoints=" + member.url());
     assertThat(result.status()).as(result.text()).isZero();
     return new ObjectMapper().readTree(result.out());
   }
