@@ -113,7 +113,12 @@ class GuideCommandsTest {
    * console block, returns only the lines that start with a prompt.
    */
   private static String script(Block block) {
-    String joined = block.text().replace("\\\n", " ");
+    // The parser reads --config, so it gets the file that the packages install at that path.
+    String joined =
+        block
+            .text()
+            .replace("\\\n", " ")
+            .replace("/etc/etcd-probe/probe.yaml", "../examples/systemd/probe.yaml");
     return Set.of("sh", "bash").contains(block.language())
         ? joined
         : joined

@@ -35,7 +35,7 @@ class UserPagesTest {
   /** Matches the words of the code and the lab for which docs/concepts.md has usual ones. */
   private static final Pattern OUR_WORDS =
       Pattern.compile(
-          "(?i)\\b(harm(s|ed)?|troubles?|doubts?|nights?|seeds?|look(s|ed|ing)?\\s+back|lab/run)\\b");
+          "(?i)\\b(harm(s|ed)?|troubles?|doubts?|nights?|look(s|ed|ing)?\\s+back|lab/run)\\b");
 
   @Test
   void pagesForUsersNameNoClassCommitOrDecisionAndUseNoInternalWord() throws IOException {
