@@ -49,6 +49,7 @@ class PackagesIT {
         sh -c "$(sed 's/^exec "$java"/& -XX:AOTMode=on/' /usr/lib/etcd-probe/bin/etcd-probe)" \\
           /usr/bin/etcd-probe --version >/dev/null && echo "the cache fits"
         etcd-probe ioping -c 2 -i 0 /tmp | head -n 1
+        kubectl-etcd_probe --help >/dev/null
         ls /usr/share/man/man1/etcd-probe-disk.1.gz /usr/share/bash-completion/completions/etcd-probe
         cat /usr/share/doc/etcd-probe/copyright | head -n 1
       }
