@@ -2,7 +2,6 @@ package io.etcdprobe.cli;
 
 import static io.etcdprobe.cli.MarkdownPage.ROOT;
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.time.ZoneOffset.UTC;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -41,6 +40,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -70,7 +70,12 @@ final class Samples {
 
   static final Path LOGS = ROOT.resolve("etcd-logs/src/test/resources/io/etcdprobe/logs/log");
 
+  private static final ZoneId UTC = ZoneId.of("UTC");
+
   private static final String CHECK = "sudo etcd-probe check";
+  private static final Path HANGING_DISK = ROOT.resolve("lab/traces/disk-hangs-leader.3.5.30.1.trace.xz");
+
+  private static final String WATCH = "etcd-probe watch --endpoints 127.0.0.1:12964";
   private static final String PLUGIN = "kubectl etcd-probe check";
   private static final String PREFLIGHT_RUN =
       "etcd-probe preflight run --token-file token \\\n"
@@ -90,12 +95,12 @@ final class Samples {
       List.of(
           new Sample(
               "check-healthy",
-              "a node of a healthy cluster",
+              "a node of a healthy cluster, with notes",
               CHECK,
-              replay("docs/samples/check-healthy")),
+              replay("lab/links/loss-mild")),
           new Sample(
               "check-remote",
-              "the same cluster from another machine",
+              "a slow leader, from another machine",
               "etcd-probe check --endpoints 10.0.0.1:2379",
               replay("docs/samples/check-remote")),
           new Sample(
@@ -105,14 +110,15 @@ final class Samples {
               replay("lab/stacks/recordings/neighbor")),
           new Sample(
               "check-earlier",
-              "a minute after a frozen file system cost the leader its leadership",
-              CHECK,
-              replay("docs/samples/check-earlier")),
+              "21s after a member that was cut off has come back",
+              CHECK + " --history /var/lib/etcd-probe",
+              replay("lab/overlaps/cut-and-stopped-after")),
           new Sample(
               "check-member-down",
               "the node of a member that was killed",
               CHECK,
-              replay("docs/samples/check-member-down")),
+              replay("lab/recordings/crash-during-node.check")),
+ new Sample("check-out-of-memory", "etcd.service has hit its memory limit", CHECK, replay("lab/waits/recordings/unit-memory-max")),
           new Sample(
               "check-no-quorum",
               "two of three members are down",
@@ -172,11 +178,6 @@ final class Samples {
               PLUGIN + " -n shop",
               replay("lab/recordings/crash-during-pods.check")),
           new Sample(
-              "disk-pass",
-              "a volume that is fast enough",
-              "sudo etcd-probe disk /mnt/new",
-              saved("disk-pass", DISK)),
-          new Sample(
               "disk-fail",
               "a volume with an IOPS limit",
               "sudo etcd-probe disk /mnt/new",
@@ -187,40 +188,35 @@ final class Samples {
               "sudo etcd-probe ioping -c 5 -W -Y /mnt/new",
               _ -> ioping()),
           new Sample(
-              "preflight-pass",
-              "three nodes on a good network",
-              PREFLIGHT_RUN,
-              saved("preflight-pass", PREFLIGHT)),
-          new Sample(
               "preflight-fail",
-              "the same with a smaller MTU on one switch port",
+              "three nodes, with a smaller MTU on one switch port",
               PREFLIGHT_RUN,
               saved("preflight-fail", PREFLIGHT)),
           new Sample(
               "sidecar-config",
               "the sidecar's settings, with their origin",
-              "etcd-probe sidecar --endpoints 10.0.0.1:2379 --check-config",
+              "etcd-probe sidecar --endpoints 10.0.0.1:2379 --history off --check-config",
               command -> succeeding(words(command))),
           new Sample(
               "watch-screen",
-              "the live screen while the leader's file system is frozen",
-              "sudo etcd-probe watch",
-              _ -> at(Screens.ofWatch(ROOT.resolve("docs/samples/watch.trace.xz")), 30)),
+              "the live screen while the leader's disk hangs",
+              WATCH,
+              _ -> at(Screens.ofWatch(HANGING_DISK), 42)),
           new Sample(
               "watch-log",
               "the same incident as one line for each change",
-              "sudo etcd-probe watch | cut -c 1-80",
+              WATCH + " | cut -c 1-80",
               _ ->
-                  succeeding("watch", "--replay", ROOT + "/docs/samples/watch.trace.xz")
+                  succeeding("watch", "--replay", HANGING_DISK.toString())
                       .replaceAll("(?m)^(.{80}).+", "$1")),
           new Sample(
               "can-stop-yes",
               "a member of a healthy cluster can be stopped",
-              "sudo etcd-probe can-stop",
-              replay("docs/samples/can-stop-yes")),
+              "kubectl etcd-probe can-stop -n shop m2 --observe 0s",
+              replay("lab/recordings/healthy-pods.can-stop")),
           new Sample(
               "can-stop-no",
-              "it cannot, because another member is down",
+              "a member cannot be stopped, because another member is down",
               "sudo etcd-probe can-stop",
               replay("docs/samples/can-stop-no")),
           new Sample(
@@ -233,17 +229,18 @@ final class Samples {
                       out.append(new TopText(DocumentType.TOP.read(result)).text(style)))),
           new Sample(
               "explain-node",
-              "a node with a sidecar, after a frozen file system",
-              "sudo etcd-probe explain --since 12h",
-              saved(
-                  "explain-node",
-                  (result, style, out) ->
-                      ExplainText.render(DocumentType.EXPLAIN.read(result), style, UTC, out))),
+              "a sidecar's history, after a pod slowed the disk",
+ "etcd-probe explain history.json",
+ _ -> explain(List.of(ROOT.resolve("docs/samples/history.json")))),
           new Sample(
               "explain-logs",
               "the logs of three members and of Kubernetes, after the leader's disk hung",
               "etcd-probe explain *.log",
-              _ -> explain("kubernetes/leader-disk-hangs")),
+              _ -> {
+ try (Stream<Path> logs = Files.list(LOGS.resolve("kubernetes/leader-disk-hangs"))) {
+ return explain(logs.sorted().toList());
+ }
+ }),
           new Sample(
               "defrag-plan",
               "the plan during NOSPACE",
@@ -258,7 +255,7 @@ final class Samples {
               "demo",
               "the demo's screen during the incident",
               "etcd-probe demo",
-              _ -> at(Screens.ofDemo(), 30)),
+              _ -> at(Screens.ofDemo(), 73)),
           new Sample(
               "demo-end",
               "its last screen",
@@ -332,7 +329,7 @@ final class Samples {
 
   private static byte[] json(String name) throws IOException {
     try (InputStream file = Files.newInputStream(ROOT.resolve("docs/samples/" + name + ".json.xz"))) {
-      return Decompression.open(file, Decompression.XZ_BEST_KIB).readAllBytes();
+      return Decompression.open(file, Decompression.XZ_DEFAULT_KIB).readAllBytes();
     }
   }
 
@@ -346,15 +343,13 @@ final class Samples {
     return Objects.requireNonNull(screens.ceilingEntry(Duration.ofSeconds(seconds))).getValue();
   }
 
-  /** Explains the files of a directory of test logs, as if it were the current directory. */
-  private static String explain(String directory) throws IOException {
+  /** Explains files as if they were in the current directory. */
+  private static String explain(List<Path> files) throws IOException {
     EvidenceReader reader =
         new EvidenceReader(new EvidenceReader.Given(UTC, Long.MIN_VALUE, Long.MAX_VALUE, null));
-    try (Stream<Path> files = Files.list(LOGS.resolve(directory))) {
-      for (Path file : files.sorted().toList()) {
-        try (InputStream log = Files.newInputStream(file)) {
-          reader.read(log, file.getFileName().toString());
-        }
+    for (Path file : files) {
+      try (InputStream content = Files.newInputStream(file)) {
+        reader.read(content, file.getFileName().toString());
       }
     }
     StringBuilder out = new StringBuilder();

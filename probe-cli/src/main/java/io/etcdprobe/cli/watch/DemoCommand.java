@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
     description = {
       "Replay a recorded incident. Needs no cluster.",
       "",
-      "Shows what watch reports when a large copy slows the leader's disk in a three-member cluster,"
+      "Shows what watch reports when one of three members is paused again and again,"
  + " and how the cluster recovers. Takes about 45s."
     },
     exitCodeList = {"0:OK: the recording was replayed", "3:UNKNOWN: a usage error"})
@@ -45,7 +45,7 @@ import picocli.CommandLine.Option;
 public final class DemoCommand extends ProbeCommand {
 
   private static final String RECORDING =
-      "Not your cluster. In this replay, a large copy slows the leader's disk for 20s.";
+      "Not your cluster. In this replay, etcd on m3 is paused four times.";
 
   @Option(
       names = "--listen",

@@ -4,7 +4,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 
-/** The incident of {@code demo}. The part {@code demo} of docs/samples/record makes its trace. */
+/**
+ * The incident of {@code demo}. Its trace is the first 143s of
+ * lab/nights/night-22/traces/m3-01-01.trace.xz, in which the lab paused m3 four times.
+ */
 final class DemoStory {
 
   /**
@@ -27,10 +30,10 @@ final class DemoStory {
 
   static final List<Chapter> CHAPTERS =
       List.of(
-          new Chapter(10, 1, "Not your cluster. A large copy is about to start on m1's disk."),
-          new Chapter(16, 1, "Not your cluster. dd is copying to m1's disk, for 20s."),
-          new Chapter(37, 5, "Not your cluster. The copy has ended. Playing at 5x speed."),
-          new Chapter(70, 1, "Not your cluster. The copy has ended, and m1 has recovered."));
+          new Chapter(45, 1, "Not your cluster. In a moment, we will pause etcd on m3."),
+          new Chapter(51, 1, "Not your cluster. We pause etcd on m3 for 3s to 6s, every 19s."),
+          new Chapter(78, 8, "Not your cluster. Two more pauses, then quiet. Playing at 8x speed."),
+          new Chapter(138, 1, "Not your cluster. The pauses have ended, and m3 has recovered."));
 
   /** The time before which nothing is shown. */
   static final Duration START = CHAPTERS.getFirst().from();

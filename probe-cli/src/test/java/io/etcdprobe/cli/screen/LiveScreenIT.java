@@ -15,25 +15,28 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the live screen in tmux, using the demo recording instead of a cluster. */
 class LiveScreenIT {
 
-  private static final String VERDICT = "CRITICAL  m2: disk stalls";
+  private static final String VERDICT = "m3: etcd was stopped by a signal";
+
+  /** The severity changes with each pause. */
+  private static final String FIRST_LINE = "\\A(WARNING|CRITICAL)  " + VERDICT;
 
   @TempDir Path scratch;
 
   @Nightly
   @Concurrent
   @Test
-  void showsDiskStallFromDemoAndHandlesScrollingResizingAndQuitting() throws Exception {
+  void showsTheDemosFaultAndHandlesScrollingResizingAndQuitting() throws Exception {
     try (Tmux terminal = new Tmux(scratch, "demo")) {
       String first =
           terminal.awaitScreen(
-              "the fault", screen -> screen.startsWith(VERDICT) && screen.contains("\nNext "));
+              "the fault", screen -> screen.startsWith("CRITICAL  " + VERDICT) && screen.contains("\nNext "));
       assertThat(first).contains("RECORDING", "LATENCY HISTORY", "▁", "\nImpact ");
-      assertThat(terminal.run("capture-pane", "-p", "-e")).contains("\u001b[31mstalls");
+      assertThat(terminal.run("capture-pane", "-p", "-e")).contains("\u001b[31m");
 
       terminal.press("v");
       terminal.awaitText("more below");
       terminal.press("End");
-      assertThat(terminal.awaitText("(end)")).startsWith(VERDICT).doesNotContain("\nDetail ");
+      assertThat(terminal.awaitText("(end)")).containsPattern(FIRST_LINE).doesNotContain("\nDetail ");
       terminal.press("Up");
       terminal.awaitText("more below");
       terminal.press("Home");
@@ -47,13 +50,26 @@ class LiveScreenIT {
                   screen.contains("FSYNC P99")
                       && !screen.contains("READ")
                       && screen.contains("q quit"));
-      assertThat(narrow).startsWith(VERDICT);
+      assertThat(narrow).containsPattern(FIRST_LINE);
       assertThat(narrow.lines().toList()).hasSize(18).last().asString().contains("q quit");
 
       terminal.press("q");
       assertRestored(terminal);
       assertThat(terminal.run("capture-pane", "-p", "-S", "-"))
           .contains(VERDICT, "etcd-probe check");
+    }
+  }
+
+  @Nightly
+  @Concurrent
+  @Test
+  void playsTheDemoToItsHealthyEnd() throws Exception {
+    try (Tmux terminal = new Tmux(scratch, "demo")) {
+      terminal.awaitText("Playing at 8x speed");
+
+      assertRestored(terminal);
+      assertThat(terminal.run("capture-pane", "-p", "-S", "-"))
+          .contains("OK  All 3 members are healthy", "m3 has recovered");
     }
   }
 
@@ -92,7 +108,7 @@ class LiveScreenIT {
     assertThat(result.out())
         .startsWith("RECORDING")
         .contains(
-            "Z OK All 3 members are healthy", "Z CRITICAL m2: disk stalls", "etcd-probe check")
+            "Z OK All 3 members are healthy", "Z CRITICAL " + VERDICT, "etcd-probe check")
         .doesNotContain("\u001b");
     assertThat(classes).content().contains("DemoCommand").doesNotContain("org.jline.terminal");
   }

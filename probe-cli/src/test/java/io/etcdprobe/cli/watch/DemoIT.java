@@ -25,7 +25,7 @@ class DemoIT {
     ProbeProcess demo = ProbeProcess.start(scratch, List.of(), "demo", "--listen=" + address);
     try {
       demo.until("the demo is listening", () -> demo.printed().contains("Open " + url));
-      demo.until("the fault", () -> get(url).contains("<title>Recording: m2: disk stalls"));
+      demo.until("the fault", () -> get(url).contains("<title>Recording: m3: etcd was stopped"));
       assertThat(get(url)).contains("RECORDING", "Not your cluster", "<svg");
       assertThat(get(url + "runbook")).contains("disk");
       assertThat(ProbeProcess.inside("demo", "--listen=" + address).errLines())
