@@ -14,6 +14,7 @@ import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Doubt;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.MemberReport;
+import io.etcdprobe.core.finding.Remedies;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.watch.client.access.Access;
@@ -205,7 +206,7 @@ public record SidecarFindings(@Nullable WatchReport watch, String obstacle) {
   }
 
   private static Finding withUsualSteps(Finding finding) {
-    return finding.withAdvice(finding.cause().advice(finding.member()));
+    return finding.withAdvice(Remedies.usual(finding));
   }
 
   private List<Finding> merge(List<Finding> own) {

@@ -336,7 +336,7 @@ public record Incident(
    */
   private boolean stillIsolated(String member) {
     return recorded != null
-        && recorded.present()
+        && (recorded.present() || !recorded.ended())
         && findings().stream()
             .map(RecordedFinding::finding)
             .filter(each -> each.member().equals(member))

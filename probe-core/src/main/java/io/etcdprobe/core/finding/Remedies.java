@@ -31,6 +31,32 @@ public final class Remedies {
 
   private Remedies() {}
 
+  /**
+   * Returns the steps for a finding of another process, whose own steps are not trusted
+   * (SECURITY.md).
+   */
+  public static List<Step> usual(Finding finding) {
+    String member = finding.member();
+    if (Measure.HOST_SILENT.isIn(finding.evidence())) {
+      return silentHost(member);
+    }
+    if (Measure.MEMORY_PRESSURE_RATIO.isIn(finding.evidence())) {
+      return List.of(freeMemory(member));
+    }
+    // A member that reaches no quorum may be the only survivor.
+    Step others =
+        Step.of("Check whether the other members' nodes are up, and start those that are down.");
+    return Step.concat(
+        finding.isolated() ? List.of(others) : List.of(), finding.cause().advice(member));
+  }
+
+  /** Returns the step for a node whose tasks wait for memory. */
+  public static Step freeMemory(String member) {
+    return Step.of("Free or add memory.")
+        .then(Step.run("To see what uses it", HostCommand.MEMORY_USERS))
+        .on(member);
+  }
+
   /** Returns the steps for a member whose host acknowledges nothing. */
   public static List<Step> silentHost(String member) {
     return List.of(

@@ -262,8 +262,7 @@ public final class LoggedPeriods {
         case PEER_INACTIVE -> miss(event, at);
         default -> {
           // etcd goes on logging its last failed probe for some seconds after a peer is back.
-          // Later, a failed probe is the only sign of a host without power, which closes nothing.
-          if (connectedSince == null || closedJustBefore(at) || at - connectedSince > PROBE_NANOS) {
+          if (connectedSince == null || closedJustBefore(at) || lostPower(at)) {
             miss(event, at);
           }
         }
@@ -322,6 +321,13 @@ public final class LoggedPeriods {
     private boolean silent(long at) {
       return members.stream()
           .anyMatch(each -> each.member().equals(peer) && each.endsBefore(at + CONNECT_NANOS));
+    }
+
+    /** Returns whether the peer's log has no more lines until its next start. */
+    private boolean lostPower(long at) {
+      return members.stream()
+          .anyMatch(
+              each -> each.member().equals(peer) && each.endsBefore(at) && each.logsAfter(at));
     }
 
     /**

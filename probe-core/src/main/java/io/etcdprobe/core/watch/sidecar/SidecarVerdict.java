@@ -1,9 +1,8 @@
 package io.etcdprobe.core.watch.sidecar;
 
 import io.etcdprobe.core.common.quorum.Majority;
-import io.etcdprobe.core.common.text.Step;
-import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.MemberReport;
+import io.etcdprobe.core.finding.Remedies;
 import io.etcdprobe.core.finding.UnwatchedMember;
 import io.etcdprobe.core.finding.WatchReport;
 import java.util.List;
@@ -22,15 +21,7 @@ public record SidecarVerdict(String member, WatchReport watch) {
   public SidecarVerdict {
     watch =
         watch.withFindings(
-            watch.findings().stream().map(each -> each.withAdvice(steps(each))).toList());
-  }
-
-  /** A member that reaches no quorum may be the only survivor. */
-  private static List<Step> steps(Finding finding) {
-    Step others =
-        Step.of("Check whether the other members' nodes are up, and start those that are down.");
-    return Step.concat(
-        finding.isolated() ? List.of(others) : List.of(), finding.cause().advice(finding.member()));
+            watch.findings().stream().map(each -> each.withAdvice(Remedies.usual(each))).toList());
   }
 
   /**

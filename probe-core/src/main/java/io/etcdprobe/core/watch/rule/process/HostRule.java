@@ -1,7 +1,6 @@
 package io.etcdprobe.core.watch.rule.process;
 
 import io.etcdprobe.core.common.latency.ValueText;
-import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Measure;
@@ -59,10 +58,7 @@ public final class HostRule implements MemberRule {
               "tasks on its node wait for memory %s of the time, which can stall etcd"
                   .formatted(ValueText.percent(memory)))
           .evidence(Measure.MEMORY_PRESSURE_RATIO, memory, "/proc/pressure/memory")
-          .advice(
-              Step.of("Free or add memory.")
-                  .then(Step.run("To see what uses it", HostCommand.MEMORY_USERS))
-                  .on(member.name()));
+          .advice(Remedies.freeMemory(member.name()));
     }
     double cpu = shortage.cpu();
     return cpu < Thresholds.CPU_PRESSURE_RATIO
