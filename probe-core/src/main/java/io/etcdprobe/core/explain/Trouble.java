@@ -359,11 +359,18 @@ final class Trouble {
    * the outage.
    */
   private boolean isolatedDuring(TimeRange when) {
+    List<Claim> blames = found(each -> each.finding().member().equals(member()));
     List<Claim> inside =
         found(each -> each.finding().isolated() && each.finding().member().equals(member()));
     return inside.stream().anyMatch(each -> each.time().gapNanos(when) == 0)
-        && records(inside)
-            .containsAll(records(found(each -> each.finding().member().equals(member()))));
+        && blames.stream()
+            .allMatch(each -> inside.stream().anyMatch(own -> sameSidecar(own, each)));
+  }
+
+  /** A finding keeps its start when it goes on in its sidecar's next record. */
+  private static boolean sameSidecar(Claim one, Claim other) {
+    return records(List.of(one)).equals(records(List.of(other)))
+        || one.time().fromNanos() == other.time().fromNanos();
   }
 
   /** Takes over the claims and the harm of other trouble. */
