@@ -146,6 +146,38 @@ class KubernetesIT {
   }
 
   @Test
+  void podMonitorForStatefulSetGivesOnlyTheSidecarOurJob() throws Exception {
+    Path examples = DIRECTORY.resolve("statefulset");
+    PodMonitor monitor =
+        (PodMonitor) objects(Files.readString(examples.resolve("podmonitor.yaml"))).getFirst();
+    JsonNode sidecar =
+        Yaml.read(examples.resolve("sidecar.yaml")).at("/spec/template/spec/containers/1");
+    var endpoint = monitor.getSpec().getPodMetricsEndpoints().getFirst();
+
+    assertThat(endpoint.getPort()).isEqualTo(sidecar.at("/ports/0/name").asText());
+    assertThat(endpoint.getRelabelings().getFirst().getRegex())
+        .isEqualTo(sidecar.path("name").asText());
+    assertThat("job=\"" + endpoint.getRelabelings().getLast().getReplacement() + "\"")
+        .isEqualTo(Rules.JOB);
+  }
+
+  @Test
+  void turningOnTheTestNotificationOnlyAddsItsRules() throws Exception {
+    List<JsonNode> before = Yaml.documents(Helm.render(Helm.OPERATOR));
+    List<JsonNode> changed =
+        Yaml.documents(Helm.render(Helm.OPERATOR + ",prometheusRule.test=true")).stream()
+            .filter(object -> !before.contains(object))
+            .toList();
+
+    assertThat(changed).hasSize(1);
+    JsonNode groups = changed.getFirst().at("/spec/groups");
+    assertThat(groups.findValuesAsText("alert"))
+        .contains("EtcdUnavailable", "EtcdTestPage", "EtcdTestTicket");
+    assertThat(Rules.selectors(groups))
+        .allSatisfy(selector -> assertThat(selector).contains("namespace=\"kube-system\""));
+  }
+
+  @Test
   void ourJobInAnotherNamespaceFiresNoAlert(@TempDir Path directory) throws Exception {
     for (JsonNode object : Yaml.documents(Helm.render(Helm.OPERATOR))) {
       if (object.path("kind").asText().equals("PrometheusRule")) {
