@@ -212,8 +212,8 @@ final class Samples {
           new Sample(
               "can-stop-yes",
               "a member of a healthy cluster can be stopped",
-              "kubectl etcd-probe can-stop -n shop m2 --observe 0s",
-              replay("lab/recordings/healthy-pods.can-stop")),
+              "sudo etcd-probe can-stop",
+              replay("docs/samples/can-stop-yes")),
           new Sample(
               "can-stop-no",
               "a member cannot be stopped, because another member is down",
