@@ -73,7 +73,8 @@ final class Samples {
   private static final ZoneId UTC = ZoneId.of("UTC");
 
   private static final String CHECK = "sudo etcd-probe check";
-  private static final Path HANGING_DISK = ROOT.resolve("lab/traces/disk-hangs-leader.3.5.30.1.trace.xz");
+  private static final Path HANGING_DISK =
+      ROOT.resolve("lab/traces/disk-hangs-leader.3.5.30.1.trace.xz");
 
   private static final String WATCH = "etcd-probe watch --endpoints 127.0.0.1:12964";
   private static final String PLUGIN = "kubectl etcd-probe check";
@@ -118,7 +119,11 @@ final class Samples {
               "the node of a member that was killed",
               CHECK,
               replay("lab/recordings/crash-during-node.check")),
- new Sample("check-out-of-memory", "etcd.service has hit its memory limit", CHECK, replay("lab/waits/recordings/unit-memory-max")),
+          new Sample(
+              "check-out-of-memory",
+              "etcd.service has hit its memory limit",
+              CHECK,
+              replay("lab/waits/recordings/unit-memory-max")),
           new Sample(
               "check-no-quorum",
               "two of three members are down",
@@ -230,17 +235,17 @@ final class Samples {
           new Sample(
               "explain-node",
               "a sidecar's history, after a pod slowed the disk",
- "etcd-probe explain history.json",
- _ -> explain(List.of(ROOT.resolve("docs/samples/history.json")))),
+              "etcd-probe explain history.json",
+              _ -> explain(List.of(ROOT.resolve("docs/samples/history.json")))),
           new Sample(
               "explain-logs",
               "the logs of three members and of Kubernetes, after the leader's disk hung",
               "etcd-probe explain *.log",
               _ -> {
- try (Stream<Path> logs = Files.list(LOGS.resolve("kubernetes/leader-disk-hangs"))) {
- return explain(logs.sorted().toList());
- }
- }),
+                try (Stream<Path> logs = Files.list(LOGS.resolve("kubernetes/leader-disk-hangs"))) {
+                  return explain(logs.sorted().toList());
+                }
+              }),
           new Sample(
               "defrag-plan",
               "the plan during NOSPACE",
@@ -272,8 +277,8 @@ final class Samples {
         ALL.stream()
             .filter(each -> each.name().equals(name))
             .findFirst()
-            .orElseThrow(() ->
-                new AssertionError("docs/samples/README.md lists no sample named " + name));
+            .orElseThrow(
+                () -> new AssertionError("docs/samples/README.md lists no sample named " + name));
     return TEXTS.computeIfAbsent(
         name,
         _ -> {
@@ -328,7 +333,8 @@ final class Samples {
   }
 
   private static byte[] json(String name) throws IOException {
-    try (InputStream file = Files.newInputStream(ROOT.resolve("docs/samples/" + name + ".json.xz"))) {
+    try (InputStream file =
+        Files.newInputStream(ROOT.resolve("docs/samples/" + name + ".json.xz"))) {
       return Decompression.open(file, Decompression.XZ_DEFAULT_KIB).readAllBytes();
     }
   }
@@ -370,7 +376,10 @@ final class Samples {
     StringWriter out = new StringWriter();
     IopingText<StringWriter> text =
         new IopingText<>(
-            out, style(true), new IopingText.Content(false, true, false, false, false, false), null);
+            out,
+            style(true),
+            new IopingText.Content(false, true, false, false, false, false),
+            null);
     text.begin(target);
     for (JsonNode io : entries.findValues("io")) {
       boolean warmup = io.path("ignored").asBoolean();

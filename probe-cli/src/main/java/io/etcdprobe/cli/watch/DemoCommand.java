@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
       "Replay a recorded incident. Needs no cluster.",
       "",
       "Shows what watch reports when one of three members is paused again and again,"
- + " and how the cluster recovers. Takes about 45s."
+          + " and how the cluster recovers. Takes about 45s."
     },
     exitCodeList = {"0:OK: the recording was replayed", "3:UNKNOWN: a usage error"})
 @CommandHelp(
@@ -76,8 +76,8 @@ public final class DemoCommand extends ProbeCommand {
   }
 
   /**
-   * Replays the trace on the live screen. Without a live screen, it prints the whole
-   * replay at once as plain lines.
+   * Replays the trace on the live screen. Without a live screen, it prints the whole replay at once
+   * as plain lines.
    */
   private void print() throws IOException, InterruptedException, ProbeException {
     try (WatchOutput output = new WatchOutput(Format.text, display.style(), false)) {

@@ -29,14 +29,17 @@ class LiveScreenIT {
     try (Tmux terminal = new Tmux(scratch, "demo")) {
       String first =
           terminal.awaitScreen(
-              "the fault", screen -> screen.startsWith("CRITICAL  " + VERDICT) && screen.contains("\nNext "));
+              "the fault",
+              screen -> screen.startsWith("CRITICAL  " + VERDICT) && screen.contains("\nNext "));
       assertThat(first).contains("RECORDING", "LATENCY HISTORY", "▁", "\nImpact ");
       assertThat(terminal.run("capture-pane", "-p", "-e")).contains("\u001b[31m");
 
       terminal.press("v");
       terminal.awaitText("more below");
       terminal.press("End");
-      assertThat(terminal.awaitText("(end)")).containsPattern(FIRST_LINE).doesNotContain("\nDetail ");
+      assertThat(terminal.awaitText("(end)"))
+          .containsPattern(FIRST_LINE)
+          .doesNotContain("\nDetail ");
       terminal.press("Up");
       terminal.awaitText("more below");
       terminal.press("Home");
@@ -107,8 +110,7 @@ class LiveScreenIT {
     assertThat(result.status()).as(result.text()).isZero();
     assertThat(result.out())
         .startsWith("RECORDING")
-        .contains(
-            "Z OK All 3 members are healthy", "Z CRITICAL " + VERDICT, "etcd-probe check")
+        .contains("Z OK All 3 members are healthy", "Z CRITICAL " + VERDICT, "etcd-probe check")
         .doesNotContain("\u001b");
     assertThat(classes).content().contains("DemoCommand").doesNotContain("org.jline.terminal");
   }
