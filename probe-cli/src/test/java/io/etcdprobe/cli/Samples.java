@@ -206,7 +206,7 @@ final class Samples {
               "watch-screen",
               "the live screen while the leader's disk hangs",
               WATCH,
-              _ -> at(Screens.ofWatch(HANGING_DISK), 42)),
+              _ -> at(Screens.ofWatch(HANGING_DISK), 32)),
           new Sample(
               "watch-log",
               "the same incident as one line for each change",
