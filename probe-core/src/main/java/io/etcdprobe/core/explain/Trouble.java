@@ -126,6 +126,9 @@ final class Trouble {
     if (recorded != null && recorded.background()) {
       return Family.STATE;
     }
+    if (recorded != null && recorded.hostSilent()) {
+      return Family.DELAY;
+    }
     if (cause.endsProcess() && (recorded == null || cause != Cause.DISK_FULL)) {
       return Family.EXIT;
     }

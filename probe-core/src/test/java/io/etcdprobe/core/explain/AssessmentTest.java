@@ -827,6 +827,25 @@ class AssessmentTest {
   }
 
   @Test
+  void warnsOfAHostThatWasSilentInsteadOfCallingItARestart() {
+    found("m2", Cause.MEMBER_DOWN, 100, 170, new Evidence(Measure.HOST_SILENT, 1, ""));
+    polled("m2", MemberPeriod.State.NOT_SERVING, 100, 168);
+
+    assertThat(only(400))
+        .returns(Status.WARNING, Incident::statusAfterward)
+        .returns(false, Incident::crashOrRestart);
+  }
+
+  @Test
+  void takesTheCauseOfASilentHostFromItsOwnSidecar() {
+    found("m2", Cause.MEMBER_DOWN, 100, 170, new Evidence(Measure.HOST_SILENT, 1, ""));
+    found("m2", Cause.NETWORK_PARTITION, 101, 170, new Evidence(Measure.QUORUM_UNSEEN, 1, ""));
+    polled("m2", MemberPeriod.State.NOT_SERVING, 100, 168);
+
+    assertThat(only(400).culprit().orElseThrow().cause()).isEqualTo(Cause.NETWORK_PARTITION);
+  }
+
+  @Test
   void doesNotBlameTheNetworkOfAHostThatWasStillBooting() {
     found("m3", Cause.NETWORK_PARTITION, 163, 167);
 

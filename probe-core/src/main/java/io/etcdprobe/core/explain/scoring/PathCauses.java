@@ -100,12 +100,12 @@ record PathCauses(IncidentEvidence incident, EvidenceSink taker) {
     // If a member loses several running peers at once, the fault is in that member's own network.
     boolean ownPath =
         counts && by.isEmpty() && lost.size() > 1 && incident.onlySource(member) && !alone;
-    // Without a sign of life, a member whose host is silent may as well be off or frozen.
+    // Without a sign of life, a member that nobody reaches may as well be off or frozen.
     boolean unseen =
         !incident.logs(member)
             && !incident.measured(member)
             && incident.about(member, EventType.VOTE_IGNORED, EventType.LATE_MESSAGE).isEmpty()
-            && !incident.hostSilent(member).isEmpty();
+            && (by.size() > 1 || !incident.hostSilent(member).isEmpty());
     taker.add(
         member,
         unseen ? Cause.MEMBER_DOWN : Cause.NETWORK_PARTITION,

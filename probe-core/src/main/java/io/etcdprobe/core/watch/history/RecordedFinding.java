@@ -272,7 +272,12 @@ public record RecordedFinding(Finding finding, Instant from, Instant to) {
     Cause cause = finding.cause();
     return finding.severity() != Severity.INFO
         && cause != Cause.DEFRAGMENTATION
-        && (cause.affectsAllMembers() || INTERRUPTIONS.contains(cause));
+        && (cause.affectsAllMembers() || INTERRUPTIONS.contains(cause) || hostSilent());
+  }
+
+  /** Returns whether the member's host acknowledged nothing, so that etcd may never have exited. */
+  public boolean hostSilent() {
+    return Measure.HOST_SILENT.isIn(finding.evidence());
   }
 
   /** Returns whether the finding names the cause of a disruption, and not only its symptom. */

@@ -186,6 +186,19 @@ class SeveralMembersTest {
     assertThat(only(story).culprit().orElseThrow().alternative()).isEqualTo(Cause.MEMBER_DOWN);
   }
 
+  @Test
+  void doesNotBlameTheNetworkOfAMemberWithoutASignOfLife() {
+    Story story =
+        Story.of("a", "c")
+            .until(-7200, "b")
+            .then(10, "a", UNREACHABLE, "b")
+            .then(11, "c", UNREACHABLE, "b")
+            .then(15, "a", UNREACHABLE, "b")
+            .then(16, "c", UNREACHABLE, "b");
+
+    assertThat(answers(story)).containsExactly("b: member-down");
+  }
+
   /** A link that drops large packets leaves stuck connections, which the member closes. */
   private static Story closedByA(Story story, double at, double back) {
     for (String peer : List.of("b", "c")) {
