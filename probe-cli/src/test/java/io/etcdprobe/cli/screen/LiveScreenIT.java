@@ -32,7 +32,7 @@ class LiveScreenIT {
               "the fault",
               screen -> screen.startsWith("CRITICAL  " + VERDICT) && screen.contains("\nNext "));
       assertThat(first).contains("RECORDING", "LATENCY HISTORY", "▁", "\nImpact ");
-      assertThat(terminal.run("capture-pane", "-p", "-e")).contains("\u001b[31m");
+      assertThat(terminal.run("capture-pane", "-p", "-e")).containsPattern("\u001b\\[31m[█×]");
 
       terminal.press("v");
       terminal.awaitText("more below");
