@@ -191,6 +191,7 @@ class SeveralMembersTest {
     Story story =
         Story.of("a", "c")
             .until(-7200, "b")
+            .then(-600, "a", LEADER_FOUND, "a")
             .then(10, "a", UNREACHABLE, "b")
             .then(11, "c", UNREACHABLE, "b")
             .then(15, "a", UNREACHABLE, "b")
