@@ -4,8 +4,9 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
-import java.util.HashMap;
+import java.util.Collections;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -41,7 +42,7 @@ record MapCodec(Codec element) implements Codec {
   @Override
   public Object read(JsonParser in, @Nullable Object previous) throws IOException {
     Codec.expect(in, JsonToken.START_OBJECT);
-    Map<String, Object> map = new HashMap<>(map(previous));
+    Map<String, Object> map = new TreeMap<>(map(previous));
     for (String key = in.nextFieldName(); key != null; key = in.nextFieldName()) {
       in.nextToken();
       Object value = element.readOrNull(in, map.remove(key));
@@ -49,7 +50,8 @@ record MapCodec(Codec element) implements Codec {
         map.put(key, value);
       }
     }
-    return Map.copyOf(map);
+    // The order of Map.copyOf differs between JVM runs, and would decide ties between sidecars.
+    return Collections.unmodifiableMap(map);
   }
 
   @SuppressWarnings("unchecked") // Codec.of accepts only strings as keys.
