@@ -85,8 +85,11 @@ public record PodReadings(
    * credentials, we cannot send test requests or read the alarms.
    */
   public Optional<WatchReport> bestView() {
-    return sidecars.values().stream()
+    // Sorted, so that a replay chooses the same one among equals.
+    return sidecars.entrySet().stream()
         .filter(_ -> !lacking.isEmpty())
+        .sorted(Map.Entry.comparingByKey())
+        .map(Map.Entry::getValue)
         .map(SidecarVerdict::watch)
         .max(
             Comparator.comparing((WatchReport each) -> !each.cluster().leader().isEmpty())
