@@ -240,7 +240,8 @@ final class Check {
       outdated = false;
     }
     report = ClusterProbe.withSteps(report, installation(target));
-    CheckReport present = new ClusterChecklist(report).report(tool(), PodText.place(first));
+    CheckReport present =
+        new ClusterChecklist(report, "one node").report(tool(), PodText.place(first));
     PastCheck past = past(target, first);
     return past == null ? present : past.lookBack(present, report, List.of(), "", false);
   }
@@ -380,7 +381,8 @@ final class Check {
       }
       if (!report.provisional() || repeat == SIDECAR_REPEATS || interrupt.await(INTERVAL)) {
         CheckReport present =
-            new ClusterChecklist(report).report(tool(), " through the sidecar at " + address);
+            new ClusterChecklist(report, "its node")
+                .report(tool(), " through the sidecar at " + address);
         PastCheck past = past(target);
         return past == null
             ? present
@@ -434,11 +436,15 @@ final class Check {
       return watch(target, place(target), past(target));
     } catch (ProbeException unreachable) {
       ClientUrl first = ClientUrl.of(target.settings().endpoints().getFirst());
-      if (!target.endpointFromShell()
-          || request.monitors()
-          || request.localOnly()
-          || !machine.isLocal(first)
-          || machine.isListening(first)) {
+      if (request.monitors() || request.localOnly() || !machine.isLocal(first)) {
+        throw unreachable;
+      }
+      // In a sidecar's pod, only the sidecar still knows the other members.
+      WatchReport known = SidecarFindings.ask(history, environment).without(first).orElse(null);
+      if (known != null) {
+        return new ClusterChecklist(known).report(tool(), " through this node's sidecar");
+      }
+      if (!target.endpointFromShell() || machine.isListening(first)) {
         throw unreachable;
       }
       return neverStarted(target).orElseThrow(() -> unreachable);

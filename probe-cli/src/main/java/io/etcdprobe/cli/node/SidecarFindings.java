@@ -9,6 +9,7 @@ import io.etcdprobe.core.attribution.host.Resource;
 import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stall.WaitReason;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Doubt;
@@ -40,6 +41,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -145,6 +147,37 @@ public record SidecarFindings(@Nullable WatchReport watch, String obstacle) {
     return watch == null || sameCluster(own, watch, ofNode)
         ? this
         : new SidecarFindings(null, "is not known to watch this cluster");
+  }
+
+  /** Returns the report with our own steps, if it has the member at a local URL as down. */
+  public Optional<WatchReport> without(ClientUrl local) {
+    WatchReport report = watch;
+    if (report == null) {
+      return Optional.empty();
+    }
+    List<String> names =
+        report.members().stream()
+            .filter(each -> each.endpoint().equals(local.toString()))
+            .map(MemberReport::name)
+            .toList();
+    Predicate<Finding> down =
+        each -> each.cause() == Cause.MEMBER_DOWN && names.contains(each.member());
+    return report.findings().stream()
+        .filter(down)
+        .findFirst()
+        .map(own ->
+            report.withFindings(
+                report.findings().stream()
+                    .map(each ->
+                        down.test(each)
+                            ? each.withAdvice(
+                                List.of(
+                                    Step.readLog("Find out why etcd exited", own.member()),
+                                    Step.of(
+                                        "If it was not started again, check its unit or its static"
+                                            + " pod's manifest.")))
+                            : withUsualSteps(each))
+                    .toList()));
   }
 
   private static boolean sameCluster(WatchReport own, WatchReport theirs, boolean ofNode) {

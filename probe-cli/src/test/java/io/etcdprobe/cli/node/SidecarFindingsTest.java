@@ -9,10 +9,13 @@ import io.etcdprobe.core.finding.Contributor;
 import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Doubt;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.watch.client.access.ClientUrl;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class SidecarFindingsTest {
@@ -43,6 +46,36 @@ class SidecarFindingsTest {
         .singleElement()
         .returns(Cause.DISK_FULL, Finding::cause)
         .returns(Cause.DISK_FULL.advice("m1"), Finding::advice);
+  }
+
+  @Test
+  void answersAloneOnlyForItsOwnMemberThatIsDown() {
+    MemberReport m1 =
+        new MemberReport(
+            "m1",
+            "a",
+            "https://127.0.0.1:2379",
+            "unknown",
+            false,
+            "",
+            0,
+            0,
+            0,
+            Map.of(),
+            Map.of(),
+            null,
+            null,
+            null);
+    ClientUrl own = ClientUrl.of("https://127.0.0.1:2379");
+    WatchReport down =
+        report(finding(Cause.MEMBER_DOWN, Severity.WARNING)).withMembers(List.of(m1));
+
+    assertThat(sent(NOW, down).without(own).orElseThrow().findings().getFirst().advice())
+        .extracting(Step::action)
+        .contains(Step.Action.READ_LOG)
+        .doesNotContain(Step.Action.CHECK);
+    assertThat(sent(NOW, down).without(ClientUrl.of("https://127.0.0.1:12379"))).isEmpty();
+    assertThat(sent(NOW, report().withMembers(List.of(m1))).without(own)).isEmpty();
   }
 
   @Test

@@ -28,6 +28,7 @@ import io.etcdprobe.core.timeline.Restart;
 import io.etcdprobe.core.timeline.Timeline;
 import io.etcdprobe.core.watch.history.RecordedFinding;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
@@ -405,13 +406,22 @@ public record Incident(
    */
   public Optional<Duration> longestPossibleOutage() {
     return noQuorum()
-        .flatMap(lost ->
-            all(Harm.Kind.LEADER_LOST)
-                .filter(
-                    gap -> gap.to().equals(lost.from()) && gap.length().compareTo(Timeline.GAP) > 0)
-                .filter(gap -> gap.members().stream().noneMatch(lost.members()::contains))
-                .map(gap -> Duration.between(gap.from(), lost.to()))
-                .findFirst());
+        .flatMap(lost -> {
+          Instant from = leaderlessSince(lost, lost.from());
+          return from.plus(Timeline.GAP).isBefore(lost.from())
+              ? Optional.of(Duration.between(from, lost.to()))
+              : Optional.empty();
+        });
+  }
+
+  /** Returns since when a survivor of an outage had been without a leader at a time. */
+  private Instant leaderlessSince(Harm outage, Instant time) {
+    return Stream.concat(all(Harm.Kind.LEADER_LOST), all(Harm.Kind.NO_LEADER))
+        .filter(gap -> gap.from().isBefore(time) && !gap.to().isBefore(time))
+        .filter(gap -> gap.members().stream().noneMatch(outage.members()::contains))
+        .map(gap -> leaderlessSince(outage, gap.from()))
+        .min(Comparator.naturalOrder())
+        .orElse(time);
   }
 
   /**

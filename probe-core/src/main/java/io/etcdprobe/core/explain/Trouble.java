@@ -269,7 +269,8 @@ final class Trouble {
       // To its peers, a member that stalls looks cut off or down.
       case DELAY, EXIT ->
           other.causePolled()
-              ? (sameMember || hidesPeersDuring(other)) && other.support() == Support.SYMPTOM
+              ? (sameMember && other.support() == Support.SYMPTOM)
+                  || (hidesPeersDuring(other) && other.onlyMissed())
               : other.support() != Support.STATED_EXIT
                   && (sameMember || other.support() == Support.GUESS || support() != Support.LOG)
                   && (sameMember || !other.stated());
@@ -293,6 +294,12 @@ final class Trouble {
     return witnesses.isEmpty()
         ? other.family() == Family.DELAY
         : records(inside).containsAll(records(witnesses));
+  }
+
+  /** Returns whether all that is known is that the member did not respond. */
+  private boolean onlyMissed() {
+    RecordedFinding found = best == null ? null : best.finding();
+    return support() == Support.SYMPTOM || (found != null && found.hostSilent());
   }
 
   private List<Claim> found(Predicate<RecordedFinding> selected) {

@@ -837,6 +837,14 @@ class AssessmentTest {
   }
 
   @Test
+  void blamesNoPeerThatFellSilentFirstWhenThisNodeWasCutOff() {
+    found("m3", Cause.MEMBER_DOWN, 99, 105, new Evidence(Measure.HOST_SILENT, 1, ""));
+    found("m1", Cause.NETWORK_PARTITION, 102, 180, new Evidence(Measure.QUORUM_UNSEEN, 1, ""));
+
+    assertThat(only(400).culprit().orElseThrow().member()).isEqualTo("m1");
+  }
+
+  @Test
   void takesTheCauseOfASilentHostFromItsOwnSidecar() {
     found("m2", Cause.MEMBER_DOWN, 100, 170, new Evidence(Measure.HOST_SILENT, 1, ""));
     found("m2", Cause.NETWORK_PARTITION, 101, 170, new Evidence(Measure.QUORUM_UNSEEN, 1, ""));

@@ -51,8 +51,9 @@ import java.util.stream.Stream;
  * always agree. A row is OK only if its values were measured.
  *
  * @param watch the last report of the watch
+ * @param machine the words for the node that the report was made on
  */
-public record ClusterChecklist(WatchReport watch) {
+public record ClusterChecklist(WatchReport watch, String machine) {
 
   private static final List<Topic> TOPICS =
       List.of(
@@ -64,6 +65,11 @@ public record ClusterChecklist(WatchReport watch) {
           Topic.DATABASE,
           Topic.CERTIFICATES,
           Topic.SETTINGS);
+
+  /** Takes a report that was made on this machine. */
+  public ClusterChecklist(WatchReport watch) {
+    this(watch, "this node");
+  }
 
   /**
    * Builds the check report.
@@ -434,14 +440,14 @@ public record ClusterChecklist(WatchReport watch) {
         && watch.findings().stream().anyMatch(found -> found.cause().ofOutage())) {
       return new Item(Topic.CPU, null, "not ruled out for " + WordList.of(silent));
     }
-    MachineReading machine = watch.machine();
-    Double steal = machine == null ? null : machine.stealRatio();
+    MachineReading host = watch.machine();
+    Double steal = host == null ? null : host.stealRatio();
     return row(
         Topic.CPU,
         "no long pauses"
             + (steal == null
                 ? "; steal not visible from here"
-                : ", " + ValueText.percent(steal) + " steal on this node"));
+                : ", " + ValueText.percent(steal) + " steal on " + machine));
   }
 
   private Item database() {

@@ -15,6 +15,7 @@ import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Remedies;
 import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.core.timeline.Restart;
 import io.etcdprobe.core.watch.history.RecordedFinding;
@@ -181,6 +182,9 @@ public final class IncidentSummary {
       return general(incident, culprit);
     }
     Finding finding = main.finding();
+    if (incident.phase() == Phase.ONGOING && (finding.isolated() || main.hostSilent())) {
+      return Remedies.usual(finding);
+    }
     // Both ends measure a link, but only the member's own node finds a reason or a process.
     boolean firstHand =
         finding.cause().ofLink() || finding.reason() != null || finding.culprit() != null;

@@ -300,7 +300,7 @@ public final class HistoryText {
 
   /** A node records the state of its own interface, but cannot see that its port was blocked. */
   private static List<Step> linkSteps(Finding finding, boolean local) {
-    List<Step> steps = new ArrayList<>(Remedies.usual(finding));
+    List<Step> steps = new ArrayList<>(finding.cause().advice(finding.member()));
     steps.removeIf(step -> step.action() == Step.Action.CHECK);
     if (!local && finding.cause() != Cause.NOT_REACHABLE) {
       steps.add(Step.check("See what its own node recorded", finding.member()));

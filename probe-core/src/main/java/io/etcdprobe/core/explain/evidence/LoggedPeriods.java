@@ -135,7 +135,7 @@ public final class LoggedPeriods {
   private void read(Event event) {
     long at = time(event);
     if (event.is(EventType.STARTED)) {
-      start(event.fromNanos(), at);
+      start(lastLineBefore(event), at);
       return;
     }
     if (stoppedAt != null && at - stoppedAt > PROBE_NANOS) {
@@ -171,6 +171,17 @@ public final class LoggedPeriods {
       }
       default -> {}
     }
+  }
+
+  /** The time range of a start goes back at most a minute, but a host can be off for longer. */
+  private long lastLineBefore(Event start) {
+    return members.stream()
+        .filter(each -> each.member().equals(writer))
+        .flatMap(each -> each.absences().stream())
+        .filter(absence -> absence.overlaps(start.fromNanos(), start.fromNanos()))
+        .mapToLong(TimeRange::fromNanos)
+        .min()
+        .orElse(start.fromNanos());
   }
 
   private void start(long lastLine, long at) {
@@ -270,7 +281,9 @@ public final class LoggedPeriods {
       if (missingSince != null && downSince == null) {
         if (closedJustBefore(at)) {
           downSince = closedAt;
-        } else if (event.is(EventType.REFUSED) || silent(at)) {
+        } else if (event.is(EventType.REFUSED) || (silent(at) && silent(missingSince))) {
+          // A peer that went on logging while it was missed was cut off, and its log may just be
+          // idle.
           downSince = at;
         }
       }

@@ -18,11 +18,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A time in which the sidecar did not run, although it was not restarted. That alone says nothing
- * about etcd. The whole node was frozen if a peer also lost its connection to the member, while
- * neither of them restarted.
+ * about etcd. The whole node was frozen if a peer also lost its connection to the member or went on
+ * without it, while neither of them restarted.
  *
  * @param before each member's last metrics before the gap, by ID
  */
@@ -55,7 +56,19 @@ record NodeFreeze(Instant from, Instant to, Map<String, MetricsReading> before) 
   private boolean wasLost(MemberWindow member, ClusterWindow window) {
     return !restarted(member, window)
         && window.members().stream()
-            .anyMatch(peer -> !restarted(peer, window) && hasLost(peer, member));
+            .filter(peer -> !restarted(peer, window))
+            .anyMatch(peer -> hasLost(peer, member) || wentOnWithout(peer, member));
+  }
+
+  /** After a short freeze, the connections are still open, but TCP waits before it retransmits. */
+  private boolean wentOnWithout(MemberWindow peer, MemberWindow member) {
+    return hasLeader(before.get(member.id()), 1)
+        && hasLeader(Lookback.last(member.metrics()), 0)
+        && hasLeader(Lookback.last(peer.metrics()), 1);
+  }
+
+  private static boolean hasLeader(@Nullable MetricsReading page, int value) {
+    return page != null && page.value(EtcdMetric.HAS_LEADER) == value;
   }
 
   private boolean hasLost(MemberWindow peer, MemberWindow member) {

@@ -304,8 +304,11 @@ public record PodFindings(
   /** Returns whether the pod's kubelet does not respond to the API server, or report to it. */
   private boolean nodeSilent(PodState pod) {
     NodeState node = readings.nodes().get(pod.node());
+    // A kubelet that uses its own node's API server cannot report while etcd is down there.
     return readings.silent().contains(pod.name())
-        || (node != null && node.readiness() == NodeState.Readiness.SILENT);
+        || (node != null
+            && node.readiness() == NodeState.Readiness.SILENT
+            && !readings.sidecars().containsKey(pod.name()));
   }
 
   /** Describes a node that does not respond. From outside, the three reasons look the same. */

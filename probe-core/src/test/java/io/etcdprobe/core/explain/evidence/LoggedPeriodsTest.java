@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
+import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.timeline.MemberPeriod.State;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +22,11 @@ class LoggedPeriodsTest {
   private static final long SECOND = 1_000_000_000L;
 
   private final List<Event> events = new ArrayList<>();
+  private final List<MemberCoverage> logs = new ArrayList<>(List.of(logUntil("m1", 1000)));
+
+  private static MemberCoverage logUntil(String member, long second) {
+    return MemberCoverage.ofLog(member, null, 0, second * SECOND);
+  }
 
   private void log(long second, EventType type, String peer) {
     Event.Origin line = Event.Origin.line("m1.log", events.size() + 1L);
@@ -30,8 +36,7 @@ class LoggedPeriodsTest {
 
   /** Returns the times in which a member is in a state, such as {@code 10-40}. */
   private List<String> times(String member, State state) {
-    return LoggedPeriods.of(events, List.of(MemberCoverage.ofLog("m1", null, 0, 1000 * SECOND)))
-        .stream()
+    return LoggedPeriods.of(events, logs).stream()
         .filter(each -> each.member().equals(member) && each.state() == state)
         .map(each -> each.from().getEpochSecond() + "-" + each.to().plusNanos(1).getEpochSecond())
         .toList();
@@ -46,6 +51,37 @@ class LoggedPeriodsTest {
     log(220, PEER_ACTIVE, "m2");
 
     assertThat(times("m2", State.DOWN)).containsExactly("200-220");
+  }
+
+  @Test
+  void showsNoLeaderOfAHostWhileItHadNoPower() {
+    logs.set(0, logUntil("m1", 1000).absent(List.of(new TimeRange(100 * SECOND, 700 * SECOND))));
+    log(1, PEER_ACTIVE, "m2");
+    Event.Origin line = Event.Origin.line("m1.log", 2);
+    events.add(
+        Event.of(STARTED, "m1", "", 640 * SECOND, 700 * SECOND, 1, Double.NaN, Double.NaN, line));
+
+    assertThat(times("m1", State.LED)).containsExactly("2-90");
+  }
+
+  @Test
+  void missesAPeerWithoutPowerAlthoughItsConnectionsStayOpen() {
+    logs.add(logUntil("m2", 1000).absent(List.of(new TimeRange(90 * SECOND, 130 * SECOND))));
+    log(1, PEER_ACTIVE, "m2");
+    log(100, EventType.UNREACHABLE, "m2");
+    log(120, EventType.UNREACHABLE, "m2");
+    log(135, PEER_ACTIVE, "m2");
+
+    assertThat(times("m2", State.DOWN)).containsExactly("100-135");
+  }
+
+  @Test
+  void doesNotTakeTheIdleLogOfAPeerBehindACutForAPowerLoss() {
+    logs.add(logUntil("m2", 121));
+    log(100, EventType.UNREACHABLE, "m2");
+    log(120, EventType.UNREACHABLE, "m2");
+
+    assertThat(times("m2", State.DOWN)).isEmpty();
   }
 
   @Test

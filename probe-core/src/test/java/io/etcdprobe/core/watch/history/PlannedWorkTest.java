@@ -309,6 +309,16 @@ class PlannedWorkTest implements HistoryRecorder.Listener {
   }
 
   @Test
+  void recordsAShortFreezeAfterWhichOnlyItsMemberHasNoLeader() {
+    Stream.of(m1, m2, m3).forEach(member -> member.value(EtcdMetric.HAS_LEADER, 1));
+    healthy(5);
+    unwatched(30);
+    m2.value(EtcdMetric.HAS_LEADER, 0);
+
+    assertThat(unplanned()).flatMap(Incident::findings).anyMatch(RecordedFinding::measured);
+  }
+
+  @Test
   void reportsNothingIfOnlyTheSidecarWasPaused() {
     unwatched(360);
 

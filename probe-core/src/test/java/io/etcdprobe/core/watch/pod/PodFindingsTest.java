@@ -205,6 +205,18 @@ class PodFindingsTest {
   }
 
   @Test
+  void doesNotCallANodeLostWhoseSidecarResponds() {
+    m2.healthy(10).silent(ReadError.Kind.REFUSED, 20);
+    nodes.put(
+        "node-m2", new NodeState(NodeState.Readiness.SILENT, Instant.EPOCH, null, false, null));
+    sidecars.put("m2", new SidecarVerdict("m2", report()));
+
+    Finding found = only(judge(finding(Cause.MEMBER_DOWN, "silent_seconds")));
+
+    assertThat(commands(found)).doesNotContain("describe node");
+  }
+
+  @Test
   void findsNoFaultInAMemberWhoseKubeletIsDown() {
     m2.healthy(30);
     nodes.put(
