@@ -73,10 +73,9 @@ final class Samples {
   private static final ZoneId UTC = ZoneId.of("UTC");
 
   private static final String CHECK = "sudo etcd-probe check";
-  private static final Path HANGING_DISK =
-      ROOT.resolve("lab/traces/disk-hangs-leader.3.5.30.1.trace.xz");
+  private static final Path WATCHED = ROOT.resolve("docs/samples/watch.trace.xz");
 
-  private static final String WATCH = "etcd-probe watch --endpoints 127.0.0.1:12964";
+  private static final String WATCH = "sudo etcd-probe watch";
   private static final String PLUGIN = "kubectl etcd-probe check";
   private static final String PREFLIGHT_RUN =
       "etcd-probe preflight run --token-file token \\\n"
@@ -96,12 +95,12 @@ final class Samples {
       List.of(
           new Sample(
               "check-healthy",
-              "a node of a healthy cluster, with notes",
+              "a node of a healthy cluster",
               CHECK,
-              replay("lab/links/loss-mild")),
+              replay("docs/samples/check-healthy")),
           new Sample(
               "check-remote",
-              "a slow leader, from another machine",
+              "a healthy cluster, from another machine",
               "etcd-probe check --endpoints 10.0.0.1:2379",
               replay("docs/samples/check-remote")),
           new Sample(
@@ -111,9 +110,9 @@ final class Samples {
               replay("lab/stacks/recordings/neighbor")),
           new Sample(
               "check-earlier",
-              "21s after a member that was cut off has come back",
-              CHECK + " --history /var/lib/etcd-probe",
-              replay("lab/overlaps/cut-and-stopped-after")),
+              "a minute after the leader's disk hung",
+              CHECK + " --since 12h",
+              replay("docs/samples/check-earlier")),
           new Sample(
               "check-member-down",
               "the node of a member that was killed",
@@ -183,6 +182,11 @@ final class Samples {
               PLUGIN + " -n shop",
               replay("lab/recordings/crash-during-pods.check")),
           new Sample(
+              "disk-pass",
+              "a good disk",
+              "sudo etcd-probe disk /mnt/new",
+              saved("disk-pass", DISK)),
+          new Sample(
               "disk-fail",
               "a volume with an IOPS limit",
               "sudo etcd-probe disk /mnt/new",
@@ -192,6 +196,11 @@ final class Samples {
               "five synchronous writes",
               "sudo etcd-probe ioping -c 5 -W -Y /mnt/new",
               _ -> ioping()),
+          new Sample(
+              "preflight-pass",
+              "a good network",
+              PREFLIGHT_RUN,
+              saved("preflight-pass", PREFLIGHT)),
           new Sample(
               "preflight-fail",
               "three nodes, with a smaller MTU on one switch port",
@@ -204,15 +213,15 @@ final class Samples {
               command -> succeeding(words(command))),
           new Sample(
               "watch-screen",
-              "the live screen while the leader's disk hangs",
+              "the live screen while a member's disk is slow",
               WATCH,
-              _ -> at(Screens.ofWatch(HANGING_DISK), 32)),
+              _ -> at(Screens.ofWatch(WATCHED), 40)),
           new Sample(
               "watch-log",
               "the same incident as one line for each change",
               WATCH + " | cut -c 1-80",
               _ ->
-                  succeeding("watch", "--replay", HANGING_DISK.toString())
+                  succeeding("watch", "--replay", WATCHED.toString())
                       .replaceAll("(?m)^(.{80}).+", "$1")),
           new Sample(
               "can-stop-yes",

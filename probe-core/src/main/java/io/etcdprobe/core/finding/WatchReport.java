@@ -318,7 +318,15 @@ public record WatchReport(
 
   /** Returns the number of known members, whether watched or not. */
   public int known() {
-    return members.size() + (int) unwatched.stream().filter(UnwatchedMember::isMember).count();
+    // A pod that never responded has no ID, so the member list seems to have one more.
+    return members.size()
+        + (int)
+            unwatched.stream()
+                .filter(UnwatchedMember::isMember)
+                .filter(each ->
+                    members.stream()
+                        .noneMatch(own -> own.id().isEmpty() && own.name().equals(each.name())))
+                .count();
   }
 
   /** Returns this node's network interface if its link has gone down since the boot. */

@@ -210,6 +210,7 @@ class PodFindingsTest {
     nodes.put(
         "node-m2", new NodeState(NodeState.Readiness.SILENT, Instant.EPOCH, null, false, null));
     sidecars.put("m2", new SidecarVerdict("m2", report()));
+    m2Pod = pod -> pod.with("phase", Phase.NOT_READY);
 
     Finding found = only(judge(finding(Cause.MEMBER_DOWN, "silent_seconds")));
 
