@@ -120,7 +120,8 @@ class ControlPlanePluginIT {
     Result oneDead = plugin("check", "--since=0s");
     assertThat(oneDead.status()).as("%s", oneDead).isIn(1, 2);
     assertThat(oneDead.text())
-        .contains("m3: member down", "No response from the kubelet on m3", "describe node m3");
+        .contains(
+            "m3: off, frozen or cut off", "No response from the kubelet on m3", "describe node m3");
 
     killNode(1);
     write("get-pods.error", API_SERVER_DOWN);

@@ -58,7 +58,7 @@ class EtcdctlOptionsIT {
       Result verified =
           ProbeProcess.inside(
               "top",
-              "--duration=1s",
+              "--scan-time=1s",
               "--timeout=30s",
               "--cacert=" + otherCa,
               "--endpoints=" + member.url());
@@ -102,7 +102,7 @@ class EtcdctlOptionsIT {
                     "--command-timeout=30s",
                     "--endpoints=" + cluster.url(0),
                     "top",
-                    "--duration=1s"))
+                    "--scan-time=1s"))
             .toArray(String[]::new));
   }
 }

@@ -119,7 +119,7 @@ public final class CheckCommand extends ProbeCommand {
       names = {"--since", "--from"},
       paramLabel = "TIME",
       description = {
-        "warn about all incidents since then, such as 3h (ago), 06:30 or 2026-12-01T06:30",
+        "warn about incidents since then, such as 3h or 06:30",
         "By default, check reads the last day. It warns about incidents in the last hour, and about"
             + " those that recur. With 0s, it checks only the present. A time without a zone is"
             + " local time, as in the output."
