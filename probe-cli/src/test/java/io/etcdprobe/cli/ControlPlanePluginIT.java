@@ -110,7 +110,8 @@ class ControlPlanePluginIT {
   @Test
   void followsAControlPlaneUntilAllNodesAreGone() throws Exception {
     startMembersAndSidecars();
-    assertThat(plugin("check", "--since=0s").text()).contains("3 of 3 members up");
+    // Without -v, the healthy rows share a line if a note fills the screen.
+    assertThat(plugin("check", "--since=0s", "-v").text()).contains("3 of 3 members up");
     assertThat(scratch.resolve("etcd-m1.asked")).as("a tunnel to a member").doesNotExist();
 
     killNode(2);
