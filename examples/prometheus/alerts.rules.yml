@@ -204,7 +204,7 @@ groups:
           summary: '{{ or $labels.cluster $externalLabels.cluster "etcd" }}: The sidecar at {{ $labels.instance }} has not worked for 10m ({{ $labels.cause }})'
           description: |-
             Problems of its member can go unnoticed.
-            With the chart, read the logs: `kubectl logs -n {{ or $labels.namespace "kube-system" }} -l app.kubernetes.io/name=etcd-probe --prefix --ignore-errors`
+            With the chart, read the logs: `kubectl logs -n kube-system -l app.kubernetes.io/name=etcd-probe --prefix --ignore-errors`
             With the package (on its node): `sudo journalctl -u etcd-probe -n 20`
           runbook_url: *runbook
 
