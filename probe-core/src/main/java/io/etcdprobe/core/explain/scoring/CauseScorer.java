@@ -220,9 +220,11 @@ final class CauseScorer {
     List<Event> silent = incident.silent(member);
     add(member, Cause.CPU_STARVED, slowDisk ? 0 : MEDIUM, silent);
     List<Event> unaware = incident.unaware(member);
-    List<Event> frozen = unaware.isEmpty() ? List.of() : incident.hostSilent(member);
-    if (!frozen.isEmpty()) {
-      add(member, Cause.UNRESPONSIVE, DECISIVE, frozen);
+    List<Event> hostErrors = unaware.isEmpty() ? List.of() : incident.hostSilent(member);
+    if (!hostErrors.isEmpty()) {
+      // A firewall that rejects connections gives the same errors, but its member logs no effect.
+      Cause cause = incident.loggedBacklog(member) ? Cause.UNRESPONSIVE : Cause.MEMBER_DOWN;
+      add(member, cause, DECISIVE, hostErrors);
       return;
     }
     add(member, Cause.CPU_STARVED, slowDisk ? 0 : STRONG, unaware);

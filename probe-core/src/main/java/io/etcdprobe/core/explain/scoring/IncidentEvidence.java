@@ -299,6 +299,19 @@ final class IncidentEvidence extends ProcessEvidence {
         : List.of();
   }
 
+  /** Returns whether a member logged the waits or lost connections that follow a pause. */
+  boolean loggedBacklog(String member) {
+    return !logged(
+            of(
+                member,
+                EventType.SLOW_REQUEST,
+                EventType.SLOW_READ_INDEX,
+                EventType.STREAM_LOST,
+                EventType.PEER_INACTIVE,
+                EventType.LATE_HEARTBEAT))
+        .isEmpty();
+  }
+
   /** Returns the errors of peers which show that the member's whole host did not respond. */
   List<Event> hostSilent(String member) {
     return where(

@@ -200,6 +200,24 @@ class SeveralMembersTest {
     assertThat(answers(story)).containsExactly("b: member-down");
   }
 
+  private static Story withoutRouteToB() {
+    Story story = Story.of("a", "b", "c").then(-600, "a", LEADER_FOUND, "a");
+    for (int second = 10; second <= 30; second += 5) {
+      story
+          .quoted(second, "a", UNREACHABLE, "b", "no route to host")
+          .quoted(second, "c", UNREACHABLE, "b", "no route to host");
+    }
+    return story;
+  }
+
+  /** firewalld rejects connections with an ICMP error that reads "no route to host". */
+  @Test
+  void callsANodeFrozenOnlyIfItsOwnLogShowsAnEffect() {
+    assertThat(answers(withoutRouteToB())).containsExactly("b: member-down");
+    assertThat(answers(withoutRouteToB().then(35, "b", STREAM_LOST, "a")))
+        .containsExactly("b: unresponsive");
+  }
+
   /** A link that drops large packets leaves stuck connections, which the member closes. */
   private static Story closedByA(Story story, double at, double back) {
     for (String peer : List.of("b", "c")) {
