@@ -436,15 +436,18 @@ final class Check {
       return watch(target, place(target), past(target));
     } catch (ProbeException unreachable) {
       ClientUrl first = ClientUrl.of(target.settings().endpoints().getFirst());
-      if (request.monitors() || request.localOnly() || !machine.isLocal(first)) {
+      if (request.monitors()
+          || request.localOnly()
+          || !machine.isLocal(first)
+          || machine.isListening(first)) {
         throw unreachable;
       }
       // In a sidecar's pod, only the sidecar still knows the other members.
-      WatchReport known = SidecarFindings.ask(history, environment).without(first).orElse(null);
+      WatchReport known = SidecarFindings.ask(history, environment).ifDown(first).orElse(null);
       if (known != null) {
         return new ClusterChecklist(known).report(tool(), " through this node's sidecar");
       }
-      if (!target.endpointFromShell() || machine.isListening(first)) {
+      if (!target.endpointFromShell()) {
         throw unreachable;
       }
       return neverStarted(target).orElseThrow(() -> unreachable);

@@ -150,7 +150,7 @@ public record SidecarFindings(@Nullable WatchReport watch, String obstacle) {
   }
 
   /** Returns the report with our own steps, if it has the member at a local URL as down. */
-  public Optional<WatchReport> without(ClientUrl local) {
+  public Optional<WatchReport> ifDown(ClientUrl local) {
     WatchReport report = watch;
     if (report == null) {
       return Optional.empty();

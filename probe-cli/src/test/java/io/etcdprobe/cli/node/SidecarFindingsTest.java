@@ -70,12 +70,12 @@ class SidecarFindingsTest {
     WatchReport down =
         report(finding(Cause.MEMBER_DOWN, Severity.WARNING)).withMembers(List.of(m1));
 
-    assertThat(sent(NOW, down).without(own).orElseThrow().findings().getFirst().advice())
+    assertThat(sent(NOW, down).ifDown(own).orElseThrow().findings().getFirst().advice())
         .extracting(Step::action)
         .contains(Step.Action.READ_LOG)
         .doesNotContain(Step.Action.CHECK);
-    assertThat(sent(NOW, down).without(ClientUrl.of("https://127.0.0.1:12379"))).isEmpty();
-    assertThat(sent(NOW, report().withMembers(List.of(m1))).without(own)).isEmpty();
+    assertThat(sent(NOW, down).ifDown(ClientUrl.of("https://127.0.0.1:12379"))).isEmpty();
+    assertThat(sent(NOW, report().withMembers(List.of(m1))).ifDown(own)).isEmpty();
   }
 
   @Test
