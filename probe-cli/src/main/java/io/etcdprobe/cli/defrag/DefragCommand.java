@@ -1,5 +1,6 @@
 package io.etcdprobe.cli.defrag;
 
+import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.common.Display;
 import io.etcdprobe.cli.common.ExitStatus;
@@ -122,7 +123,7 @@ public final class DefragCommand extends ProbeCommand {
       access.checkConnection(target, sources, probe.watch()::source);
       access.announce(target);
       DefragReport plan = plan(databases);
-      Style style = display.style().fittedTo(probe.installation());
+      Style style = display.style().fittedTo(probe.installation().with(Installation.Trait.ROOT_ROLE, true));
       long planned = System.nanoTime();
       if (plan.outcome() != Outcome.PLANNED || dryRun) {
         return print(plan, style);

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -86,6 +87,13 @@ record Call(boolean sudo, String program, List<String> arguments, @Nullable Stri
         .findFirst();
   }
 
+  /** Returns whether it changes the cluster or reads all keys, which a limited user may not. */
+  boolean needsRootRole() {
+    return subcommand()
+        .filter(each -> each == Subcommand.TOP || each == Subcommand.DEFRAG || has("--move-leader"))
+        .isPresent();
+  }
+
   boolean has(String option) {
     return arguments.contains(option);
   }
@@ -105,6 +113,16 @@ record Call(boolean sudo, String program, List<String> arguments, @Nullable Stri
 
   Call append(List<String> last) {
     return new Call(sudo, program, concat(arguments, last), operator);
+  }
+
+  /** Appends the options that it lacks. Each option is followed by its value. */
+  Call withDefaults(List<String> options) {
+    return append(
+        options.stream()
+            .gather(Gatherers.windowFixed(2))
+            .filter(option -> !has(option.getFirst()))
+            .flatMap(List::stream)
+            .toList());
   }
 
   /** Returns a call of a launcher, such as {@code kubectl exec POD --}, that makes this call. */

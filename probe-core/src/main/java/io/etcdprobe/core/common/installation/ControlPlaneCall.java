@@ -60,7 +60,7 @@ record ControlPlaneCall(Installation here, ControlPlane plane) {
   /** The plugin's options name files of the workstation, and a sidecar needs none. */
   private Call withOptions(Call call) {
     return plane.inPod() && call.subcommand().filter(Subcommand::connects).isPresent()
-        ? call.append(here.shell().options())
+        ? call.withDefaults(here.shell().options())
         : call;
   }
 

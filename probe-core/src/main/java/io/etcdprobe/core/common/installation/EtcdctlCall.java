@@ -18,10 +18,11 @@ record EtcdctlCall(Installation here) {
   /** Returns the step with a command that runs here, or with words if there is no etcdctl. */
   Step fit(Step step) {
     List<String> arguments = step.etcdctlArguments();
-    boolean limited = !here.shell().etcdctl().getOrDefault("ETCDCTL_USER", "root").equals("root");
     boolean looks = arguments.contains("list") || arguments.contains("status");
     return fit(
-        step, step.text() + (limited && !looks ? " (may need the root role)" : ""), arguments);
+        step,
+        step.text() + (here.mayLackRootRole() && !looks ? " (may need the root role)" : ""),
+        arguments);
   }
 
   private Step fit(Step step, String text, List<String> arguments) {

@@ -58,13 +58,19 @@ public record Installation(
     /** The cluster has only one member. */
     SINGLE_MEMBER,
     /** The plugin's explain has just read the logs of all members. */
-    EXPLAINED
+    EXPLAINED,
+    /** etcd has accepted a request that needs the root role. */
+    ROOT_ROLE
   }
 
   /** An installation about which nothing is known. */
   public static final Installation UNKNOWN = without(Shell.UNKNOWN);
 
   private static final String DATA_DIR = "DATA_DIR";
+
+  /** etcd enables authentication only if the user root exists and has the root role. */
+  private static final List<String> ROOT_LOGIN =
+      List.of("--user", "root", "--password-file", "ROOT_PASSWORD_FILE");
 
   /** Matches the URL of a StatefulSet's pod, and captures the set and its namespace. */
   private static final Pattern POD =
@@ -206,7 +212,7 @@ public record Installation(
   public List<Step> fit(List<Step> steps) {
     List<Step> fitted = new ArrayList<>();
     for (Step step : steps) {
-      for (Step each : lookUp(forClusterSize(step))) {
+      for (Step each : lookUp(forClusterSize(withRootLogin(step)))) {
         (shell.remote()
                 ? new KubectlCall(this).fit(each).stream()
                 : shell.fit(locate(each)).stream())
@@ -223,6 +229,19 @@ public record Installation(
     return log.isEmpty()
         ? List.of()
         : shell.fit(new Step("Read etcd's log", log)).stream().toList();
+  }
+
+  /** Returns whether etcd-probe logged in as a user who is not known to have the root role. */
+  boolean mayLackRootRole() {
+    return !traits.contains(Trait.ROOT_ROLE)
+        && !shell.etcdctl().getOrDefault("ETCDCTL_USER", "root").equals("root");
+  }
+
+  private Step withRootLogin(Step step) {
+    return mayLackRootRole()
+        ? KubectlCall.everyCall(
+            step, call -> call.needsRootRole() ? call.withDefaults(ROOT_LOGIN) : call)
+        : step;
   }
 
   private Step forClusterSize(Step step) {

@@ -38,7 +38,7 @@ record KubectlCall(Installation here) {
           : List.of(withContext(step));
     }
     boolean denied =
-        here.traits().contains(Installation.Trait.NO_CREDENTIALS) && needsCredentials(first);
+        here.traits().contains(Installation.Trait.NO_CREDENTIALS) && first.needsRootRole();
     if (first.subcommand().isPresent() && pluginSuffices(step, plane, denied)) {
       String text = step.text() + (denied ? " (add your credentials)" : "");
       Step bare = new Step(text, step.command()).as(step.action());
@@ -75,15 +75,8 @@ record KubectlCall(Installation here) {
     return everyCall(step, this::inCluster).here();
   }
 
-  private static Step everyCall(Step step, UnaryOperator<Call> change) {
+  static Step everyCall(Step step, UnaryOperator<Call> change) {
     return step.withCommand(Call.join(Call.parse(step.command()).stream().map(change).toList()));
-  }
-
-  private static boolean needsCredentials(Call call) {
-    return call.subcommand()
-        .filter(each ->
-            each == Subcommand.TOP || each == Subcommand.DEFRAG || call.has("--move-leader"))
-        .isPresent();
   }
 
   /** Returns a call of etcd-probe as a call of the plugin, which has no local member. */
@@ -98,7 +91,7 @@ record KubectlCall(Installation here) {
             && call.arguments().stream().skip(1).allMatch(word -> word.startsWith("-"));
     return call.append(shell.plugin().context())
         .append(shell.plugin().workload())
-        .append(subcommand.connects() ? shell.options() : List.of())
+        .withDefaults(subcommand.connects() ? shell.options() : List.of())
         .append(lacksMember ? List.of(member(node)) : List.of())
         .through(List.of(KUBECTL))
         .withSudo(false);

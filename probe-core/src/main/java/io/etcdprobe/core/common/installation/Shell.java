@@ -155,14 +155,15 @@ public record Shell(
 
   /** Returns a call of etcd-probe with the user's path and connection options. */
   private Call asUserRanIt(Call call) {
-    boolean lacksOptions =
+    boolean takesOptions =
         !options.isEmpty()
             && call.subcommand().filter(Call.Subcommand::connects).isPresent()
-            && !call.has("--replay")
-            && !call.has(options.getFirst());
+            && !call.has("--replay");
     // Only discovery needs root, and the options replace it.
     Call connected =
-        lacksOptions ? call.append(options).withSudo(call.sudo() && user != User.ORDINARY) : call;
+        takesOptions
+            ? call.withDefaults(options).withSudo(call.sudo() && user != User.ORDINARY)
+            : call;
     return connected.withProgram(program).through(enter);
   }
 

@@ -174,6 +174,42 @@ class InstallationTest {
                 + " Look (on m2): `sudo etcd-probe check` See /opt/p/docs/runbook.md.");
   }
 
+  private static Installation loggedInAs(String user) {
+    return Installation.without(
+        shell(User.ROOT)
+            .connected(
+                List.of("--endpoints", "a:2379", "--user", user, "--password-file", "/pw"),
+                Map.of("ETCDCTL_USER", user)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"defrag --compact", "top", "can-stop m1 --move-leader"})
+  void logsInAsRootForACommandThatNeedsTheRootRole(String command) {
+    Installation limited = loggedInAs("etcd-probe");
+
+    List<Step> fitted = limited.fit(List.of(Step.run("Run", "sudo etcd-probe " + command)));
+
+    assertThat(Steps.flat(fitted))
+        .isEqualTo(
+            "Run: `etcd-probe %s --user root --password-file ROOT_PASSWORD_FILE --endpoints"
+                + " a:2379`",
+            command);
+    assertThat(limited.fit(fitted)).isEqualTo(fitted);
+  }
+
+  @Test
+  void keepsALoginThatIsEnough() {
+    List<Step> ask = List.of(Step.run("Run", "sudo etcd-probe can-stop"));
+    List<Step> defrag = List.of(Step.run("Run", "sudo etcd-probe defrag"));
+
+    assertThat(Steps.flat(loggedInAs("etcd-probe").fit(ask)))
+        .endsWith("--user etcd-probe --password-file /pw`");
+    assertThat(Steps.flat(loggedInAs("root").fit(defrag)))
+        .endsWith("--user root --password-file /pw`");
+    assertThat(Steps.flat(loggedInAs("admin").with(Installation.Trait.ROOT_ROLE, true).fit(defrag)))
+        .endsWith("--user admin --password-file /pw`");
+  }
+
   @Test
   void runsEtcdctlWhereverItIs() {
     List<Step> list = List.of(Step.etcdctl("List", "https://m2:2379", "member list"));
