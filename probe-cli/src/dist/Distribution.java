@@ -36,6 +36,14 @@ final class Distribution {
   /** The text in the launcher script that starts the JVM. */
   private static final String START = "exec \"$java\"";
 
+  /**
+   * Matches the pages for users, their pictures and the examples. The help and the printed steps
+   * name these pages.
+   */
+  private static final Pattern DOCUMENTATION =
+      Pattern.compile(
+          "docs/((guides|reference|explanation|images)/)?[^/]+\\.(md|png|svg)|examples(/[^./][^/]*)+");
+
   private final Path module;
 
   /** The JDK that the runtime is built from. */
@@ -102,10 +110,7 @@ final class Distribution {
     copyAll(module.resolve("src/dist/bin"), home.resolve("bin"));
     copyAll(module.resolve("src/dist/lib"), home.resolve("lib"));
     Files.copy(module.resolveSibling("LICENSE"), home.resolve("LICENSE"));
-    // Printed advice refers to this file.
-    Files.copy(
-        module.resolveSibling("docs/runbook.md"),
-        Files.createDirectory(home.resolve("docs")).resolve("runbook.md"));
+    copyDocumentation();
     // The SBOM can be missing, because its plugin does not run when Maven is offline.
     Path sbom = target.resolve("sbom.json");
     if (Files.exists(sbom)) {
@@ -125,6 +130,21 @@ final class Distribution {
     } else {
       programs.run(target, home.resolve("lib/make-cache").toString());
       checkCache(publish());
+    }
+  }
+
+  /** Keeps the repository's layout, so that the links between the pages work. */
+  private void copyDocumentation() throws IOException {
+    for (String part : List.of("docs", "examples")) {
+      try (Stream<Path> files = Files.walk(module.resolveSibling(part))) {
+        for (Path file : files.filter(Files::isRegularFile).toList()) {
+          String name = module.getParent().relativize(file).toString();
+          if (DOCUMENTATION.matcher(name).matches()) {
+            Files.createDirectories(home.resolve(name).getParent());
+            Files.copy(file, home.resolve(name));
+          }
+        }
+      }
     }
   }
 

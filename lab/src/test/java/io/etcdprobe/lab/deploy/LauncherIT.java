@@ -19,6 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the launcher script on nodes where the JVM would start incorrectly or not at all. */
@@ -83,6 +84,28 @@ class LauncherIT {
   void startsCanStopWithTheCacheOfTheCommands() throws Exception {
     assertThat(run(Map.of(), "sh", "-x", launcher(), "can-stop", "--help").err)
         .contains("lib/classes.aot");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--help, docs/README.md",
+    "check --help, docs/reference/check.md",
+    "ioping --help-all, docs/reference/ioping.md",
+    "completion --help, docs/reference/commands.md"
+  })
+  void helpEndsWithThePathOfAnInstalledPage(String arguments, String page) throws Exception {
+    RunResult result = run(Map.of(), "sh", "-c", "\"$0\" " + arguments, launcher());
+
+    assertThat(result.out).endsWith("\nDocumentation: " + home.toRealPath().resolve(page) + "\n");
+    assertThat(home.resolve(page)).hasSameTextualContentAs(Path.of("..", page));
+  }
+
+  @Test
+  void shipsTheGuidesAndExamplesButNotThePagesForContributors() {
+    assertThat(List.of("docs/guides/install.md", "docs/runbook.md", "examples/systemd/README.md"))
+        .allSatisfy(page -> assertThat(home.resolve(page)).exists());
+    assertThat(List.of("docs/decisions", "docs/development", "docs/samples"))
+        .allSatisfy(directory -> assertThat(home.resolve(directory)).doesNotExist());
   }
 
   @Test

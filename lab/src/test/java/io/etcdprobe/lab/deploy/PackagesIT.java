@@ -52,6 +52,8 @@ class PackagesIT {
         kubectl-etcd_probe --help >/dev/null
         ls /usr/share/man/man1/etcd-probe-disk.1.gz /usr/share/bash-completion/completions/etcd-probe
         cat /usr/share/doc/etcd-probe/copyright | head -n 1
+        etcd-probe check --help | tail -n 1
+        ls /usr/share/doc/etcd-probe/examples/prometheus/alerts.rules.yml
       }
       """;
 
@@ -169,6 +171,7 @@ class PackagesIT {
             "the cache fits",
             "4 KiB <<< /tmp",
             "etcd-probe-disk.1.gz",
+            "Documentation: /usr/share/doc/etcd-probe/docs/reference/check.md",
             "Format: ");
   }
 

@@ -24,7 +24,7 @@ final class UserShell {
 
   /** Returns the shell, without any connection options. */
   static Shell of(Map<String, String> variables) {
-    Path home = home();
+    Path home = InstalledFiles.home();
     Path launcher = home == null ? null : home.resolve("bin/" + Shell.PROGRAM);
     Shell.User user =
         ProcessOwner.of(Path.of("/proc/self")).uid() != 0
@@ -37,7 +37,7 @@ final class UserShell {
         launcher == null || has(Shell.PROGRAM, variables)
             ? Shell.PROGRAM
             : variables.getOrDefault("ETCD_PROBE_COMMAND", launcher.toString()),
-        home == null || plane != null ? Shell.RUNBOOK : runbook(home),
+        plane != null ? Shell.RUNBOOK : InstalledFiles.page(Shell.RUNBOOK),
         List.of(),
         Map.of(),
         plane == null ? enter(variables) : List.of(),
@@ -64,16 +64,6 @@ final class UserShell {
     }
   }
 
-  /** Finds the runbook of an archive or a package. */
-  private static String runbook(Path home) {
-    return Stream.of(home, home.resolve("../../share/doc/etcd-probe").normalize())
-        .map(directory -> directory.resolve(Shell.RUNBOOK))
-        .filter(Files::exists)
-        .findFirst()
-        .map(Path::toString)
-        .orElse(Shell.RUNBOOK);
-  }
-
   /** The examples name the sidecar's pod, which has no shell of its own. */
   private static List<String> enter(Map<String, String> variables) {
     String namespace = variables.get("SIDECAR_NAMESPACE");
@@ -81,13 +71,6 @@ final class UserShell {
     return namespace == null || pod == null
         ? List.of()
         : List.of("kubectl", "exec", "-it", "-n", namespace, pod, "-c", Shell.PROGRAM, "--");
-  }
-
-  /** Returns the directory of the unpacked archive, or null if the program runs without one. */
-  private static @Nullable Path home() {
-    String jar = "/lib/" + Shell.PROGRAM + ".jar";
-    String path = System.getProperty("java.class.path", "");
-    return path.endsWith(jar) ? Path.of(path.substring(0, path.length() - jar.length())) : null;
   }
 
   static boolean has(String program, Map<String, String> variables) {

@@ -14,7 +14,7 @@ import picocli.CommandLine.Spec;
     name = "completion",
     description = {"Print a completion script for bash or zsh."})
 @CommandHelp(
-    page = "docs/reference/commands.md#completion",
+    page = "docs/reference/commands.md",
     examples = {
       "source <(etcd-probe completion bash) # in ~/.bashrc",
       "source <(etcd-probe completion zsh) # in ~/.zshrc"

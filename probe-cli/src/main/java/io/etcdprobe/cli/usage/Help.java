@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.partitioningBy;
 
 import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.common.ExitStatus;
+import io.etcdprobe.cli.common.InstalledFiles;
 import io.etcdprobe.cli.settings.AccessOptions;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -97,7 +98,7 @@ public final class Help {
 
   /** Returns the last line of a help text, which names the page to read. */
   public static String pageLine(CommandHelp help) {
-    return "Documentation: " + help.page() + "\n";
+    return "Documentation: " + InstalledFiles.page(help.page()) + "\n";
   }
 
   private static boolean isPlugin(CommandSpec command) {
