@@ -1,6 +1,5 @@
 package io.etcdprobe.cli.defrag;
 
-import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.common.Display;
 import io.etcdprobe.cli.common.ExitStatus;
@@ -14,6 +13,7 @@ import io.etcdprobe.cli.node.NodeSidecar;
 import io.etcdprobe.cli.settings.AccessOptions;
 import io.etcdprobe.cli.settings.HistoryOption;
 import io.etcdprobe.cli.settings.Target;
+import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.defrag.Databases;
 import io.etcdprobe.core.defrag.DefragPlanner;
 import io.etcdprobe.core.defrag.DefragReport;
@@ -67,7 +67,7 @@ public final class DefragCommand extends ProbeCommand {
   @Option(
       names = "--compact",
       description = {
-        "first discard the history of all keys",
+        "first discard the old revisions of all keys",
         "Current keys and values stay. This cannot be undone."
       })
   private boolean compact;
@@ -123,7 +123,8 @@ public final class DefragCommand extends ProbeCommand {
       access.checkConnection(target, sources, probe.watch()::source);
       access.announce(target);
       DefragReport plan = plan(databases);
-      Style style = display.style().fittedTo(probe.installation().with(Installation.Trait.ROOT_ROLE, true));
+      Style style =
+          display.style().fittedTo(probe.installation().with(Installation.Trait.ROOT_ROLE, true));
       long planned = System.nanoTime();
       if (plan.outcome() != Outcome.PLANNED || dryRun) {
         return print(plan, style);

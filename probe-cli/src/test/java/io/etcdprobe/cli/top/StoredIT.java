@@ -107,7 +107,7 @@ class StoredIT {
       member.ctl("del", "--prefix", "/registry/events/shop/");
 
       assertThat(run(member, "top", "--timeout=30s"))
-          .startsWith("History is the largest part")
+          .startsWith("Old revisions are the largest part")
           .contains(" 1 secrets/shop/*", "defrag --compact")
           .doesNotContain(" del ");
 
@@ -221,7 +221,7 @@ class StoredIT {
 
       assertThat(all.status()).isEqualTo(3);
       assertThat(all.errLines()).singleElement().asString().contains("may not read all keys");
-      assertThat(own.out()).as(own.text()).contains(" 1  /app/*").doesNotContain("History");
+      assertThat(own.out()).as(own.text()).contains(" 1  /app/*").doesNotContain("Old revisions");
     }
   }
 }

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  *     busy, corrupt, disk-full, unsafe, interrupted, timed-out or failed
  * @param member the member at which the run stopped; null if there is none
  * @param reason the error or can-stop's reason for which the run stopped; null if there is none
- * @param compaction off (without --compact), unneeded (there is no history), planned, unfinished or
- *     done
+ * @param compaction off (without --compact), unneeded (there are no old revisions), planned,
+ *     unfinished or done
  * @param revision the oldest revision that the compaction keeps; null without a compaction
  * @param history whether --compact would discard enough old revisions to be worth a pause
  * @param liveBytes the estimated space of the current keys; null if they were not counted

@@ -215,7 +215,7 @@ public enum Cause implements Keyed {
       "requests wait during compaction",
       Step.of(
           "Update etcd to the latest patch release, because some releases compact without pauses."),
-      Step.run("Find the keys whose writes make the history large", "sudo etcd-probe top")),
+      Step.run("Find the keys whose writes leave many old revisions", "sudo etcd-probe top")),
   /** Several members stall at the same time because they share a host, storage or power. */
   SHARED_STALL(
       "members stall together, probably on shared storage",
@@ -232,9 +232,9 @@ public enum Cause implements Keyed {
   /** Much of the database file is unused space. */
   FRAGMENTATION(
       "database fragmented", Step.run("Defragment at a quiet time", "sudo etcd-probe defrag")),
-  /** Old revisions pile up because the history has never been compacted. */
+  /** Old revisions pile up because etcd has never compacted them. */
   NOT_COMPACTED(
-      "history never compacted",
+      "old revisions never compacted",
       Step.run(
               "Change one member at a time, and first ask whether that is safe",
               "sudo etcd-probe can-stop")

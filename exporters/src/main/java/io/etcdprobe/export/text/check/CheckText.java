@@ -178,7 +178,7 @@ public final class CheckText {
         .filter(space -> space.liveBytes() != null)
         .findFirst()
         .map(space ->
-            "About %s of live data, %s of history and %s free."
+            "About %s of live data, %s of old revisions and %s free."
                 .formatted(
                     ValueText.bytes((double) requireNonNull(space.liveBytes())),
                     ValueText.bytes((double) requireNonNull(space.historyBytes())),

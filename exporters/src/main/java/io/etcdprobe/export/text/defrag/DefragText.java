@@ -151,7 +151,7 @@ public final class DefragText {
   private static String changes(DefragReport report) {
     List<String> done = new ArrayList<>();
     if (report.compaction() == Compaction.DONE) {
-      done.add("compacted the history");
+      done.add("discarded old revisions");
     }
     if (report.movedTo() != null) {
       done.add("moved the leadership to " + report.movedTo());
@@ -174,7 +174,7 @@ public final class DefragText {
       sentences.add(sentence(done));
     }
     if (report.compaction() == Compaction.UNFINISHED) {
-      sentences.add("etcd may still be compacting the history.");
+      sentences.add("etcd may still be discarding old revisions.");
     }
     for (DefragMember member : report.with(Action.UNFINISHED)) {
       sentences.add(
@@ -190,7 +190,7 @@ public final class DefragText {
     List<String> steps = new ArrayList<>();
     boolean compacts = plan.compaction() == Compaction.PLANNED;
     if (compacts) {
-      steps.add("compact the history");
+      steps.add("discard old revisions");
     }
     if (!plan.with(Action.PLANNED).isEmpty()) {
       steps.add("defragment " + Plural.of(plan.with(Action.PLANNED).size(), "member"));
@@ -299,7 +299,7 @@ public final class DefragText {
   private static String gain(DefragReport plan, DefragMember member) {
     return "frees ~"
         + freed(member)
-        + (historyUnknown(plan) ? " and the history" : "")
+        + (historyUnknown(plan) ? " and old revisions" : "")
         + (member.leader() && plan.members().size() - plan.with(Action.LEARNER).size() > 1
             ? ", leader"
             : "");
@@ -389,7 +389,8 @@ public final class DefragText {
       steps.add(
           report.kubernetes()
               ? Step.run(
-                  "Kubernetes compacts every 5 minutes. If the history grows back, find the writer",
+                  "Kubernetes compacts every 5 minutes. If old revisions pile up again, find the"
+                      + " writer",
                   "sudo etcd-probe top")
               : Remedies.autoCompact());
     }
@@ -399,7 +400,7 @@ public final class DefragText {
 
   /** Returns the progress line of the compaction. */
   public static String compacting(DefragReport report) {
-    return "Compacting the history before revision " + report.revision();
+    return "Discarding the revisions before " + report.revision();
   }
 
   /** Returns the progress line while can-stop checks a member. */

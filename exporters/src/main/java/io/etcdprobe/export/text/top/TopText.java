@@ -25,7 +25,9 @@ public record TopText(TopReport report) {
 
   private static final int MIN_GROUPS = 2;
 
-  /** Up to this size, free space and history are not worth the first line. A new file has both. */
+  /**
+   * Up to this size, free space and old revisions do not make the first line. New files have both.
+   */
   private static final long SMALL_FILE_BYTES = 1_000_000;
 
   /** The number of written keys, and of methods per member, that are shown without {@code -v}. */
@@ -86,7 +88,7 @@ public record TopText(TopReport report) {
         return "Free space is the largest part of the database file";
       }
       if (database.historyBytes() > database.liveBytes()) {
-        return "History is the largest part of the database file";
+        return "Old revisions are the largest part of the database file";
       }
     }
     return stored
@@ -113,16 +115,20 @@ public record TopText(TopReport report) {
     Long live = database.liveBytes();
     Long history = database.historyBytes();
     if (live == null || history == null) {
-      part(page, "In use", Quantity.bytes(database.inUseBytes()), "all keys and their history");
+      part(
+          page,
+          "In use",
+          Quantity.bytes(database.inUseBytes()),
+          "all keys and their old revisions");
     } else {
       part(page, "Live data", "~" + Quantity.bytes(live), "the keys below, with page overhead");
-      part(page, "History", "~" + Quantity.bytes(history), "freed by a compaction");
+      part(page, "Old revisions", "~" + Quantity.bytes(history), "freed by a compaction");
     }
     part(page, "Free", Quantity.bytes(database.freeBytes()), "removed by a defragmentation");
   }
 
   private static void part(Page page, String name, String size, String meaning) {
-    String label = String.format(Locale.ROOT, "  %-9s %9s", name, size);
+    String label = String.format(Locale.ROOT, "  %-13s %9s", name, size);
     page.beside(label, label.length(), 2, meaning);
   }
 

@@ -373,7 +373,8 @@ class CheckTextTest {
             SCREEN);
 
     Golden.assertFitsScreen(text);
-    assertThat(text).contains("About 400 MB of live data, 300 MB of history and 200 MB free.");
+    assertThat(text)
+        .contains("About 400 MB of live data, 300 MB of old revisions and 200 MB free.");
   }
 
   private static CheckReport cluster(WatchReport watch) {

@@ -55,7 +55,7 @@ public final class KeyEvidence {
             .orElse("");
     return finding
         .withMore(
-            ". It holds about %s of live data%s, %s of history and %s of free space"
+            ". It holds about %s of live data%s, %s of old revisions and %s of free space"
                 .formatted(
                     ValueText.bytes(live),
                     largest,

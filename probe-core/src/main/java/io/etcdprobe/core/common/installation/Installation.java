@@ -276,7 +276,8 @@ public record Installation(
       case CHANGE_FLAGS -> new FlagChange(this, step).steps();
       case AUTO_COMPACT ->
           traits.contains(Trait.AUTO_COMPACTS)
-              ? List.of(Step.of("If the history grows back, lower --auto-compaction-retention."))
+              ? List.of(
+                  Step.of("If old revisions pile up again, lower --auto-compaction-retention."))
               : new FlagChange(this, step).steps();
       case LIFT_POD_LIMITS -> List.of(liftPodLimits(step));
       case MOVE_POD -> movePod(step);

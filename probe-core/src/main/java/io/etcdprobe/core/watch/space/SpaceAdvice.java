@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the least drastic steps that make room in a database. A defragmentation removes only free
- * space, and a compaction only history. Live data needs a larger quota, unless it is Kubernetes
- * events, which expire anyway. No other keys are ever deleted.
+ * space, and a compaction only old revisions. Live data needs a larger quota, unless it is
+ * Kubernetes events, which expire anyway. No other keys are ever deleted.
  *
  * @param space the sizes, or null if they are unknown
  * @param alarm whether NOSPACE is raised
@@ -67,7 +67,7 @@ public record SpaceAdvice(
         withoutKeys()
             .orElse(
                 List.of(
-                    Step.run("Discard the history and shrink the file", COMPACT),
+                    Step.run("Discard old revisions and shrink the file", COMPACT),
                     raiseQuota("If that frees too little, raise"))));
   }
 
@@ -148,7 +148,7 @@ public record SpaceAdvice(
     List<Step> steps = new ArrayList<>();
     steps.add(
         Step.run(
-            (growing ? "To gain time, discard" : "Discard") + " the history" + andDisarm(),
+            (growing ? "To gain time, discard" : "Discard") + " old revisions" + andDisarm(),
             COMPACT));
     if (!growing && stored.estimated()) {
       steps.add(Step.run("If that frees too little, get a better estimate", LONGER));
