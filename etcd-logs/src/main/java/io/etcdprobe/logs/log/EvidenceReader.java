@@ -12,7 +12,6 @@ import io.etcdprobe.core.explain.Explanation.Working;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.LookbackPeriod;
 import io.etcdprobe.core.explain.Observations;
-import io.etcdprobe.core.explain.SavedReports;
 import io.etcdprobe.core.explain.ShortDelays;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventStore;
@@ -82,6 +81,9 @@ public final class EvidenceReader {
   private static final String TRUNCATED = "cannot be read completely: ";
 
   private static final String COLLECT = "Collect it from a node that runs etcd";
+
+  private static final String PROBE_OUTPUT =
+      "is output of etcd-probe. Pass the sidecar's history instead (/api/v1/history)";
 
   /** Limits the nesting depth, because an archive may contain itself. */
   private static final int MAX_ARCHIVE_DEPTH = 4;
@@ -506,6 +508,9 @@ public final class EvidenceReader {
       truncatedLogs.add(name);
       problem = TRUNCATED + Decompression.reason(cut);
     }
+    if (log.isProbeOutput()) {
+      return isNested() ? SourceFacts.unread(name, PROBE_OUTPUT) : refuse(name, PROBE_OUTPUT);
+    }
     String lost = log.unread();
     if (problem == null && lost != null && log.understood() == 0) {
       // A file without a complete line may just be cut off.
@@ -620,8 +625,6 @@ public final class EvidenceReader {
           each -> withoutEtcd.contains(each) ? SourceFacts.unread(each.name(), null) : each);
     }
     sources.addAll(assigned.notes());
-    SavedReports reports = logs.watched().finish();
-    logs.watched().problems().forEach((file, problem) -> sources.add(missed(file, problem)));
     long untimed = logs.controlPlane().untimed();
     if (untimed >= LookbackPeriod.RECURRING && sources.stream().anyMatch(SourceFacts::useful)) {
       sources.add(
@@ -641,7 +644,6 @@ public final class EvidenceReader {
     List<SourceSummary> summaries = new ArrayList<>(assigned.summaries());
     summaries.replaceAll(
         each -> each.id().isEmpty() ? each.withMember(writer, each.name(), each.label()) : each);
-    summaries.addAll(logs.watched().summaries());
     ElectionTiming known =
         given.timing() == null
             ? new MemberDirectory(summaries, logs.peers()).timing()
@@ -709,7 +711,7 @@ public final class EvidenceReader {
         Assessment.of(
             logged
                 .withCounters(totals, LookbackPeriod.DEFAULT.recent())
-                .and(Observations.of(history.history(), reports))
+                .and(Observations.of(history.history()))
                 .and(new Observations(reported, List.of(), 0)),
             now);
     // A record can reach into the time range with only a part of its trouble.

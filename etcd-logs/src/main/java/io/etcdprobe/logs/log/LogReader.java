@@ -49,7 +49,6 @@ public final class LogReader {
   private final ClientCounter clients = new ClientCounter();
   private final VoteRequests votes = new VoteRequests();
   private final ControlPlaneLines controlPlane;
-  private final ProbeRecords probe;
 
   /**
    * Creates a reader for a time range. Lines outside the range are used only to identify members.
@@ -65,7 +64,6 @@ public final class LogReader {
     this.zone = zone;
     this.range = new TimeRange(fromNanos, toNanos);
     this.streams = new LogStreams(events, fromNanos, toNanos);
-    this.probe = new ProbeRecords(fromNanos, toNanos);
     this.controlPlane =
         new ControlPlaneLines(new LogFile("", "", new TimestampParser(zone), range));
   }
@@ -80,7 +78,6 @@ public final class LogReader {
   Reading start(String head, String source, String path) {
     LogFile file = new LogFile(source, head, new TimestampParser(zone), range);
     streams.file(path);
-    probe.file();
     controlPlane.file(file);
     return new Reading(file);
   }
@@ -106,11 +103,6 @@ public final class LogReader {
     return new MemberLogs(streams.logs(), peers);
   }
 
-  /** Returns the records that etcd-probe itself wrote. */
-  ProbeRecords watched() {
-    return probe;
-  }
-
   /** See {@link VoteRequests#clockDifference}. */
   Optional<Duration> clockDifference() {
     return votes.clockDifference();
@@ -133,7 +125,7 @@ public final class LogReader {
 
   /** Returns whether elections would be visible in the logs, which requires lines at level info. */
   boolean showElections() {
-    return streams.showElections() || probe.showsElections();
+    return streams.showElections();
   }
 
   /** The reading of one file. */
@@ -153,6 +145,7 @@ public final class LogReader {
     private long omitted;
     private long firstUnread;
     private boolean timeless;
+    private boolean ofProbe;
 
     /**
      * The number of lines in etcd's log format. Other programs use the same format, so these lines
@@ -184,6 +177,7 @@ public final class LogReader {
       understood += (foreign.end() ? 1 : 0) + starts.end();
       if (etcdFormatLines == 0
           && understood == 0
+          && !ofProbe
           && (number <= UntimedLines.MAX_LINES || file.head().startsWith("panic: "))
           && streams.program().mayBeEtcd()) {
         long all = number;
@@ -259,7 +253,12 @@ public final class LogReader {
                   .collect(Collectors.joining("\n")));
     }
 
-    /** Returns how many lines came from etcd or etcd-probe. */
+    /** Returns whether the file has JSON lines of etcd-probe, and no line of etcd. */
+    boolean isProbeOutput() {
+      return ofProbe && understood() == 0;
+    }
+
+    /** Returns how many lines came from etcd. */
     long understood() {
       return understood + (fromMember ? etcdFormatLines : 0);
     }
@@ -332,7 +331,9 @@ public final class LogReader {
         return count(foreign.read(other, number) || starts.read(other, number));
       }
       if (format == Format.PROBE) {
-        return count(probe.line(record.message(), file.source(), number));
+        // A node's journal has these lines too, and they can quote the errors of etcd.
+        ofProbe = true;
+        return false;
       }
       Timestamp time = record.time();
       LogMessage message = record.known();

@@ -1,6 +1,7 @@
 package io.etcdprobe.logs.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.etcdprobe.core.explain.Confidence;
@@ -292,20 +293,32 @@ class EvidenceReaderTest {
     assertThat(culprit(reader.explain("test")).cause()).isEqualTo(Cause.DISK_STALL);
   }
 
+  private static final String EVENT =
+      """
+      {"schema":"etcd-probe/event/v1","time":"2026-12-18T19:32:32Z","event":"began","member":"m2","text":"etcdserver: request timed out"}
+      """;
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "Dec 18 19:32:32 node2 etcd-probe[17]: "})
+  void asksForTheHistoryInsteadOfSavedEvents(String prefix) throws IOException {
+    Path events = Files.writeString(directory.resolve("events.jsonl"), prefix + EVENT);
+
+    assertThatThrownBy(() -> explained(events))
+        .isInstanceOf(UnsupportedInputException.class)
+        .hasMessageEndingWith(
+            "events.jsonl is output of etcd-probe. Pass the sidecar's history instead"
+                + " (/api/v1/history)");
+  }
+
   @Test
-  void takesCulpritFromEtcdProbeEvents() throws IOException {
-    Path events =
-        Files.writeString(
-            directory.resolve("events.jsonl"),
-            """
-            {"schema":"etcd-probe/event/v1","time":"2026-12-18T19:32:32Z","event":"began","member":"m2","cause":"cpu-starved","severity":"critical","since":"2026-12-18T19:32:31Z","text":"t","evidence":{},"advice":[]}
-            {"schema":"etcd-probe/event/v1","time":"2026-12-18T19:32:40Z","event":"ended","member":"m2","cause":"cpu-starved","severity":"critical","since":"2026-12-18T19:32:31Z","text":"t","evidence":{},"advice":[]}
-            """);
+  void skipsEventsOfTheSidecarBetweenTheLinesOfEtcd() throws IOException {
+    Path log = LOGS.resolve("3.5.30").resolve("m3.log");
+    Path mixed = Files.writeString(directory.resolve("m3.log"), EVENT + Files.readString(log));
 
-    Culprit culprit = culprit(explained(events));
-
-    assertThat(culprit.member()).isEqualTo("m2");
-    assertThat(culprit.cause()).isEqualTo(Cause.CPU_STARVED);
+    assertThat(explained(mixed).sources())
+        .singleElement()
+        .returns(null, SourceFacts::problem)
+        .returns(explained(log).sources().getFirst().understood(), SourceFacts::understood);
   }
 
   @Test

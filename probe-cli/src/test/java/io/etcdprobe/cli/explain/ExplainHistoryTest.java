@@ -281,14 +281,16 @@ class ExplainHistoryTest {
   }
 
   @Test
-  void findsTheIncidentInASidecarsEvents() throws IOException {
+  void asksForTheHistoryIfADirectoryHasOnlyEvents() throws IOException {
     Files.writeString(
         directory.resolve("events.log"),
         """
         {"schema":"etcd-probe/event/v1","time":"2026-12-01T03:15:02Z","event":"began","cluster":null,"member":"m1","cause":"disk-stall","severity":"critical","since":"2026-12-01T03:15:02Z","text":"a WAL write has hung for 1.87s","advice":[]}
         """);
 
-    assertThat(explain()).contains("m1: disk stalls", "03:15:02");
+    assertThat(explain())
+        .startsWith("UNKNOWN")
+        .containsIgnoringWhitespaces("Pass the sidecar's history instead");
   }
 
   private static Finding stall(Cause cause, WaitReason reason) {

@@ -22,10 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Tests {@code explain} with two inputs from a real cluster: the etcd logs, and the output of
- * {@code watch --format json}.
- */
+/** Tests {@code explain} with the logs of a real cluster. */
 @Nightly
 class ExplainIT {
 
@@ -36,10 +33,9 @@ class ExplainIT {
   @Concurrent
   @ParameterizedTest(name = "{0}")
   @MethodSource("io.etcdprobe.testing.EtcdBuild#all")
-  void identifiesPausedLeaderFromLogsAndFromRecording(
+  void identifiesPausedLeaderFromLogs(
       EtcdBuild build, @TempDir(factory = MemoryDirectory.class) Path data) throws Exception {
     build.require();
-    Path record = scratch.resolve("record.jsonl");
     String leader;
     try (EtcdCluster cluster = new EtcdCluster(build, data, 3)) {
       ProbeProcess watch =
@@ -61,20 +57,14 @@ class ExplainIT {
       cluster.member(index).resume();
       watch.until("the previous leader becomes a follower", () -> timesFollower(log) > before);
       watch.signal("TERM");
-      Files.writeString(record, watch.await().out());
+      watch.await();
     }
 
     JsonNode fromLogs = explained(logs(data));
-    JsonNode fromRecord = explained(List.of(record.toString()));
 
-    for (JsonNode explanation : List.of(fromLogs, fromRecord)) {
-      assertThat(explanation.at("/status").asText()).isEqualTo("explained");
-      JsonNode blame = explanation.at("/blames/0");
-      assertThat(blame.at("/member").asText()).isEqualTo(leader);
-    }
+    assertThat(fromLogs.at("/status").asText()).isEqualTo("explained");
+    assertThat(fromLogs.at("/blames/0/member").asText()).isEqualTo(leader);
     assertThat(fromLogs.at("/blames/0/cause").asText()).isEqualTo("cpu-starved");
-    // The watch knows the cause only if it takes the leader for this node's member.
-    assertThat(fromRecord.at("/blames/0/cause").asText()).isIn("unresponsive", "cpu-starved");
   }
 
   /** Counts how often the member's log reports that it became a follower. */

@@ -27,7 +27,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -121,11 +120,6 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
 
   /** Returns what one or more sidecars have recorded about one cluster. */
   public static Observations of(History history) {
-    return of(history, SavedReports.NONE);
-  }
-
-  /** Returns what a history and saved reports show. A leader change in both counts once. */
-  public static Observations of(History history, SavedReports reports) {
     List<MemberPeriod> periods = new ArrayList<>();
     List<Claim> claims = new ArrayList<>();
     Map<LeaderChange, String> changes = new LinkedHashMap<>();
@@ -138,11 +132,6 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
         claims.add(claim(new Claim.Polled(record.id(), finding, ended, lasts && !ended)));
       }
       record.leaderChanges().forEach(change -> changes.put(change, record.id()));
-    }
-    reports.leaderChanges().keySet().forEach(change -> changes.putIfAbsent(change, ""));
-    for (SavedReports.Entry each : reports.findings()) {
-      Claim.Polled polled = new Claim.Polled("", each.finding(), each.ended(), each.lasts());
-      claims.add(claim(polled, each.origin(), UnaryOperator.identity()));
     }
     List<LeaderChange> inOrder =
         changes.keySet().stream().sorted(Comparator.comparing(LeaderChange::time)).toList();
@@ -160,9 +149,7 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
         changes.keySet().stream().sorted(Comparator.comparing(each -> !each.planned())).toList()) {
       if (known.stream().noneMatch(other -> same(change, other))) {
         known.add(change);
-        String record = changes.getOrDefault(change, "");
-        claims.add(
-            claim(change, record, reports.leaderChanges().getOrDefault(change, origin(record))));
+        claims.add(claim(change, changes.getOrDefault(change, "")));
         periods.add(
             new MemberPeriod(
                 change.to(), State.ELECTED, change.time(), change.time(), MemberPeriod.POLLED));
@@ -193,15 +180,12 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
   }
 
   /** A finding outlasts an outage, and goes on between two of them, so only the periods count. */
-  private static Claim claim(Claim.Polled polled) {
-    return claim(
-        polled,
-        origin(polled.record()),
-        kind -> kind.outage() && kind != Harm.Kind.WRITES_REFUSED ? Harm.Kind.SLOW_REQUESTS : kind);
+  private static Harm.Kind counted(Harm.Kind kind) {
+    return kind.outage() && kind != Harm.Kind.WRITES_REFUSED ? Harm.Kind.SLOW_REQUESTS : kind;
   }
 
-  private static Claim claim(
-      Claim.Polled polled, Event.Origin origin, UnaryOperator<Harm.Kind> counted) {
+  private static Claim claim(Claim.Polled polled) {
+    Event.Origin origin = origin(polled.record());
     RecordedFinding recorded = Objects.requireNonNull(polled.finding());
     Finding finding = recorded.finding();
     TimeRange time = TimeRange.of(recorded.from(), recorded.to());
@@ -234,7 +218,7 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
         finding.harm().stream()
             .map(kind ->
                 new Harm(
-                    counted.apply(kind),
+                    counted(kind),
                     finding.member().equals(Finding.CLUSTER)
                         ? List.of()
                         : List.of(finding.member()),
@@ -262,7 +246,8 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
         new Claim.Polled("", null, true, false));
   }
 
-  private static Claim claim(LeaderChange change, String record, Event.Origin origin) {
+  private static Claim claim(LeaderChange change, String record) {
+    Event.Origin origin = origin(record);
     TimeRange at = TimeRange.of(change.time(), change.time());
     Event event =
         change.planned()
