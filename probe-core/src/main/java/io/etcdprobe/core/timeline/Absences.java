@@ -116,7 +116,7 @@ final class Absences {
         has(absence, State.SPARED, State.LEFT)
             || absence.stream()
                 .filter(each -> each.is(State.DOWN) || isLoggedStop(each))
-                .filter(each -> !each.seenBy().equals(each.member()))
+                .filter(each -> each.polled() || !each.seenBy().equals(each.member()))
                 .anyMatch(each -> each.ended() && each.to().plus(Timeline.GAP).isAfter(to));
     return new Restart(
         best.getFirst().member(),
@@ -149,7 +149,7 @@ final class Absences {
   }
 
   private static boolean isLoggedStop(MemberPeriod period) {
-    return period.is(State.STOPPED) && !period.seenBy().equals(MemberPeriod.POLLED);
+    return period.is(State.STOPPED) && !period.polled();
   }
 
   /**
@@ -178,9 +178,7 @@ final class Absences {
         absence.stream().anyMatch(Absences::isLoggedStop)
             ? absence.stream().anyMatch(each -> isLoggedStop(each) && each.ended())
             : last(absence).ended()
-                && (time.clean()
-                    || absence.stream()
-                        .allMatch(each -> each.seenBy().equals(MemberPeriod.POLLED)));
+                && (time.clean() || absence.stream().allMatch(MemberPeriod::polled));
     return back
         && !sweep.removed(time.member(), time.from(), time.to().plus(UNNOTICED))
         && !time.from().plus(Restart.LONGEST).isBefore(time.to());
@@ -220,9 +218,7 @@ final class Absences {
 
   /** A sidecar joins many slightly slow requests into one period, so only a log's length counts. */
   private static boolean isLongWait(MemberPeriod period) {
-    return period.is(State.SLOW)
-        && period.lasts(NOTICEABLE)
-        && !period.seenBy().equals(MemberPeriod.POLLED);
+    return period.is(State.SLOW) && period.lasts(NOTICEABLE) && !period.polled();
   }
 
   private boolean hurtOthers(Restart restart) {

@@ -18,14 +18,21 @@ import java.util.Map;
  * @param state what was seen
  * @param from the first moment, in UTC
  * @param to the last moment, in UTC. It equals {@code from} if the source saw only one
- * @param seenBy the member whose log or counters show it, which may be the member itself. It is
- *     empty if etcd-probe's own requests show it
+ * @param seenBy the observer, which is the member whose log, counters or sidecar show it. It may be
+ *     the member itself. It is empty if etcd-probe polled from an unknown node
  * @param ended whether the source saw the state end
+ * @param polled whether etcd-probe's own requests show it
  */
 public record MemberPeriod(
-    String member, State state, Instant from, Instant to, String seenBy, boolean ended) {
+    String member,
+    State state,
+    Instant from,
+    Instant to,
+    String seenBy,
+    boolean ended,
+    boolean polled) {
 
-  /** The value of {@link #seenBy} for what etcd-probe's own requests show. */
+  /** The value of {@link #seenBy} for what etcd-probe's requests from an unknown node show. */
   public static final String POLLED = "";
 
   /** What a source can see of a member. */
@@ -81,6 +88,13 @@ public record MemberPeriod(
     if (to.isBefore(from)) {
       throw new IllegalArgumentException("a period ends at " + to + ", before " + from);
     }
+    polled |= seenBy.equals(POLLED);
+  }
+
+  /** Creates a period that a member's log or counters show, unless it is {@link #POLLED}. */
+  public MemberPeriod(
+      String member, State state, Instant from, Instant to, String seenBy, boolean ended) {
+    this(member, state, from, to, seenBy, ended, false);
   }
 
   /** Creates a period whose end was seen. */
@@ -93,13 +107,16 @@ public record MemberPeriod(
     return new MemberPeriod(member, state, time, time, POLLED);
   }
 
-  /** Returns the periods oldest first, with one for each run of equal ones with short gaps. */
+  /**
+   * Returns the periods oldest first, with one for each run of equal ones with short gaps. All
+   * sidecars count as one observer.
+   */
   public static List<MemberPeriod> joined(Collection<MemberPeriod> periods, Duration gap) {
     List<MemberPeriod> all = new ArrayList<>();
     Map<List<Object>, Integer> latest = new HashMap<>();
     for (MemberPeriod next :
         periods.stream().sorted(Comparator.comparing(MemberPeriod::from)).toList()) {
-      List<Object> key = List.of(next.member, next.state, next.seenBy);
+      List<Object> key = List.of(next.member, next.state, next.polled ? POLLED : next.seenBy);
       Integer index = latest.get(key);
       // The gaps between stalls are the times in which writes succeeded, and the reverse.
       Duration most = next.is(State.STALLED, State.LED) ? Duration.ZERO : gap;
@@ -115,7 +132,17 @@ public record MemberPeriod(
 
   /** Returns a copy with another end. */
   public MemberPeriod until(Instant end, boolean seen) {
-    return new MemberPeriod(member, state, from, end, seenBy, seen);
+    return new MemberPeriod(member, state, from, end, seenBy, seen, polled);
+  }
+
+  /** Returns another period of the same member and observer, whose end was seen. */
+  public MemberPeriod as(State other, Instant start, Instant end) {
+    return new MemberPeriod(member, other, start, end, seenBy, true, polled);
+  }
+
+  /** Returns a copy that the sidecar of a member saw. */
+  public MemberPeriod polledBy(String observer) {
+    return new MemberPeriod(member, state, from, to, observer, ended, true);
   }
 
   /** Returns a copy whose end was not seen. */

@@ -127,7 +127,7 @@ final class QuorumSweep {
   }
 
   private void add(MemberPeriod period) {
-    if (!period.seenBy().equals(MemberPeriod.POLLED)) {
+    if (!period.polled()) {
       members.computeIfAbsent(period.seenBy(), Member::new);
     }
     Member member = members.computeIfAbsent(period.member(), Member::new);

@@ -29,7 +29,7 @@ public record Timeline(
     List<Harm> harms, List<Outage> doubts, List<Restart> restarts, List<Restart> loops) {
 
   /** A time without a commit or a leader is an outage from here on, as in the live rules. */
-  private static final Duration OUTAGE = Duration.ofMillis(2900);
+  public static final Duration OUTAGE = Duration.ofMillis(2900);
 
   /** The precision of a process's start time, and the time that a shutdown takes. */
   private static final Duration MOMENT = Duration.ofSeconds(2);
@@ -54,7 +54,7 @@ public record Timeline(
    */
   public static Timeline of(Collection<MemberPeriod> periods, int voters) {
     List<MemberPeriod> all =
-        periods.stream().sorted(Comparator.comparing(MemberPeriod::from)).toList();
+        Commits.refute(periods).sorted(Comparator.comparing(MemberPeriod::from)).toList();
     QuorumSweep sweep = new QuorumSweep(all, Math.max(LEAST_VOTERS, voters));
     // Logs that end with the shutdown of the cluster say nothing about the time after it.
     Instant end = all.stream().map(MemberPeriod::to).max(Instant::compareTo).orElse(Instant.MIN);

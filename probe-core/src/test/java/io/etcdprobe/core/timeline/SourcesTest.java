@@ -1,6 +1,7 @@
 package io.etcdprobe.core.timeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import io.etcdprobe.core.explain.evidence.CountedPeriods;
 import io.etcdprobe.core.explain.evidence.LoggedPeriods;
@@ -9,6 +10,7 @@ import io.etcdprobe.core.timeline.TrueCluster.Loss;
 import io.etcdprobe.core.timeline.TrueCluster.Step;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -21,7 +23,7 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 
-/** Compares the outages that logs and counters prove with the true ones. */
+/** Compares the outages that logs, counters and sidecars prove with the true ones. */
 class SourcesTest {
 
   /** In a set of sources, bit n is the log of member n, and bit n + 5 its counters. */
@@ -110,6 +112,29 @@ class SourcesTest {
     assertThat(outages).allMatch(Outage::proven);
     assertThat(cluster.losses)
         .allMatch(loss -> outages.stream().anyMatch(each -> shows(each, loss)));
+  }
+
+  @Property
+  void aSidecarBehindAFirewallNeitherAddsNorRemovesAnOutage(
+      @ForAll boolean five,
+      @ForAll("steps") List<Step> steps,
+      @ForAll @IntRange(max = 2) int rejected,
+      @ForAll @IntRange(min = 1, max = 2) int offset) {
+    TrueCluster cluster = new TrueCluster(five ? 5 : 3, steps);
+    List<MemberPeriod> periods = new ArrayList<>(cluster.polls(rejected, true));
+    periods.addAll(cluster.polls((rejected + offset) % 3, false));
+
+    List<Harm> outages =
+        Timeline.of(periods, cluster.size()).harms().stream()
+            .filter(each -> each.kind().outage())
+            .toList();
+
+    assertThat(outages).hasSameSizeAs(cluster.losses);
+    for (int i = 0; i < outages.size(); i++) {
+      Loss loss = cluster.losses.get(i);
+      assertThat(outages.get(i).from().getEpochSecond()).isCloseTo(loss.from(), within(1L));
+      assertThat(outages.get(i).to().getEpochSecond()).isCloseTo(loss.to(), within(1L));
+    }
   }
 
   /** This is what check has on a node. Another restart would reset the counters. */

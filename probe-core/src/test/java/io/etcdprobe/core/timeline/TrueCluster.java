@@ -4,6 +4,7 @@ import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.evidence.MemberCoverage;
 import io.etcdprobe.core.explain.evidence.ProcessTotals;
+import io.etcdprobe.core.timeline.MemberPeriod.State;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,7 +14,7 @@ import java.util.stream.IntStream;
 
 /**
  * The true history of a cluster whose members are stopped, killed and started. It derives what each
- * member's log and counters would show. Times are seconds, and a step comes every 10s.
+ * member's log, counters and sidecar would show. Times are seconds, and a step comes every 10s.
  */
 final class TrueCluster {
 
@@ -26,6 +27,9 @@ final class TrueCluster {
 
   /** A time without a quorum. */
   record Loss(long from, long to) {}
+
+  /** The time from one step to the next. */
+  private record Stretch(long from, List<String> up, boolean quorum) {}
 
   private static final long SECOND = 1_000_000_000L;
   private static final long EPOCH = 1_800_000_000L;
@@ -56,6 +60,7 @@ final class TrueCluster {
   }
 
   final List<Loss> losses = new ArrayList<>();
+  private final List<Stretch> stretches = new ArrayList<>();
   private final List<Member> members;
   private long now = EPOCH;
   private long lostAt;
@@ -71,6 +76,7 @@ final class TrueCluster {
         take(new Step(i, false));
       }
     }
+    noteStretch();
     now += STEP_SECONDS;
   }
 
@@ -83,7 +89,16 @@ final class TrueCluster {
         > members.stream().filter(each -> !each.up).count();
   }
 
+  private void noteStretch() {
+    stretches.add(
+        new Stretch(
+            now,
+            members.stream().filter(each -> each.up).map(each -> each.name).toList(),
+            quorum()));
+  }
+
   private void take(Step step) {
+    noteStretch();
     now += STEP_SECONDS / 2;
     members.stream()
         .filter(each -> each.up)
@@ -145,6 +160,35 @@ final class TrueCluster {
 
   List<Event> log(int member) {
     return members.get(member).log;
+  }
+
+  /**
+   * Returns what a member's sidecar records.
+   *
+   * @param rejected whether a firewall rejects its connections to all other members
+   */
+  List<MemberPeriod> polls(int index, boolean rejected) {
+    String own = members.get(index).name;
+    List<MemberPeriod> periods = new ArrayList<>();
+    for (Stretch stretch : stretches) {
+      for (Member member : members) {
+        boolean reached =
+            stretch.up.contains(member.name) && (!rejected || member.name.equals(own));
+        State state = !reached ? State.DOWN : stretch.quorum ? State.LED : State.STALLED;
+        // The first and the last write of a stretch are a moment away from its ends.
+        long margin = state == State.LED ? 1 : 0;
+        periods.add(
+            new MemberPeriod(
+                member.name,
+                state,
+                Instant.ofEpochSecond(stretch.from + margin),
+                Instant.ofEpochSecond(stretch.from + STEP_SECONDS - margin),
+                own,
+                true,
+                true));
+      }
+    }
+    return MemberPeriod.joined(periods, Timeline.GAP);
   }
 
   MemberCoverage coverage(int member) {

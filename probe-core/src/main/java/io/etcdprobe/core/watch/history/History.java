@@ -129,10 +129,7 @@ public record History(
           .filter(
               each -> each.from().isAfter(silent.from()) && stoppedSidecars(silent, silences, all))
           .findFirst()
-          .ifPresent(boot ->
-              off.add(
-                  new MemberPeriod(
-                      silent.member(), State.DOWN, silent.from(), boot.from(), silent.seenBy())));
+          .ifPresent(boot -> off.add(silent.as(State.DOWN, silent.from(), boot.from())));
     }
     return off;
   }
@@ -270,8 +267,7 @@ public record History(
     Stream<MemberPeriod> meanwhile =
         record.periods().stream()
             .filter(each -> each.is(State.DOWN) && !each.ended())
-            .map(each ->
-                new MemberPeriod(each.member(), State.NOT_SERVING, each.to(), back, each.seenBy()));
+            .map(each -> each.as(State.NOT_SERVING, each.to(), back));
     return Stream.concat(record.periods().stream(), meanwhile).toList();
   }
 

@@ -83,10 +83,10 @@ public record HistoryRecord(
     return new HistoryRecord(id, clusterId, to, ended, names, periods, all, leaderChanges);
   }
 
-  /** Returns the earliest time in it. */
+  /** Returns when its trouble began. */
   public Instant from() {
     return Stream.of(
-            periods.stream().map(MemberPeriod::from),
+            periods.stream().filter(each -> !each.is(State.LED)).map(MemberPeriod::from),
             findings.stream().map(RecordedFinding::from),
             leaderChanges.stream().map(LeaderChange::time))
         .flatMap(each -> each)

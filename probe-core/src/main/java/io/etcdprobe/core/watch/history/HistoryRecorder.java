@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -274,7 +275,14 @@ public final class HistoryRecorder {
     RecordBuffer buffer = open == null ? new RecordBuffer(now) : open;
     open = buffer;
     Instant since = latest == null ? now : latest.time();
-    buffer.add(report, findings, PolledPeriods.withVoters(periods, window, since), changes);
+    String observer = window.localMember().map(MemberWindow::name).orElse(MemberPeriod.POLLED);
+    List<MemberPeriod> seen =
+        Stream.concat(
+                PolledPeriods.withVoters(periods, window, since).stream(),
+                PolledPeriods.commits(window).stream())
+            .map(each -> each.polledBy(observer))
+            .toList();
+    buffer.add(report, findings, seen, changes);
     if (buffer.due()) {
       save(buffer.record(false));
     }

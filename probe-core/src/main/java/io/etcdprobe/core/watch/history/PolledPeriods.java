@@ -24,6 +24,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
@@ -68,6 +69,51 @@ public final class PolledPeriods {
     all.stalled();
     all.served();
     return all.periods;
+  }
+
+  /**
+   * Returns the latest time in which test writes through each member kept succeeding. It proves a
+   * quorum to a sidecar that could not reach these members.
+   */
+  static List<MemberPeriod> commits(ClusterWindow window) {
+    return window.members().stream().flatMap(member -> commits(member, window).stream()).toList();
+  }
+
+  private static Optional<MemberPeriod> commits(MemberWindow member, ClusterWindow window) {
+    RaftReading raft = Lookback.fresh(member.raft(), window.nowNanos());
+    if (raft == null || !raft.hasLeader()) {
+      return Optional.empty();
+    }
+    // An election can fit between two writes, so all of them must be from one term.
+    long term =
+        since(
+            member,
+            each ->
+                each.answer() != null
+                    && each.answer().hasLeader()
+                    && each.answer().term() == raft.term());
+    long polled = member.raft().getLast().startNanos();
+    List<ReadResult<Long>> run = new ArrayList<>();
+    for (ReadResult<Long> put : member.canary().puts().reversed()) {
+      if (!put.ok()
+          || put.startNanos() - term < 0
+          || (!run.isEmpty()
+              && run.getLast().endNanos() - put.startNanos() >= Timeline.OUTAGE.toNanos())) {
+        break;
+      }
+      if (polled - put.startNanos() >= 0) {
+        run.add(put);
+      }
+    }
+    return run.size() < 2 || run.getFirst().startNanos() - run.getLast().endNanos() <= 0
+        ? Optional.empty()
+        : Optional.of(
+            new MemberPeriod(
+                member.name(),
+                State.LED,
+                window.instantAt(run.getLast().endNanos()),
+                window.instantAt(run.getFirst().startNanos()),
+                MemberPeriod.POLLED));
   }
 
   /** Returns whether {@link #of} may find more than slow requests. It needs no facts. */

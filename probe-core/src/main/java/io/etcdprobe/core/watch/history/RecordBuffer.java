@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,6 +30,7 @@ final class RecordBuffer {
   private static final int MAX_FINDINGS = 8;
 
   private static final int MAX_PERIODS = 80;
+  private static final int MAX_PROOFS = 20;
   private static final int MAX_LEADER_CHANGES = 20;
 
   /** A warning that begins later than this after the last one gets its own record and trace. */
@@ -68,7 +70,7 @@ final class RecordBuffer {
   boolean isFull(List<Finding> present, Instant time) {
     List<Finding> fresh = present.stream().filter(each -> !open.contains(new Key(each))).toList();
     return time.getEpochSecond() > begun.getEpochSecond()
-        && (periods.size() >= MAX_PERIODS
+        && (periods.size() - proofs().count() >= MAX_PERIODS
             || leaderChanges.size() >= MAX_LEADER_CHANGES
             || (!fresh.isEmpty() && findings.size() >= MAX_FINDINGS)
             || fresh.stream()
@@ -103,7 +105,20 @@ final class RecordBuffer {
       periods.stream().filter(each -> !each.is(State.SLOW, State.FAILING)).forEach(fewer::add);
       periods = MemberPeriod.joined(fewer, Timeline.GAP);
     }
+    // A lossy link interrupts the commits all the time, and the shortest runs prove the least.
+    periods.removeAll(
+        proofs()
+            .sorted(
+                Comparator.comparing(
+                        (MemberPeriod each) -> each.to().plus(Timeline.GAP).isBefore(now))
+                    .thenComparing(each -> Duration.between(each.to(), each.from())))
+            .skip(MAX_PROOFS)
+            .toList());
     changes.forEach(change -> leaderChanges.put(change.time(), change));
+  }
+
+  private Stream<MemberPeriod> proofs() {
+    return periods.stream().filter(each -> each.is(State.LED));
   }
 
   private Stream<MemberPeriod> requests() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.quorum.Majority;
 import io.etcdprobe.core.explain.Assessment;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.member.EtcdMetric;
@@ -49,7 +50,7 @@ class PlannedWorkTest implements HistoryRecorder.Listener {
   @Override
   public void clockJumped(Duration step) {}
 
-  private static HostReading host() {
+  static HostReading host() {
     return new HostReading(
         new HostReading.Volume(1L << 37, 1L << 36, null, false, List.of()),
         4,
@@ -82,10 +83,14 @@ class PlannedWorkTest implements HistoryRecorder.Listener {
 
   /** Evaluates the cluster after each second, in which all requests to some members fail. */
   private void run(int seconds, ReadError.Kind error, Samples... failing) {
+    long missing = Stream.of(failing).filter(each -> listed.contains(each.window().name())).count();
+    boolean lost = Majority.lost(missing, listed.size());
     for (int i = 0; i < seconds; i++) {
       for (Samples member : List.of(m1, m2, m3)) {
         if (List.of(failing).contains(member)) {
           member.silent(error, 1);
+        } else if (lost) {
+          member.hanging(1);
         } else {
           member.healthy(1);
         }
