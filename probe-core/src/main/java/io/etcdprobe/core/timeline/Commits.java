@@ -51,7 +51,9 @@ final class Commits {
   private boolean isRefutable(MemberPeriod period) {
     return period.polled()
         && (period.is(State.DOWN, State.HUNG, State.NOT_SERVING, State.STALLED)
-            || (period.is(State.SLOW, State.FAILING) && inSilence(period)));
+            || (period.is(State.SLOW, State.FAILING)
+                && period.gapNanos() == 0
+                && inSilence(period)));
   }
 
   private boolean inSilence(MemberPeriod period) {

@@ -1,15 +1,21 @@
 package io.etcdprobe.core.timeline;
 
 import io.etcdprobe.core.common.json.Keyed;
+import io.etcdprobe.core.common.json.MaybeUnknown;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.text.WordList;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -21,8 +27,16 @@ import org.jspecify.annotations.Nullable;
  * @param from when it began, in UTC
  * @param to when it was last seen, in UTC
  * @param ended whether a source saw it end
+ * @param gapNanos how much of the time had no harm, because it sums up several episodes whose times
+ *     were dropped; 0 for a single episode
  */
-public record Harm(Kind kind, List<String> members, Instant from, Instant to, boolean ended) {
+public record Harm(
+    Kind kind,
+    List<String> members,
+    Instant from,
+    Instant to,
+    boolean ended,
+    @MaybeUnknown long gapNanos) {
 
   /** What clients can lose, from the mildest to the worst. */
   public enum Kind implements Keyed, Ranked<Kind> {
@@ -80,13 +94,37 @@ public record Harm(Kind kind, List<String> members, Instant from, Instant to, bo
     members = members.stream().distinct().sorted().toList();
   }
 
+  /** Creates a single episode. */
+  public Harm(Kind kind, List<String> members, Instant from, Instant to, boolean ended) {
+    this(kind, members, from, to, ended, 0);
+  }
+
   /** Creates an episode that has ended. */
   public Harm(Kind kind, List<String> members, Instant from, Instant to) {
     this(kind, members, from, to, true);
   }
 
   Harm as(Kind other) {
-    return new Harm(other, members, from, to, ended);
+    return new Harm(other, members, from, to, ended, gapNanos);
+  }
+
+  /** Returns the part after a time, which must be before its end. */
+  public Harm since(Instant start) {
+    if (!start.isAfter(from)) {
+      return this;
+    }
+    long gaps = Math.round((1 - share()) * nanos(Duration.between(start, to)));
+    return new Harm(kind, members, start, to, ended, gaps);
+  }
+
+  /** Returns the fraction of its length that had harm. */
+  private double share() {
+    return gapNanos == 0 ? 1 : Math.clamp(1 - gapNanos / nanos(length()), 0, 1);
+  }
+
+  /** Unlike {@link Duration#toNanos}, it cannot overflow on the times of a damaged history. */
+  private static double nanos(Duration time) {
+    return time.toSeconds() * 1e9 + time.toNanosPart();
   }
 
   /** Returns whether the kind is one of the given ones. */
@@ -99,14 +137,30 @@ public record Harm(Kind kind, List<String> members, Instant from, Instant to, bo
     return !from.isAfter(end) && !to.isBefore(start);
   }
 
-  /** Returns the time that at least one of the episodes covers. */
+  /**
+   * Returns the time that at least one of the episodes covers. Sums of episodes are taken to have
+   * the same gaps where they overlap, because slow requests tend to affect all members at once.
+   */
   public static Duration total(Stream<Harm> all) {
+    Deque<Harm> later = new ArrayDeque<>(all.sorted(Comparator.comparing(Harm::from)).toList());
+    Queue<Harm> begun = new PriorityQueue<>(Comparator.comparingDouble(Harm::share).reversed());
     Duration sum = Duration.ZERO;
     Instant counted = Instant.MIN;
-    for (Harm each : all.sorted(Comparator.comparing(Harm::from)).toList()) {
-      if (each.to.isAfter(counted)) {
-        sum = sum.plus(Duration.between(each.from.isAfter(counted) ? each.from : counted, each.to));
-        counted = each.to;
+    while (!later.isEmpty() || !begun.isEmpty()) {
+      Harm top = begun.peek();
+      if (top == null || (!later.isEmpty() && !later.getFirst().from.isAfter(counted))) {
+        counted = Collections.max(List.of(counted, later.getFirst().from));
+        begun.add(later.removeFirst());
+      } else if (!top.to.isAfter(counted)) {
+        begun.remove();
+      } else {
+        Instant end =
+            later.isEmpty() ? top.to : Collections.min(List.of(top.to, later.getFirst().from));
+        Duration part = Duration.between(counted, end);
+        sum =
+            sum.plus(
+                top.gapNanos == 0 ? part : Duration.ofNanos(Math.round(top.share() * nanos(part))));
+        counted = end;
       }
     }
     return sum;

@@ -1,6 +1,7 @@
 package io.etcdprobe.core.timeline;
 
 import io.etcdprobe.core.common.json.Keyed;
+import io.etcdprobe.core.common.json.MaybeUnknown;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -22,6 +23,8 @@ import java.util.Map;
  *     the member itself. It is empty if etcd-probe polled from an unknown node
  * @param ended whether the source saw the state end
  * @param polled whether etcd-probe's own requests show it
+ * @param gapNanos how much of the time lies between the separate periods that it sums up; 0 if it
+ *     is a single period
  */
 public record MemberPeriod(
     String member,
@@ -30,7 +33,8 @@ public record MemberPeriod(
     Instant to,
     String seenBy,
     boolean ended,
-    boolean polled) {
+    boolean polled,
+    @MaybeUnknown long gapNanos) {
 
   /** The value of {@link #seenBy} for what etcd-probe's requests from an unknown node show. */
   public static final String POLLED = "";
@@ -94,7 +98,7 @@ public record MemberPeriod(
   /** Creates a period that a member's log or counters show, unless it is {@link #POLLED}. */
   public MemberPeriod(
       String member, State state, Instant from, Instant to, String seenBy, boolean ended) {
-    this(member, state, from, to, seenBy, ended, false);
+    this(member, state, from, to, seenBy, ended, false, 0);
   }
 
   /** Creates a period whose end was seen. */
@@ -116,6 +120,10 @@ public record MemberPeriod(
     Map<List<Object>, Integer> latest = new HashMap<>();
     for (MemberPeriod next :
         periods.stream().sorted(Comparator.comparing(MemberPeriod::from)).toList()) {
+      if (next.gapNanos > 0) {
+        all.add(next);
+        continue;
+      }
       List<Object> key = List.of(next.member, next.state, next.polled ? POLLED : next.seenBy);
       Integer index = latest.get(key);
       // The gaps between stalls are the times in which writes succeeded, and the reverse.
@@ -132,17 +140,23 @@ public record MemberPeriod(
 
   /** Returns a copy with another end. */
   public MemberPeriod until(Instant end, boolean seen) {
-    return new MemberPeriod(member, state, from, end, seenBy, seen, polled);
+    return new MemberPeriod(member, state, from, end, seenBy, seen, polled, gapNanos);
   }
 
   /** Returns another period of the same member and observer, whose end was seen. */
   public MemberPeriod as(State other, Instant start, Instant end) {
-    return new MemberPeriod(member, other, start, end, seenBy, true, polled);
+    return new MemberPeriod(member, other, start, end, seenBy, true, polled, 0);
+  }
+
+  /** Returns one period that sums up this one and a later one, and keeps their total time. */
+  public MemberPeriod summedWith(MemberPeriod later) {
+    long gaps = gapNanos + Duration.between(to, later.from).toNanos() + later.gapNanos;
+    return new MemberPeriod(member, state, from, later.to, seenBy, later.ended, polled, gaps);
   }
 
   /** Returns a copy that the sidecar of a member saw. */
   public MemberPeriod polledBy(String observer) {
-    return new MemberPeriod(member, state, from, to, observer, ended, true);
+    return new MemberPeriod(member, state, from, to, observer, ended, true, gapNanos);
   }
 
   /** Returns a copy whose end was not seen. */

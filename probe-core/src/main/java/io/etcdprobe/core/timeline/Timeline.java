@@ -222,6 +222,6 @@ public record Timeline(
   }
 
   private static Harm harm(Kind kind, List<String> members, MemberPeriod time) {
-    return new Harm(kind, members, time.from(), time.to(), time.ended());
+    return new Harm(kind, members, time.from(), time.to(), time.ended(), time.gapNanos());
   }
 }

@@ -179,13 +179,12 @@ final class TrueCluster {
         long margin = state == State.LED ? 1 : 0;
         periods.add(
             new MemberPeriod(
-                member.name,
-                state,
-                Instant.ofEpochSecond(stretch.from + margin),
-                Instant.ofEpochSecond(stretch.from + STEP_SECONDS - margin),
-                own,
-                true,
-                true));
+                    member.name,
+                    state,
+                    Instant.ofEpochSecond(stretch.from + margin),
+                    Instant.ofEpochSecond(stretch.from + STEP_SECONDS - margin),
+                    MemberPeriod.POLLED)
+                .polledBy(own));
       }
     }
     return MemberPeriod.joined(periods, Timeline.GAP);

@@ -36,6 +36,9 @@ final class RecordBuffer {
   /** A warning that begins later than this after the last one gets its own record and trace. */
   private static final Duration TRACED = Duration.ofMinutes(1);
 
+  /** A request is reported again for less than this time after its end. */
+  private static final Duration REPORTED = Duration.ofSeconds(30);
+
   /** How often a changing record is saved. A long one is saved less often. */
   private static final Duration SAVE = Duration.ofSeconds(5);
 
@@ -98,12 +101,8 @@ final class RecordBuffer {
     periods =
         MemberPeriod.joined(Stream.concat(periods.stream(), seen.stream()).toList(), Timeline.GAP);
     // Days of slow requests must not push the rest of the week out of the history.
-    for (Duration gap = Timeline.GAP;
-        requests().count() > MAX_PERIODS / 2 && gap.compareTo(History.WEEK) < 0;
-        gap = gap.multipliedBy(2)) {
-      List<MemberPeriod> fewer = new ArrayList<>(MemberPeriod.joined(requests().toList(), gap));
-      periods.stream().filter(each -> !each.is(State.SLOW, State.FAILING)).forEach(fewer::add);
-      periods = MemberPeriod.joined(fewer, Timeline.GAP);
+    if (requests().count() > MAX_PERIODS / 2) {
+      sumUpRequests();
     }
     // A lossy link interrupts the commits all the time, and the shortest runs prove the least.
     periods.removeAll(
@@ -115,6 +114,46 @@ final class RecordBuffer {
             .skip(MAX_PROOFS)
             .toList());
     changes.forEach(change -> leaderChanges.put(change.time(), change));
+  }
+
+  /** Two successive periods of one member and state. */
+  private record Pair(MemberPeriod first, MemberPeriod second) {
+    MemberPeriod sum() {
+      return first.summedWith(second);
+    }
+
+    /** Returns the detail that the sum loses. It is high for long periods, so they stay exact. */
+    double blur() {
+      long gaps = sum().gapNanos();
+      return (double) gaps * (Duration.between(first.from(), second.to()).toNanos() - gaps);
+    }
+  }
+
+  /**
+   * Sums up the pair that loses the least detail, and similar pairs of the same time. If m1 and m2
+   * were slow together, their sums then overlap fully, and count once.
+   */
+  private void sumUpRequests() {
+    Map<List<Object>, MemberPeriod> latest = new HashMap<>();
+    List<Pair> pairs = new ArrayList<>();
+    for (MemberPeriod next :
+        requests().filter(each -> each.to().plus(REPORTED).isBefore(now)).toList()) {
+      MemberPeriod before = latest.put(List.of(next.member(), next.state()), next);
+      if (before != null && before.to().isBefore(next.from())) {
+        pairs.add(new Pair(before, next));
+      }
+    }
+    pairs.sort(Comparator.comparingDouble(Pair::blur));
+    for (Pair pair : pairs) {
+      Pair best = pairs.getFirst();
+      if (pair.blur() <= 2 * best.blur()
+          && pair.first.to().isBefore(best.second.from())
+          && pair.second.from().isAfter(best.first.to())
+          && periods.containsAll(List.of(pair.first, pair.second))) {
+        periods.set(periods.indexOf(pair.first), pair.sum());
+        periods.remove(pair.second);
+      }
+    }
   }
 
   private Stream<MemberPeriod> proofs() {

@@ -1,7 +1,6 @@
 package io.etcdprobe.core.watch.history;
 
 import io.etcdprobe.core.timeline.Availability;
-import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.core.timeline.Timeline;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,8 +36,7 @@ public record WriteTimes(Duration available, Duration degraded, Duration unavail
           Availability.of(
               Timeline.of(record.periods(), record.names().size()).harms().stream()
                   .filter(each -> each.to().isAfter(counted))
-                  .map(each ->
-                      new Harm(each.kind(), each.members(), max(each.from(), counted), each.to()))
+                  .map(each -> each.since(counted))
                   .toList(),
               Duration.ZERO);
       all =
