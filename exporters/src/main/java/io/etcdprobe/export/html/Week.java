@@ -187,7 +187,8 @@ public final class Week {
                 tested.minus(assessment.availability().unknown()),
                 down.plus(slow),
                 Duration.ofSeconds(1)));
-    String measured = "the " + LatencyText.span(all) + " that were measured";
+    // Rounds up like its parts, which would otherwise be longer than the whole.
+    String measured = "the " + LatencyText.span(all.plusMillis(999)) + " that were measured";
     String partly = LatencyText.span(slow.plusMillis(999));
     // A percentage counts only complete outages, so it would say 100% beside failed writes.
     if (down.isZero()) {

@@ -118,6 +118,21 @@ class WeekTest {
   }
 
   @Test
+  void neverGivesMoreSlowTimeThanWasMeasured() {
+    MemberPeriod failing =
+        new MemberPeriod("m1", MemberPeriod.State.FAILING, EARLIER, EARLIER.plusMillis(6012), "");
+    HistoryRecord record =
+        RecordBuilder.from(record(failing.state())).with("periods", List.of(failing)).build();
+    HistoryInterval tested =
+        new HistoryInterval(
+            EARLIER, EARLIER.plusSeconds(10), "", Map.of(), null, List.of(), Duration.ofSeconds(2));
+    History history = new History(NOW, List.of(tested), List.of(record));
+
+    assertThat(new Week(history, SidecarReports.healthy(), Map.of(), "").availability())
+        .startsWith("Some requests were slow or failed for 7s of the 7s that were measured.");
+  }
+
+  @Test
   void givesTheCulpritsWholeRateBesideAStallFromItsFirstSeconds() {
     Finding slow =
         loaded(WeekBuilder.finding("m2", Cause.DISK_SLOW, 1, 0), 29e6)
