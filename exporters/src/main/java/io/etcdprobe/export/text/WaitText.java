@@ -60,7 +60,8 @@ public record WaitText(StallReason reason) {
       return "";
     }
     return switch (reason.kind()) {
-      case DEVICE, BUSY_DEVICE, DISCARDS, SLOW_LAYER, BLOCKED_LAYER -> "device " + detail.place();
+      case DISK, DEVICE, BUSY_DEVICE, DISCARDS, SLOW_LAYER, BLOCKED_LAYER ->
+          "device " + detail.place();
       case FROZEN_FILESYSTEM -> "mount point " + detail.place();
       case STOPPED -> "PID " + detail.place();
       default -> (detail.limit().isEmpty() ? "" : detail.limit() + " in ") + detail.place();

@@ -8,6 +8,7 @@ import io.etcdprobe.core.attribution.host.Totals.Span;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Contributor;
 import io.etcdprobe.core.finding.Contributor.Use;
 import io.etcdprobe.core.finding.Culprit;
@@ -30,6 +31,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Extends a member's findings with the processes that caused disk, CPU or memory load. It looks at
@@ -84,6 +86,18 @@ public final class FindingUsers {
   private Map<Account, Place> namedBefore = Map.of();
 
   private Map<Account, Place> named = new HashMap<>();
+
+  /**
+   * The latest search that named a writer.
+   *
+   * @param onset when its stall began
+   * @param activeNanos the last time in that stall at which the writer wrote
+   */
+  private record Writer(
+      Account account, LoadCulprits.Result result, long onset, long activeNanos) {}
+
+  private @Nullable Writer writer;
+
   private boolean stalling;
 
   /**
@@ -174,11 +188,19 @@ public final class FindingUsers {
         asBefore || contributors.isEmpty()
             ? withoutName(found.state(), sight, discarded > 0)
             : Kind.PROCESSES;
-    if (kind == Kind.UNKNOWN && discarded == 0 && !skipped) {
+    Writer earlier = writer;
+    if (resource == Resource.DISK && kind != Kind.PROCESSES && earlier != null) {
+      Optional<LoadCulprits.Result> kept =
+          keep(earlier, known, examined, asBefore || kind == Kind.STALLED_FIRST);
+      if (kept.isPresent()) {
+        return kept.map(each -> each.about(finding.cause()));
+      }
+    }
+    if (kind == Kind.UNKNOWN && discarded == 0 && !skipped && !mayHideWriter(finding, sight)) {
       return Optional.empty();
     }
     Contributor steady = asBefore && !contributors.isEmpty() ? contributors.getFirst() : null;
-    return Optional.of(
+    LoadCulprits.Result result =
         new LoadCulprits.Result(
             finding.cause(),
             new Culprit(kind, asBefore ? List.of() : contributors, steady, discarded, skipped),
@@ -187,7 +209,41 @@ public final class FindingUsers {
                 .findFirst()
                 .flatMap(user -> throttles.apply(user.account().group()))
                 .orElse(null),
-            contributors.isEmpty() ? 0 : achieved(contributors.getFirst(), examined)));
+            contributors.isEmpty() ? 0 : achieved(contributors.getFirst(), examined));
+    if (resource == Resource.DISK && found.names() && !found.users().isEmpty()) {
+      writer = new Writer(found.users().getFirst().account(), result, known.onset(), end);
+    }
+    return Optional.of(result);
+  }
+
+  /**
+   * Returns the earlier result for a stall that goes on, although the counters no longer show its
+   * writer. The stall may have slowed that writer down. Or it has exited, and the kernel still
+   * flushes its data.
+   *
+   * @param calm whether the disk's load has returned to normal, so that nothing is left to flush
+   */
+  private Optional<LoadCulprits.Result> keep(
+      Writer earlier, Stalls known, Span examined, boolean calm) {
+    if (known.onset() - earlier.onset > 0) {
+      return Optional.empty();
+    }
+    if (histories.stream()
+        .flatMap(history -> history.writers(examined.fromNanos()).stream())
+        .anyMatch(user -> user.account().equals(earlier.account) && user.perSecond() > 0)) {
+      writer = new Writer(earlier.account, earlier.result, earlier.onset, examined.toNanos());
+      return Optional.of(calm ? earlier.result.withoutBaseline() : earlier.result);
+    }
+    return Optional.of(earlier.result)
+        .filter(_ -> !calm && examined.toNanos() - earlier.activeNanos <= WRITEBACK_NANOS);
+  }
+
+  /** etcd alone does not fill a device's queue, and a process that we cannot read may. */
+  private static boolean mayHideWriter(Finding finding, Sight sight) {
+    StallReason reason = finding.reason();
+    return reason != null
+        && reason.kind() == WaitReason.DEVICE
+        && (sight != Sight.ALL || (reason.detail() != null && reason.detail().backlog()));
   }
 
   /** A process can write to the page cache much faster than the disk takes it. */
@@ -225,19 +281,21 @@ public final class FindingUsers {
   /**
    * Adds a culprit to a finding. If it names a process, a remedy replaces the step that searches
    * for that process and the steps after it, which apply only if the search finds nothing. If it
-   * rules out all processes, only the search is left out.
+   * rules out all processes, only the search is left out. Only then is the device itself blamed.
    */
   static Finding with(Finding finding, LoadCulprits.Result result) {
     Culprit culprit = result.culprit();
     Finding completed = finding.withCulprit(culprit);
-    if (culprit.kind() == Culprit.Kind.AS_BEFORE || culprit.kind() == Culprit.Kind.STALLED_FIRST) {
+    if (culprit.rulesOutLoad()) {
       List<Step> rest =
           finding.advice().stream().filter(step -> step.action() != Step.Action.CHECK).toList();
       return rest.isEmpty() ? completed : completed.withAdvice(rest);
     }
-    if (culprit.contributors().isEmpty()
-        || Measure.FILL_BYTES_PER_SECOND.isIn(finding.evidence())) {
+    if (Measure.FILL_BYTES_PER_SECOND.isIn(finding.evidence())) {
       return completed;
+    }
+    if (culprit.contributors().isEmpty()) {
+      return withUnknownLoad(completed);
     }
     List<Step> lasting = Remedies.load(finding.member(), culprit.contributors());
     List<Step> remedy =
@@ -251,7 +309,7 @@ public final class FindingUsers {
     StallReason reason = finding.reason();
     if (reason != null && !"etcd".equals(culprit.contributors().getFirst().process())) {
       reason = reason.withBusyDevice(result.baseline());
-      completed = completed.withReason(finding.cause(), reason);
+      completed = completed.withReason(finding.cause(), reason.withPossibleLoad());
     }
     if (reason != null && reason.kind() != WaitReason.DISK) {
       if (reason.kind() == WaitReason.CPU_WAIT && reason.detail() != null) {
@@ -273,6 +331,20 @@ public final class FindingUsers {
     List<Step> failover =
         finding.advice().stream().filter(step -> step.action() == Step.Action.FAIL_OVER).toList();
     return completed.withAdvice(Step.leastDrasticFirst(remedy, Step.concat(before, failover)));
+  }
+
+  /** Withdraws the blame from the device, because the search has not ruled out a writer. */
+  private static Finding withUnknownLoad(Finding finding) {
+    StallReason reason = finding.reason();
+    if (reason == null || reason.kind() != WaitReason.DEVICE) {
+      return finding;
+    }
+    return finding
+        .withReason(finding.cause(), reason.withPossibleLoad())
+        .withAdvice(
+            Step.leastDrasticFirst(
+                Cause.DISK_SLOW.advice(finding.member()),
+                finding.advice().stream().filter(Step::protectsClients).toList()));
   }
 
   /**

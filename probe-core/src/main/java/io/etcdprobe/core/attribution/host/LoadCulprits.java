@@ -1,9 +1,11 @@
 package io.etcdprobe.core.attribution.host;
 
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.WatchReport;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +32,18 @@ public record LoadCulprits(String member, List<Result> results) {
       Culprit culprit,
       boolean baseline,
       @Nullable Throttle throttle,
-      double achieved) {}
+      double achieved) {
+
+    /** Returns a copy that does not claim that the culprit's load is above the usual one. */
+    Result withoutBaseline() {
+      return new Result(cause, culprit, false, throttle, achieved);
+    }
+
+    /** Returns the same result for another finding of the same stall. */
+    Result about(Cause other) {
+      return new Result(other, culprit, baseline, throttle, achieved);
+    }
+  }
 
   public LoadCulprits {
     results = List.copyOf(results);
@@ -38,9 +51,28 @@ public record LoadCulprits(String member, List<Result> results) {
 
   /** Returns a copy of the report whose findings name the culprits, with the matching steps. */
   public WatchReport addTo(WatchReport report) {
+    List<Finding> all = report.findings();
     return results.isEmpty()
         ? report
-        : report.withFindings(report.findings().stream().map(this::addTo).toList());
+        : report.withFindings(
+            all.stream()
+                .map(each -> each.cause().ofOutage() ? withStepsOfCause(each, all) : addTo(each))
+                .toList());
+  }
+
+  /** An outage begins with the steps of the stall that causes it, so they change together. */
+  private Finding withStepsOfCause(Finding outage, List<Finding> all) {
+    List<Step> steps = outage.advice();
+    return all.stream()
+        .filter(each -> each.member().equals(member) && each.reason() != null)
+        .filter(each -> !each.advice().isEmpty())
+        .filter(each -> Collections.indexOfSubList(steps, each.advice()) == 0)
+        .findFirst()
+        .map(stall ->
+            outage.withAdvice(
+                Step.concat(
+                    addTo(stall).advice(), steps.subList(stall.advice().size(), steps.size()))))
+        .orElse(outage);
   }
 
   private Finding addTo(Finding finding) {

@@ -119,6 +119,16 @@ public record StallReason(
   }
 
   /**
+   * Returns this reason for the case that other processes may load the device. A busy device
+   * completes requests as slowly as a bad one, so only the wait for the disk is known.
+   */
+  public StallReason withPossibleLoad() {
+    return kind == WaitReason.DEVICE
+        ? new StallReason(WaitReason.DISK, detail, sampledNanos, waitedNanos)
+        : this;
+  }
+
+  /**
    * Returns this reason for the case that another process caused most of the device's I/O. A device
    * can be slow by itself beside such a process, so that is not enough to call it busy.
    *

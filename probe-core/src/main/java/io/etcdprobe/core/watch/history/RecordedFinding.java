@@ -204,6 +204,8 @@ public record RecordedFinding(Finding finding, Instant from, Instant to) {
     }
     Culprit culprit = other.culprit();
     boolean names = !isNamed(kept) && isNamed(other);
+    // The first seconds of a stall are too short to rule out a writer.
+    names |= !isNamed(kept) && culprit != null && culprit.rulesOutLoad();
     if (culprit != null && names) {
       full = full.withCulprit(culprit);
     }

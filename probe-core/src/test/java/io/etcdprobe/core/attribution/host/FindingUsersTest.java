@@ -4,12 +4,16 @@ import static io.etcdprobe.core.attribution.host.ScriptedMachine.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.attribution.host.FindingUsers.Sight;
+import io.etcdprobe.core.common.stall.StallReason;
+import io.etcdprobe.core.common.stall.WaitDetail;
+import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Contributor;
 import io.etcdprobe.core.finding.Contributor.Use;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Remedies;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.StallPeriod;
 import io.etcdprobe.core.finding.WatchReport;
@@ -18,8 +22,13 @@ import io.etcdprobe.testing.RecordBuilder;
 import io.etcdprobe.testing.Steps;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class FindingUsersTest {
   private static final Instant MIDNIGHT = Instant.parse("2026-12-21T00:00:00Z");
@@ -67,6 +76,94 @@ class FindingUsersTest {
 
   private static List<String> names(Finding finding) {
     return finding.contributors().stream().map(each -> String.valueOf(each.process())).toList();
+  }
+
+  /** Returns a stall in which etcd's threads waited for a device that completed little. */
+  private static Finding atDevice(int from, int to, boolean backlog) {
+    StallReason reason =
+        new StallReason(
+            WaitReason.DEVICE,
+            new WaitDetail("sda", "", "", backlog, null, null, true),
+            1,
+            Map.of());
+    return stall(from, to)
+        .withReason(Cause.DISK_STALL, reason)
+        .withAdvice(Remedies.of("m3", reason));
+  }
+
+  private static WaitReason reason(Finding finding) {
+    return Objects.requireNonNull(finding.reason()).kind();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void doesNotBlameTheDeviceForALoadWhoseWriterItCannotSee(Sight sight) {
+    UsageHistory history = node().unseen(598, 80).until(600, 610);
+
+    Finding found = completed(users(history), sight, 610, atDevice(600, 610, false));
+
+    assertThat(reason(found)).isEqualTo(WaitReason.DISK);
+    assertThat(found.advice().getFirst().action()).isEqualTo(Step.Action.CHECK);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ALL, false, DEVICE", "ALL, true, DISK", "PART, false, DISK", "NONE, false, DISK"})
+  void blamesTheDeviceWithoutABaselineOnlyIfItSeesAllProcessesAndNoQueue(
+      Sight sight, boolean backlog, WaitReason expected) {
+    Finding stall = atDevice(0, 610, backlog);
+
+    assertThat(reason(completed(users(node().until(0, 610)), sight, 610, stall)))
+        .isEqualTo(expected);
+  }
+
+  @Test
+  void blamesTheDeviceIfItsLoadDidNotRise() {
+    Finding found =
+        completed(users(node().until(600, 610)), Sight.PART, 610, atDevice(600, 610, true));
+
+    assertThat(reason(found)).isEqualTo(WaitReason.DEVICE);
+  }
+
+  @Test
+  void givesTheWritersStepsToTheWritesThatItStalls() {
+    Finding stall = atDevice(600, 605, true);
+    Finding writes = finding(Finding.CLUSTER, Cause.WRITES_STALLED).withAdvice(stall.advice());
+    WatchReport report = WatchReport.unknown(at(605)).withFindings(List.of(writes, stall));
+    FindingUsers users = users(node().writes("backup", 594, 1000, 31).until(600, 605));
+
+    assertThat(users.search(report, "m3", Sight.ALL, 605 * SECOND).addTo(report).findings())
+        .allSatisfy(each ->
+            assertThat(Steps.flat(each.advice())).contains("backup").doesNotContain("dmesg"));
+  }
+
+  /** Returns the finding after a stall from second 600 on, which was searched every second. */
+  private static Finding followed(ScriptedMachine node, int until) {
+    UsageHistory history = node.until(600, 600);
+    FindingUsers users = users(history);
+    Finding found = stall(600, 600);
+    for (int now = 601; now <= until; now++) {
+      history.clear();
+      node.until(600, now);
+      found = completed(users, Sight.ALL, now, atDevice(600, now, true));
+    }
+    return found;
+  }
+
+  @Test
+  void keepsAWriterWhileItsDataCanStillBeFlushed() {
+    ScriptedMachine node = node().writes("backup", 598, 610, 80).unseen(610, 80);
+
+    assertThat(names(followed(node, 640))).containsExactly("backup");
+    assertThat(reason(followed(node, 640))).isEqualTo(WaitReason.BUSY_DEVICE);
+    assertThat(names(followed(node, 700))).isEmpty();
+  }
+
+  @Test
+  void keepsAWriterThatTheStallHasSlowedDownButNotOneThatHasStopped() {
+    ScriptedMachine slowed = node().writes("backup", 598, 610, 80).writes("backup", 610, 800, 0.5);
+
+    assertThat(names(followed(slowed, 700))).containsExactly("backup");
+    assertThat(names(followed(node().writes("backup", 598, 610, 80), 640))).isEmpty();
   }
 
   @Test
