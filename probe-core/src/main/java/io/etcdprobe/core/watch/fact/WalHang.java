@@ -1,5 +1,7 @@
 package io.etcdprobe.core.watch.fact;
 
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.member.Buckets;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.MetricsReading;
@@ -27,6 +29,11 @@ import org.jspecify.annotations.Nullable;
  * <p>An idle member is not mistaken for a hung disk, because it has no waiting entries. Neither is
  * a paused process, because it does not respond. The Raft loop also waits while the member loads a
  * snapshot, changes the membership or defragments. Nothing is reported in those cases.
+ *
+ * <p>The loop also waits for a second if nobody takes the confirmation of a linearizable read
+ * (raft.go, "timed out sending read state"). For example, m1's link to the leader loses packets, so
+ * m1 repeats its request and gets several responses. After late reads, a hang must therefore be
+ * longer than that wait.
  */
 public final class WalHang {
 
@@ -37,7 +44,23 @@ public final class WalHang {
    */
   private static final long MIN_NANOS = 9 * Lookback.SECOND / 10;
 
+  /** The Raft loop's wait of one second for a reader, and some time to be scheduled. */
+  private static final long READ_STATE_NANOS = 3 * Lookback.SECOND / 2;
+
+  /** A member repeats its request for a read index after this time (v3_server.go). */
+  private static final long READ_RETRY_NANOS = Lookback.SECOND / 2;
+
   private WalHang() {}
+
+  /**
+   * Returns whether a finding rests only on a hang that may have been a wait for a reader. If it
+   * was the disk, the hang goes on or the histogram shows it.
+   */
+  public static boolean unconfirmed(Finding finding) {
+    return Measure.HANGING_SECONDS.isIn(finding.evidence())
+        && finding.stallNanos() < READ_STATE_NANOS
+        && finding.reason() == null;
+  }
 
   /**
    * Returns how long a write has been hanging, in nanoseconds. The real time may be longer. Returns
@@ -59,10 +82,18 @@ public final class WalHang {
     long hanging = Math.min(waiting, requested - since);
     boolean meanwhile = requested - (now - waiting) > 0;
     return meanwhile
-            && hanging >= MIN_NANOS
+            && hanging >= (readLate(member, now, now - hanging) ? READ_STATE_NANOS : MIN_NANOS)
             && !Defragmentation.overlaps(facts.defragmentations(), now - hanging, now)
         ? hanging
         : 0;
+  }
+
+  /** Returns whether a member may have repeated a read request shortly before a time. */
+  private static boolean readLate(MemberWindow member, long now, long before) {
+    long recent = Thresholds.EVENT_WINDOW_NANOS;
+    return Lookback.growthOf(member, EtcdMetric.SLOW_READ_INDEXES, now, recent) > 0
+        || Lookback.within(member.canary().linearizable(), now, recent).stream()
+            .anyMatch(read -> read.nanos() >= READ_RETRY_NANOS && before - read.endNanos() > 0);
   }
 
   /**

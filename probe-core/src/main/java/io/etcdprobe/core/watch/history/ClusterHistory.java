@@ -8,6 +8,7 @@ import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.fact.RequestWait;
+import io.etcdprobe.core.watch.fact.WalHang;
 import io.etcdprobe.core.watch.fact.WalSyncs;
 import io.etcdprobe.core.watch.history.LatencySeries.Point;
 import io.etcdprobe.core.watch.window.ClusterWindow;
@@ -71,7 +72,7 @@ public final class ClusterHistory {
   public synchronized void addStalls(List<Finding> findings) {
     for (Finding finding : findings) {
       members.values().stream()
-          .filter(member -> member.name.equals(finding.member()))
+          .filter(member -> member.name.equals(finding.member()) && !WalHang.unconfirmed(finding))
           .forEach(member -> member.stalls.add(nowNanos, (float) finding.stallNanos()));
     }
   }
@@ -97,7 +98,9 @@ public final class ClusterHistory {
   public synchronized void addHangs(WatchReport report) {
     for (Finding finding : report.findings()) {
       StallPeriod stall = finding.latestStall();
-      if (stall == null || stall.to().isBefore(report.time().minus(LATENCY_SLOT))) {
+      if (stall == null
+          || WalHang.unconfirmed(finding)
+          || stall.to().isBefore(report.time().minus(LATENCY_SLOT))) {
         continue;
       }
       for (Member member : members.values()) {

@@ -7,6 +7,7 @@ import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.timeline.MemberPeriod;
 import io.etcdprobe.core.timeline.MemberPeriod.State;
 import io.etcdprobe.core.timeline.Timeline;
+import io.etcdprobe.core.watch.fact.WalHang;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -14,6 +15,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -55,6 +57,10 @@ final class RecordBuffer {
   private final Map<Key, RecordedFinding> findings = new LinkedHashMap<>();
   private final Map<Instant, LeaderChange> leaderChanges = new TreeMap<>();
   private final Map<String, String> names = new HashMap<>();
+
+  /** The findings that were more than an {@linkplain WalHang#unconfirmed unconfirmed} hang. */
+  private final Set<Key> confirmed = new HashSet<>();
+
   private Set<Key> open = Set.of();
   private List<MemberPeriod> periods = List.of();
   private String clusterId = "";
@@ -98,6 +104,11 @@ final class RecordBuffer {
       findings.merge(new Key(finding), RecordedFinding.of(finding, now), RecordedFinding::and);
     }
     open = present.stream().map(Key::new).collect(Collectors.toSet());
+    present.stream()
+        .filter(each -> !WalHang.unconfirmed(each))
+        .map(Key::new)
+        .forEach(confirmed::add);
+    findings.keySet().removeIf(key -> !open.contains(key) && !confirmed.contains(key));
     periods =
         MemberPeriod.joined(Stream.concat(periods.stream(), seen.stream()).toList(), Timeline.GAP);
     // Days of slow requests must not push the rest of the week out of the history.
