@@ -113,6 +113,17 @@ class LocalMemberTest {
         .satisfies(one -> assertThat(one.severity()).isEqualTo(Severity.WARNING));
   }
 
+  @ParameterizedTest
+  @CsvSource({"0.02, INFO", "0.1, WARNING"})
+  void warnsAboutAMostlyFreeVolumeOnlyIfItIsFullWithinMinutes(double rate, Severity expected) {
+    Samples member = leader();
+    for (int second = 0; second < 240; second++) {
+      member.machine(volume(100, 95 - second * rate, 900_000, false)).healthy(1);
+    }
+
+    assertThat(judge(member)).extracting(Suspicion::severity).containsExactly(expected);
+  }
+
   @Test
   void reportsWhatRunsOutFirst() {
     Samples member = leader();

@@ -42,6 +42,9 @@ public final class HeadroomRule implements Rule {
    */
   private static final double PROCESS_HORIZON_SECONDS = 900;
 
+  /** A forecast within this time is a warning, however much is free. */
+  private static final double SOON_SECONDS = 900;
+
   /** A member has one finding for each cause, which must be about what runs out first. */
   private static final Comparator<Suspicion> URGENCY =
       Ranked.by(Suspicion::severity)
@@ -110,12 +113,25 @@ public final class HeadroomRule implements Rule {
     return Stream.concat(
             Stream.of(Severity.WARNING, Severity.CRITICAL)
                 .filter(each -> each.status() == room.status()),
-            growth.map(each -> each.imminent() ? Severity.CRITICAL : Severity.WARNING).stream())
+            growth.map(each -> severity(each, room)).stream())
         .max(Ranked.order())
         .map(severity ->
             describe(member, room, severity)
                 .after(severity == Severity.CRITICAL && !ofProcess ? 0 : Thresholds.LASTING_NANOS))
         .map(level -> growth.map(each -> withForecast(level, room, each)).orElse(level));
+  }
+
+  /**
+   * A burst of writes looks like steady growth for minutes. So while most of the room is free, a
+   * distant forecast is only a note. Lasting growth still warns after half of its time.
+   */
+  private static Severity severity(Growth growth, Headroom room) {
+    if (growth.imminent()) {
+      return Severity.CRITICAL;
+    }
+    return room.free() > room.used() && growth.secondsLeft() >= SOON_SECONDS
+        ? Severity.INFO
+        : Severity.WARNING;
   }
 
   private static Suspicion describe(MemberWindow member, Headroom room, Severity severity) {
