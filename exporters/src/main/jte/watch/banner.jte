@@ -21,7 +21,7 @@
     <p><bdi>${verdict.firstError()}</bdi></p>
     <dl class="steps">
       <dt>Next</dt>
-      <dd>Check the endpoints and certificates that etcd-probe uses. <a href="runbook#etcdprobeblind">Runbook</a></dd>
+      <dd>@template.watch.doubt(verdict.report()) <a href="runbook#etcdprobeblind">Runbook</a></dd>
     </dl>
   @endif
   @if(!verdict.others().isEmpty())

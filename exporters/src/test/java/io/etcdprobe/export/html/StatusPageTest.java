@@ -2,6 +2,7 @@ package io.etcdprobe.export.html;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.finding.Doubt;
 import io.etcdprobe.core.finding.Protection;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
@@ -23,6 +24,7 @@ import javax.xml.parsers.DocumentBuilderFactory;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.w3c.dom.Document;
 import org.w3c.dom.Element;
@@ -99,6 +101,18 @@ class StatusPageTest {
 
     assertThat(page.getElementsByTagName("h1").item(0).getTextContent())
         .isEqualTo("etcd-probe on " + name);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"NO_RESPONSE", "TESTS_FAIL", "TESTS_SLOW", "PROBE_STARVED", "GROWING"})
+  void suspectsTheCertificatesOnlyIfNoMemberResponds(Doubt.Kind kind) {
+    SidecarReport healthy = SidecarReports.healthy();
+    WatchReport doubted = healthy.watch().withDoubts(List.of(new Doubt(kind, "m1")));
+
+    assertThat(render(SidecarReports.with(healthy, doubted)))
+        .contains("<title>UNKNOWN")
+        .doesNotContain("endpoints and certificates");
+    assertThat(render(SidecarReports.blind())).contains("endpoints and certificates");
   }
 
   @Test
