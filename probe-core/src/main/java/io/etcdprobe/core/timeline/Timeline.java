@@ -70,7 +70,9 @@ public record Timeline(
       List<Harm> during =
           waits.stream().filter(each -> outage.overlaps(each.from(), each.to())).toList();
       Harm lost = noQuorum(outage, during, all, sweep);
-      harms.add(lost);
+      // The writes can wait through a moment in which a member seems to be back.
+      boolean continues = !harms.isEmpty() && !harms.getLast().to().isBefore(lost.from());
+      harms.add(continues ? joined(harms.removeLast(), lost) : lost);
       waits.removeAll(during);
       during.stream()
           .filter(each -> each.from().plus(GAP).isBefore(lost.from()))
@@ -215,6 +217,12 @@ public record Timeline(
     }
     Instant since = sweep.unableToElectSince(outage);
     return wait.from().plus(GAP).isAfter(since) ? wait.from() : since;
+  }
+
+  private static Harm joined(Harm first, Harm next) {
+    return first.to().isBefore(next.to())
+        ? new Harm(first.kind(), first.members(), first.from(), next.to(), next.ended())
+        : first;
   }
 
   private static Harm before(Harm wait, Instant end) {

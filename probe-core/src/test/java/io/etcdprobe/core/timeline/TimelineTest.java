@@ -41,6 +41,31 @@ class TimelineTest {
   }
 
   @Test
+  void hasOneOutageIfWritesWaitThroughAMomentInWhichAMemberSeemsToBeBack() {
+    saw("", "m1", DOWN, 10, 70);
+    saw("", "m3", DOWN, 10, 68);
+    saw("", "m3", DOWN, 69, 69);
+    saw("", "m2", MemberPeriod.State.STALLED, 10, 73);
+    saw("", "m2", RUNNING, 0, 100);
+
+    assertThat(Timeline.of(periods, 3).harms())
+        .filteredOn(each -> each.kind().outage())
+        .containsExactly(new Harm(Harm.Kind.NO_QUORUM, List.of("m1", "m3"), at(10), at(73)));
+  }
+
+  @Test
+  void hasOneOutageIfWritesWaitWhileAMemberCrashesAgain() {
+    saw("", "m1", DOWN, 10, 100);
+    saw("", "m3", DOWN, 10, 50);
+    saw("", "m3", DOWN, 52, 100);
+    saw("", "m2", MemberPeriod.State.STALLED, 10, 103);
+
+    assertThat(Timeline.of(periods, 3).harms())
+        .filteredOn(each -> each.kind().outage())
+        .containsExactly(new Harm(Harm.Kind.NO_QUORUM, List.of("m1", "m3"), at(10), at(103)));
+  }
+
+  @Test
   void namesWhoCanSettleAnOutageThatIsOnlyPossible() {
     saw("m2", "m1", RUNNING, 0, 100);
     saw("m2", "m2", DOWN, 10, 70);
