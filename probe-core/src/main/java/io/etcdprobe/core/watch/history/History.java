@@ -305,10 +305,13 @@ public record History(
       interval
           .members()
           .forEach((member, fsyncs) -> {
+            if (fsyncs.longestNanos() < leastNanos) {
+              return;
+            }
             RecordedStall stall =
-                new RecordedStall(member, interval.from(), fsyncs.longestNanos(), null);
-            if (stall.nanos() >= leastNanos
-                && reported.stream().noneMatch(each -> repeats(stall, interval, each))) {
+                new RecordedStall(
+                    member, earliestStall(member, interval), fsyncs.longestNanos(), null);
+            if (reported.stream().noneMatch(each -> repeats(stall, interval, each))) {
               stalls.add(stall);
             }
           });
@@ -316,6 +319,19 @@ public record History(
     stalls.removeIf(each -> each.at().isBefore(time.minus(period)));
     stalls.sort(Comparator.comparing(RecordedStall::at).thenComparing(RecordedStall::member));
     return stalls;
+  }
+
+  /** An interval has no time for its longest fsync, but a finding shows when the disk got slow. */
+  private Instant earliestStall(String member, HistoryInterval interval) {
+    return records.stream()
+        .filter(record -> record.to().isAfter(interval.from()))
+        .flatMap(record -> record.findings().stream())
+        .filter(each -> each.ofDisk() && each.finding().member().equals(member))
+        .filter(each -> each.to().isAfter(interval.from()) && each.from().isBefore(interval.to()))
+        .map(RecordedFinding::from)
+        .min(Comparator.naturalOrder())
+        .filter(interval.from()::isBefore)
+        .orElse(interval.from());
   }
 
   private static RecordedStall stall(RecordedFinding recorded) {

@@ -232,7 +232,7 @@ public record RecordedFinding(Finding finding, Instant from, Instant to) {
         .orElse(this);
   }
 
-  private boolean ofDisk() {
+  boolean ofDisk() {
     return finding.cause() == Cause.DISK_SLOW || finding.cause() == Cause.DISK_STALL;
   }
 

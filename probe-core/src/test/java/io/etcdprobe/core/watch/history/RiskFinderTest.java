@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.finding.Cause;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -17,6 +18,20 @@ class RiskFinderTest {
 
   private static List<Risk> risks(WeekBuilder all, double hours) {
     return new RiskFinder(all.until(hours), ElectionTiming.DEFAULT).judge(WeekBuilder.MEMBERS);
+  }
+
+  @Test
+  void doesNotDateAnFsyncBeforeTheSlowDiskThatItWasAPartOf() {
+    History history =
+        new WeekBuilder()
+            .watched(0, 2)
+            .counted("m3", 1.05, 2930 * WeekBuilder.MS)
+            .incident(WeekBuilder.finding("m3", Cause.DISK_SLOW, 1.05, 0))
+            .until(2);
+
+    assertThat(history.stalls(History.WEEK, 500 * WeekBuilder.MS))
+        .extracting(RecordedStall::at)
+        .containsExactly(WeekBuilder.at(1.05));
   }
 
   @Test
