@@ -93,7 +93,10 @@ public final class WalHang {
     long recent = Thresholds.EVENT_WINDOW_NANOS;
     return Lookback.growthOf(member, EtcdMetric.SLOW_READ_INDEXES, now, recent) > 0
         || Lookback.within(member.canary().linearizable(), now, recent).stream()
-            .anyMatch(read -> read.nanos() >= READ_RETRY_NANOS && before - read.endNanos() > 0);
+            .filter(read -> read.nanos() >= READ_RETRY_NANOS)
+            // The hang may have begun a poll earlier, and then it has caused a timeout itself.
+            .anyMatch(
+                read -> before - read.endNanos() > (read.ok() ? 0 : Thresholds.LASTING_NANOS));
   }
 
   /**
