@@ -32,7 +32,7 @@ final class RecordBuffer {
   private static final int MAX_FINDINGS = 8;
 
   private static final int MAX_PERIODS = 80;
-  private static final int MAX_PROOFS = 20;
+  private static final int MAX_PROOFS = 15;
   private static final int MAX_LEADER_CHANGES = 20;
 
   /** A warning that begins later than this after the last one gets its own record and trace. */
@@ -79,7 +79,7 @@ final class RecordBuffer {
   boolean isFull(List<Finding> present, Instant time) {
     List<Finding> fresh = present.stream().filter(each -> !open.contains(new Key(each))).toList();
     return time.getEpochSecond() > begun.getEpochSecond()
-        && (periods.size() - proofs().count() >= MAX_PERIODS
+        && (periods.size() >= MAX_PERIODS
             || leaderChanges.size() >= MAX_LEADER_CHANGES
             || (!fresh.isEmpty() && findings.size() >= MAX_FINDINGS)
             || fresh.stream()
