@@ -297,7 +297,7 @@ class ReasonRecordingsTest {
     "swap-limit, critical, cpu-starved swap, etcd.service MemorySwapMax=0",
     "swap, critical, cpu-starved swap, swapoff -a",
     "memory, warning, memory-limit, etcd.service MemoryMax=infinity",
-    "neighbor, warning, disk-slow device, job-backup.service IOWriteBandwidthMax=/dev/nullb1",
+    "neighbor, warning, disk-slow disk, job-backup.service IOWriteBandwidthMax=/dev/nullb1",
     "cpu-weight, critical, cpu-starved cpu-wait, etcd.service CPUWeight=1000"
   })
   void namesTheLayerAndGivesItsFix(
