@@ -8,6 +8,7 @@ import io.etcdprobe.core.explain.evidence.ProcessTotals;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.timeline.Availability;
+import io.etcdprobe.core.timeline.Commits;
 import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.core.timeline.MemberPeriod;
 import io.etcdprobe.core.timeline.MemberPeriod.State;
@@ -124,10 +125,14 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
     List<Claim> claims = new ArrayList<>();
     Map<LeaderChange, String> changes = new LinkedHashMap<>();
     history.intervals().forEach(each -> each.transfers().forEach(moved -> changes.put(moved, "")));
+    history.records().forEach(record -> periods.addAll(history.periods(record)));
+    List<MemberPeriod> unrefuted = Commits.refute(periods).toList();
     for (HistoryRecord record : history.records()) {
-      periods.addAll(history.periods(record));
       boolean lasts = history.lasts(record);
       for (RecordedFinding finding : record.findings()) {
+        if (supports(record.periods(), finding) && !supports(unrefuted, finding)) {
+          continue;
+        }
         boolean ended = record.sawEndOf(finding);
         claims.add(claim(new Claim.Polled(record.id(), finding, ended, lasts && !ended)));
       }
@@ -159,6 +164,23 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
         periods,
         claims,
         history.records().isEmpty() ? 0 : history.records().getLast().names().size());
+  }
+
+  /**
+   * Returns whether periods show the absence or the outage that a finding reports. If another
+   * sidecar's commits refute them all, they refute the finding too.
+   */
+  private static boolean supports(List<MemberPeriod> periods, RecordedFinding found) {
+    String member = found.finding().member();
+    boolean outage = member.equals(Finding.CLUSTER) && found.finding().cause().ofOutage();
+    return (outage || found.absent())
+        && periods.stream()
+            .filter(each -> each.overlaps(found.from(), found.to()))
+            .anyMatch(each ->
+                outage
+                    ? each.is(State.STALLED)
+                    : each.member().equals(member)
+                        && each.is(State.DOWN, State.HUNG, State.NOT_SERVING));
   }
 
   /** The sidecar of a member that was cut off sees the others' election only afterward. */

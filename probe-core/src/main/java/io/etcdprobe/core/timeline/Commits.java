@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * and its own writes as stalled. But the writes of m2's sidecar succeed through m2, so m2 ran and
  * the cluster had a quorum.
  */
-final class Commits {
+public final class Commits {
 
   /** Two sidecars can differ by this much about the start or the end of a real outage. */
   private static final Duration PRECISION = Duration.ofSeconds(2);
@@ -41,7 +41,7 @@ final class Commits {
   }
 
   /** Returns the periods without the parts that commits among them refute. */
-  static Stream<MemberPeriod> refute(Collection<MemberPeriod> periods) {
+  public static Stream<MemberPeriod> refute(Collection<MemberPeriod> periods) {
     Commits commits = new Commits(periods);
     return periods.stream()
         .flatMap(each -> commits.isRefutable(each) ? commits.rest(each) : Stream.of(each));

@@ -3,6 +3,7 @@ package io.etcdprobe.core.watch.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.explain.Assessment;
+import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.timeline.Availability;
 import io.etcdprobe.core.timeline.MemberPeriod;
@@ -70,6 +71,20 @@ class ObserversTest {
     assertThat(both.unavailable()).isZero();
     assertThat(both.unknown()).isZero();
     assertThat(both.byMember()).containsOnlyKeys("m3");
+  }
+
+  @Test
+  void blamesNoMemberThatAnotherNodeSawCommit() {
+    History both =
+        History.merge(
+                List.of(cutOff(ReadError.Kind.REFUSED), fromOutside(ReadError.Kind.REFUSED, 60)))
+            .orElseThrow();
+
+    assertThat(Assessment.of(both).incidents())
+        .flatMap(Incident::findings)
+        .extracting(each -> each.finding().member())
+        .contains("m3")
+        .doesNotContain("m1", "m2");
   }
 
   @Test
