@@ -29,7 +29,7 @@ public record Timeline(
     List<Harm> harms, List<Outage> doubts, List<Restart> restarts, List<Restart> loops) {
 
   /** A time without a commit or a leader is an outage from here on, as in the live rules. */
-  private static final Duration OUTAGE = Duration.ofMillis(2900);
+  public static final Duration OUTAGE = Duration.ofMillis(2900);
 
   /** The precision of a process's start time, and the time that a shutdown takes. */
   private static final Duration MOMENT = Duration.ofSeconds(2);
@@ -54,7 +54,7 @@ public record Timeline(
    */
   public static Timeline of(Collection<MemberPeriod> periods, int voters) {
     List<MemberPeriod> all =
-        periods.stream().sorted(Comparator.comparing(MemberPeriod::from)).toList();
+        Commits.refute(periods).sorted(Comparator.comparing(MemberPeriod::from)).toList();
     QuorumSweep sweep = new QuorumSweep(all, Math.max(LEAST_VOTERS, voters));
     // Logs that end with the shutdown of the cluster say nothing about the time after it.
     Instant end = all.stream().map(MemberPeriod::to).max(Instant::compareTo).orElse(Instant.MIN);
@@ -70,7 +70,9 @@ public record Timeline(
       List<Harm> during =
           waits.stream().filter(each -> outage.overlaps(each.from(), each.to())).toList();
       Harm lost = noQuorum(outage, during, all, sweep);
-      harms.add(lost);
+      // The writes can wait through a moment in which a member seems to be back.
+      boolean continues = !harms.isEmpty() && !harms.getLast().to().isBefore(lost.from());
+      harms.add(continues ? joined(harms.removeLast(), lost) : lost);
       waits.removeAll(during);
       during.stream()
           .filter(each -> each.from().plus(GAP).isBefore(lost.from()))
@@ -217,11 +219,17 @@ public record Timeline(
     return wait.from().plus(GAP).isAfter(since) ? wait.from() : since;
   }
 
+  private static Harm joined(Harm first, Harm next) {
+    return first.to().isBefore(next.to())
+        ? new Harm(first.kind(), first.members(), first.from(), next.to(), next.ended())
+        : first;
+  }
+
   private static Harm before(Harm wait, Instant end) {
     return new Harm(wait.kind(), wait.members(), wait.from(), end);
   }
 
   private static Harm harm(Kind kind, List<String> members, MemberPeriod time) {
-    return new Harm(kind, members, time.from(), time.to(), time.ended());
+    return new Harm(kind, members, time.from(), time.to(), time.ended(), time.gapNanos());
   }
 }
