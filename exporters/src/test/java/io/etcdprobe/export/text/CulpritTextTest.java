@@ -67,7 +67,9 @@ class CulpritTextTest {
     WatchText.render(report, screen, ZoneOffset.UTC, watch);
 
     assertThat(check).startsWith("CRITICAL  m1: disk stalls, while tar (pod jobs/nightly-1) wrote");
-    assertThat(check).contains(" ...", "Suspect tar (pod jobs/nightly-1)");
+    assertThat(check.toString().replaceAll("\\s+", " "))
+        .contains(CulpritText.detail(named))
+        .doesNotContain("...");
     for (String text : List.of(check.toString(), watch.toString())) {
       Golden.assertFitsScreen(text);
       assertThat(text)

@@ -1,20 +1,14 @@
 package io.etcdprobe.export.text.check;
 
-import static java.util.Objects.requireNonNull;
-
 import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.check.CheckReport.Item;
 import io.etcdprobe.core.check.PastReport;
 import io.etcdprobe.core.check.Topic;
 import io.etcdprobe.core.common.latency.LatencyText;
-import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.explain.LookbackPeriod;
-import io.etcdprobe.core.finding.Culprit;
-import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.watch.space.DatabaseSpace;
 import io.etcdprobe.export.text.Page;
 import io.etcdprobe.export.text.Style;
 import io.etcdprobe.export.text.TextWidth;
@@ -24,7 +18,6 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,34 +29,22 @@ public final class CheckText {
   private static final int SCREEN_LINES = 22;
 
   /**
-   * The level of detail of the checklist.
+   * What is shown beside the problems, whose rows are always whole.
    *
-   * @param linesOfWorst the maximum number of lines of the first item that is as bad as the verdict
-   * @param linesPerItem the maximum number of lines per item; longer texts are shortened
    * @param listsOk true if each OK item has its own line, false if all OK items share one line
    * @param subject whether to print the line that says which cluster or machine was checked
    */
-  private record Layout(int linesOfWorst, int linesPerItem, boolean listsOk, boolean subject) {}
+  private record Layout(boolean listsOk, boolean subject) {}
 
-  /**
-   * The layouts to try, from the most detailed to the shortest. Problems and commands are the last
-   * things to be shortened.
-   */
+  /** The layouts to try, from the most detailed to the shortest. */
   private static final List<Layout> LAYOUTS =
-      List.of(
-          new Layout(4, 4, true, true),
-          new Layout(4, 4, false, true),
-          new Layout(4, 3, false, false),
-          new Layout(4, 2, false, false),
-          new Layout(4, 1, false, false),
-          new Layout(3, 1, false, false),
-          new Layout(2, 1, false, false),
-          new Layout(1, 1, false, false));
+      List.of(new Layout(true, true), new Layout(false, true), new Layout(false, false));
 
   private CheckText() {}
 
   /**
-   * Writes the result. Unless the style is verbose, the checklist is shortened to fit one screen.
+   * Writes the result. Unless the style is verbose, it leaves out what is least needed to fit one
+   * screen. If the problems and the steps need more room, the result is longer.
    *
    * @param zone the reader's time zone
    * @throws java.io.UncheckedIOException if {@code out} fails
@@ -71,7 +52,7 @@ public final class CheckText {
   public static void render(CheckReport report, Style style, ZoneId zone, Appendable out) {
     Page page = new Page(out, style);
     if (style.verbose()) {
-      summary(report, page, new Layout(Integer.MAX_VALUE, Integer.MAX_VALUE, true, true));
+      summary(report, page, LAYOUTS.getFirst());
       details(report, page, zone);
       return;
     }
@@ -93,8 +74,9 @@ public final class CheckText {
   private static void summary(CheckReport report, Page page, Layout layout) {
     page.verdict(report.status(), report.headline() + ".");
     page.blank();
-    if (layout.subject()) {
-      page.text(report.scope() + ".");
+    String scope = layout.subject() ? report.scope() : report.remark();
+    if (!scope.isEmpty()) {
+      page.text(scope + ".");
       page.blank();
     }
     int statusColumns =
@@ -102,9 +84,6 @@ public final class CheckText {
     int topicColumns =
         report.items().stream().mapToInt(item -> item.topic().title().length()).max().orElse(0);
     List<String> merged = new ArrayList<>();
-    String space = "";
-    Optional<Item> worst =
-        report.items().stream().filter(item -> item.status() == report.status()).findFirst();
     for (Item item : report.items()) {
       if (item.status() == Status.OK && !layout.listsOk()) {
         merged.add(item.topic().title() + (item.topic() == Topic.EARLIER ? young(report) : ""));
@@ -112,12 +91,7 @@ public final class CheckText {
       }
       String topic = "  " + TextWidth.padded(item.topic().title(), topicColumns);
       int columns = 2 + statusColumns + topic.length();
-      int lines = worst.equals(Optional.of(item)) ? layout.linesOfWorst() : layout.linesPerItem();
-      String text = shortened(item.text(), page.style().width() - columns - 2, lines);
-      page.beside(status(item.status(), statusColumns, page) + topic, columns, 2, text);
-      if (item.topic() == Topic.DATABASE && !text.equals(item.text())) {
-        space = space(report);
-      }
+      page.beside(status(item.status(), statusColumns, page) + topic, columns, 2, item.text());
     }
     if (!merged.isEmpty()) {
       page.beside(
@@ -133,8 +107,6 @@ public final class CheckText {
       return;
     }
     page.blank();
-    page.footer("Space", space);
-    page.footer("Suspect", suspect(report));
     page.footer("Impact", report.impact());
     page.footer("Next", report.next());
   }
@@ -158,43 +130,6 @@ public final class CheckText {
   /** Returns the word in front of a row. */
   public static String label(@Nullable Status status) {
     return status == null ? "NO DATA" : status.name();
-  }
-
-  /** Names the culprit of the worst problem that has one, because its row may be shortened. */
-  private static String suspect(CheckReport report) {
-    return Optional.ofNullable(report.watch()).stream()
-        .flatMap(watch -> watch.findings().stream())
-        .filter(finding -> finding.severity() != Severity.INFO)
-        .flatMap(finding -> Optional.ofNullable(finding.culprit()).flatMap(Culprit::name).stream())
-        .findFirst()
-        .orElse("");
-  }
-
-  /** Says what fills the database, if the keys were counted, because its row was shortened. */
-  private static String space(CheckReport report) {
-    return Optional.ofNullable(report.watch()).stream()
-        .flatMap(watch -> watch.findings().stream())
-        .flatMap(finding -> Stream.ofNullable(DatabaseSpace.of(finding.evidence())))
-        .filter(space -> space.liveBytes() != null)
-        .findFirst()
-        .map(space ->
-            "About %s of live data, %s of history and %s free."
-                .formatted(
-                    ValueText.bytes((double) requireNonNull(space.liveBytes())),
-                    ValueText.bytes((double) requireNonNull(space.historyBytes())),
-                    ValueText.bytes((double) space.freeBytes())))
-        .orElse("");
-  }
-
-  /** Removes words from the end until the text fits in the given number of lines. */
-  private static String shortened(String text, int columns, int lines) {
-    String kept = text;
-    String shown = text;
-    while (Page.wrap(shown, columns).size() > lines && kept.contains(" ")) {
-      kept = kept.substring(0, kept.lastIndexOf(' '));
-      shown = kept + " ...";
-    }
-    return shown;
   }
 
   private static void details(CheckReport report, Page page, ZoneId zone) {
