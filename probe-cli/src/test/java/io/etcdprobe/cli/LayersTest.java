@@ -175,10 +175,6 @@ class LayersTest {
               Feature.CHECK,
               List.of("logs.scrub", "watch.history"),
               "a bundle has the log and the history, in a form that explain can read"),
-          new Allowed(
-              Feature.CHECK,
-              List.of("core.attribution"),
-              "check adds the culprits that its node's sidecar names"),
           new Allowed(Feature.WATCH, List.of("cli.node"), "a sidecar measures for check"),
           new Allowed(
               Feature.EXPLAIN,

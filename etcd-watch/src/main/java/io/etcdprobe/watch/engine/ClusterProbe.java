@@ -14,12 +14,9 @@ import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.ReadResult;
-import io.etcdprobe.core.watch.fact.RaisedAlarms;
 import io.etcdprobe.core.watch.judge.Evaluation;
 import io.etcdprobe.core.watch.pod.PodFindings;
-import io.etcdprobe.core.watch.space.StoredData;
 import io.etcdprobe.core.watch.window.ClusterWindow;
-import io.etcdprobe.core.watch.window.IndexWalk;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.client.access.Access;
@@ -59,7 +56,6 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -90,16 +86,10 @@ public final class ClusterProbe implements AutoCloseable {
   private static final long STOP_CHECK_NANOS = Duration.ofMillis(100).toNanos();
 
   /** How long a cluster is watched for a verdict if anything looks unusual. */
-  private static final Duration USUAL = Duration.ofSeconds(10);
+  public static final Duration USUAL = Duration.ofSeconds(10);
 
   /** How long it is watched if a doubt remains after the usual time. */
   private static final Duration LONGEST = Duration.ofSeconds(20);
-
-  /** How long the stored keys are counted for a finding. */
-  private static final Duration COUNT_KEYS = Duration.ofSeconds(3);
-
-  /** How long they are counted if the usual time gives too small a sample. */
-  private static final Duration COUNT_MANY_KEYS = Duration.ofSeconds(15);
 
   private static final Set<Cause> SIZE =
       Set.of(Cause.QUOTA, Cause.FRAGMENTATION, Cause.DEFRAGMENTATION);
@@ -403,41 +393,21 @@ public final class ClusterProbe implements AutoCloseable {
    * Adds what fills the database to the latest report, if that has a finding about the database's
    * space and keys may be {@linkplain Builder#nameKeys named}. The steps are then chosen from it.
    * This reads keys from one member for a few seconds, so do not call it regularly. If there are
-   * {@linkplain IndexWalk many keys}, it reads them only while an alarm blocks writes anyway.
+   * {@linkplain KeyCount#isDue many keys}, it reads them only while an alarm blocks writes anyway.
    *
    * @param stop ends the reading early when it returns true
    */
   public WatchReport explainSpace(BooleanSupplier stop) throws InterruptedException {
+    Evaluation last = watch.evaluation();
     if (!setup.readsKeys
         || setup.sources == null
         || stop.getAsBoolean()
-        || judged.findings().stream().noneMatch(KeyEvidence::aboutSpace)
-        || !mayCountKeys()) {
+        || last == null
+        || !KeyCount.isDue(judged, last.facts().window())) {
       return latest;
     }
     try (StoredKeys keys = setup.sources.storedKeys(watch.follower())) {
-      ReadResult<StoredData> first = keys.count("", COUNT_KEYS, COUNT_MANY_KEYS, stop);
-      ReadResult<StoredData> counted =
-          StoredKeys.compacted(first) ? keys.count("", COUNT_KEYS, COUNT_MANY_KEYS, stop) : first;
-      return publish(
-          judged.withFindings(
-              judged.findings().stream()
-                  .map(found -> KeyEvidence.addStored(found, counted))
-                  .toList()));
-    }
-  }
-
-  private boolean mayCountKeys() {
-    ClusterWindow window = Objects.requireNonNull(watch.evaluation()).facts().window();
-    return !RaisedAlarms.of(window).isEmpty() || IndexWalk.isShort(window.members());
-  }
-
-  /** Changes the latest report, to add what another source has found. */
-  public void amend(UnaryOperator<WatchReport> change) {
-    WatchReport changed = change.apply(judged);
-    if (!changed.equals(judged)) {
-      judged = changed;
-      publish(judged);
+      return publish(KeyCount.addTo(judged, keys, stop));
     }
   }
 
@@ -488,13 +458,24 @@ public final class ClusterProbe implements AutoCloseable {
   }
 
   private Installation installation(WatchReport report) {
+    return installation(
+        report, setup.installation, !measured || setup.memberStopped ? null : watch.localMember());
+  }
+
+  /**
+   * Returns an installation with what a report adds to it.
+   *
+   * @param member the member whose node was measured; null if none was
+   */
+  public static Installation installation(
+      WatchReport report, Installation found, @Nullable String member) {
     return report
-        .limit(setup.installation)
+        .limit(found)
         .measuring(
-            !measured || setup.memberStopped ? null : watch.localMember(),
+            member,
             Optional.ofNullable(report.availability()).stream()
                 .flatMap(cluster -> cluster.members().stream())
-                .flatMap(member -> Stream.concat(Stream.of(member.name()), member.urls().stream()))
+                .flatMap(each -> Stream.concat(Stream.of(each.name()), each.urls().stream()))
                 .toList())
         .with(
             Installation.Trait.SINGLE_MEMBER, report.known() == 1 && report.cluster().size() == 1);
@@ -556,11 +537,15 @@ public final class ClusterProbe implements AutoCloseable {
    * database do not count.
    */
   public boolean steady() {
-    return setup.options.discover()
+    return seesAll()
         && watch.age().compareTo(USUAL) >= 0
-        && watch.seesVolume()
         && watch.suspectsOnly(cause -> cause.permanent() || SIZE.contains(cause))
         && watch.steady(Duration.ofNanos(QuietPeriod.AFTER_NANOS));
+  }
+
+  /** Returns whether this probe finds all members, tests writes, and sees the local volume. */
+  public boolean seesAll() {
+    return setup.options.discover() && setup.options.canary().written() && watch.seesVolume();
   }
 
   /** Returns whether all responses were normal, and are enough for every rule. */
@@ -573,7 +558,7 @@ public final class ClusterProbe implements AutoCloseable {
   }
 
   /** Returns whether a few more seconds may change the status. */
-  private boolean undecided() {
+  public boolean undecided() {
     ClusterAvailability cluster = latest.availability();
     return latest.provisional()
         // Another warning must not end the wait for the forecast of a flood.

@@ -171,7 +171,8 @@ final class LocalHostPoller implements AutoCloseable {
     refused = true;
   }
 
-  private ReadResult<HostReading> look() {
+  /** Reads the machine once, and may block. Call this only on a poller that was not started. */
+  ReadResult<HostReading> look() {
     long start = System.nanoTime();
     try {
       MemberVolumes found = volumes.read();

@@ -157,6 +157,15 @@ public final class HistoryStore implements AutoCloseable {
     return recorder.snapshot(clock.instant());
   }
 
+  /**
+   * Returns what a reader of the files may lack: the open record, the current interval, and what
+   * waits for the disk. It also has the last minute, which may be saved while the files are read.
+   */
+  public History unsaved(Instant now) {
+    return new History(now, List.copyOf(intervals), List.copyOf(records.values()))
+        .updatedBy(recorder.snapshot(now, Duration.ofMinutes(1)));
+  }
+
   /** Returns for how long this process has seen writes succeed and fail. */
   public WriteTimes writeTimes() {
     return recorder.writeTimes();

@@ -26,10 +26,10 @@ import java.util.function.Supplier;
 public final class SidecarSocket implements Closeable {
 
   /** How long a client waits for a response that spares it from measuring. */
-  public static final Duration LIMIT = Duration.ofMillis(500);
+  public static final Duration LIMIT = Duration.ofMillis(950);
 
   private static final String NAME = "socket";
-  private static final int MAX_BYTES = 1 << 20;
+  private static final int MAX_BYTES = 8 << 20;
 
   private final Path path;
   private final ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.Cause;
-import io.etcdprobe.core.finding.Doubt;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.finding.WatchReport;
@@ -196,9 +195,10 @@ class ClusterProbeTest {
   void doesNotTakeADoubtAfterAnOkForItsOwnStart() throws Exception {
     try (ClusterProbe probe = probe()) {
       clock.runUntil("it is OK", 4 * SECOND, () -> probe.evaluate().status() == Status.OK);
-      probe.amend(report -> report.withDoubts(List.of(new Doubt(Doubt.Kind.WAITING, "m3"))));
+      List.of("1", "2", "3").forEach(id -> member(id).quotaBytes = 5.1e6);
+      clock.runUntil("it has a doubt", 3 * SECOND, () -> probe.evaluate().provisional());
 
-      assertThat(probe.latest().provisional()).isTrue();
+      assertThat(probe.watch().age()).isLessThan(Duration.ofSeconds(5));
       assertThat(probe.starting()).isFalse();
     } finally {
       clock.run(0);

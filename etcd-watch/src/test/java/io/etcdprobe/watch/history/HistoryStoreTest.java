@@ -79,6 +79,21 @@ class HistoryStoreTest {
         });
   }
 
+  @Test
+  void completesItsFilesWithWhatIsUnsaved() throws IOException {
+    HistoryStore store = open(directory());
+    cluster.healthy(400).stall(1.5);
+    Waits.await("the record is saved")
+        .ignoreException(NoSuchFileException.class)
+        .until(() -> !read().history().records().isEmpty());
+    History files = read().history();
+    cluster.healthy(2);
+
+    History completed = files.at(cluster.now()).updatedBy(store.unsaved(cluster.now()));
+
+    assertThat(completed).isEqualTo(store.snapshot()).isNotEqualTo(files.at(cluster.now()));
+  }
+
   private History recordAStall() {
     HistoryStore store = open(directory());
     cluster.healthy(20).stall(1.5);

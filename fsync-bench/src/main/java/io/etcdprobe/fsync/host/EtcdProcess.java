@@ -1,10 +1,13 @@
 package io.etcdprobe.fsync.host;
 
 import io.etcdprobe.core.attribution.host.Place;
+import io.etcdprobe.core.common.stall.WaitDetail;
+import io.etcdprobe.core.common.storage.StorageStack;
 import io.etcdprobe.fsync.host.facts.Cgroups;
 import io.etcdprobe.fsync.host.facts.Mount;
 import io.etcdprobe.fsync.host.facts.ProcFs;
 import io.etcdprobe.fsync.host.facts.SmallFile;
+import io.etcdprobe.fsync.host.supervisor.LimitOwners;
 import io.etcdprobe.fsync.host.supervisor.MemoryReader;
 import io.etcdprobe.fsync.host.wait.WaitReader;
 import java.io.IOException;
@@ -350,6 +353,26 @@ public final class EtcdProcess {
     return new WaitReader(
         procDirectory,
         file -> file.contains("/member/") || SEGMENT.matcher(fileName(file)).matches());
+  }
+
+  /**
+   * Reads those of the process's limits that another process has named, with their owners.
+   *
+   * @param stacks the layers under its volumes, which may have I/O limits
+   */
+  public List<WaitDetail> limitsAt(List<WaitDetail> named, List<StorageStack> stacks) {
+    Cgroups cgroups = new Cgroups(procDirectory, Path.of("/sys/fs/cgroup"));
+    Stream<Cgroups.Limit> io =
+        stacks.stream()
+            .flatMap(stack -> stack.layers().stream())
+            .flatMap(layer -> cgroups.writeLimits(layer.number()).stream());
+    Stream<WaitDetail> limits =
+        Stream.of(cgroups.cpuLimits().stream(), cgroups.memoryLimits().stream(), io)
+            .flatMap(each -> each.map(Cgroups.Limit::detail));
+    return Stream.concat(limits, Stream.ofNullable(cgroups.lowCpuWeight()))
+        .filter(limit -> named.stream().anyMatch(limit::isAt))
+        .map(limit -> limit.with(new LimitOwners(cgroups).of(limit)))
+        .toList();
   }
 
   /** Returns a reader for the memory of the process. */

@@ -7,7 +7,6 @@ import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.common.Version;
 import io.etcdprobe.cli.node.NodeReport;
 import io.etcdprobe.cli.node.NodeSidecar;
-import io.etcdprobe.cli.node.SidecarFindings;
 import io.etcdprobe.cli.settings.HistoryOption;
 import io.etcdprobe.cli.settings.SidecarAddress;
 import io.etcdprobe.cli.settings.StoppedMember;
@@ -23,6 +22,7 @@ import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.explain.LookbackPeriod;
 import io.etcdprobe.core.explain.MemberLog;
+import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.pod.PodFindings;
 import io.etcdprobe.core.watch.pod.PodReadings;
@@ -32,12 +32,16 @@ import io.etcdprobe.export.text.check.PodText;
 import io.etcdprobe.export.text.check.SupervisionText;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.client.access.ClientUrl;
+import io.etcdprobe.watch.client.grpc.StoredKeys;
 import io.etcdprobe.watch.client.http.SidecarHttp;
 import io.etcdprobe.watch.discovery.LocalEtcd;
 import io.etcdprobe.watch.discovery.LocalMachine;
 import io.etcdprobe.watch.discovery.LogSource;
 import io.etcdprobe.watch.engine.ClusterProbe;
+import io.etcdprobe.watch.engine.KeyCount;
+import io.etcdprobe.watch.engine.NodeEvidence;
 import io.etcdprobe.watch.kubernetes.Pods;
+import io.etcdprobe.watch.live.loop.MemberSources;
 import io.etcdprobe.watch.trace.Input;
 import java.net.URI;
 import java.nio.file.Files;
@@ -95,10 +99,9 @@ final class Check {
   private final Interrupt interrupt;
   private volatile @Nullable ClusterProbe running;
   private @Nullable Installation withoutEngine;
-  private boolean askedSidecar;
 
-  /** The name of this node's member if its sidecar has measured it, or else null. */
-  private @Nullable String measuredMember;
+  /** Why this node's sidecar did not give the result; empty if it did, or if there is none. */
+  private String remark = "";
 
   /**
    * Prepares a check.
@@ -135,10 +138,11 @@ final class Check {
           case Target.Sidecar sidecar -> ask(sidecar);
           case Target.InPods pods -> inPods(pods);
           case Target.None _ -> withoutEtcd(target);
-          case Target.Stopped stopped when !stopped.endpointsChosen() -> besideStopped(stopped);
+          case Target.Stopped stopped when !stopped.endpointsChosen() ->
+              besideStopped(stopped, nodeSidecar);
           case Target.Running member -> onNode(member, nodeSidecar);
-          case Target.Remote remote -> remote(remote);
-          case Target.Stopped stopped -> atStopped(stopped);
+          case Target.Remote remote -> remote(remote, nodeSidecar);
+          case Target.Stopped stopped -> atStopped(stopped, nodeSidecar);
         };
     return target instanceof Target.Sidecar ? report : fit(report, target);
   }
@@ -164,7 +168,6 @@ final class Check {
                 (request.keys() ? builder.nameKeys() : builder).reportKillsFor(request::recent))) {
       running = probe;
       probe.awaitVerdict(request.duration(), interrupt::requested);
-      String remark = target.local() != null || probe.onNode() ? addSidecar(probe, target) : "";
       if (request.keys()) {
         probe.explainSpace(interrupt::requested);
       }
@@ -172,19 +175,6 @@ final class Check {
           new ClusterChecklist(report(probe)).report(tool(), place).withRemark(remark);
       return past == null ? present : past.lookBack(present, probe);
     }
-  }
-
-  /**
-   * Adds the findings of this node's sidecar, which sees trends too. Returns why it was not used.
-   */
-  private String addSidecar(ClusterProbe probe, Target target)
-      throws UsageException, InterruptedException {
-    LocalEtcd local = target.local();
-    SidecarFindings sidecar =
-        SidecarFindings.ask(history, environment)
-            .about(probe.latest(), local != null && local.ofNode());
-    probe.amend(sidecar::addTo);
-    return sidecar.note(askedSidecar);
   }
 
   private WatchReport report(ClusterProbe probe) {
@@ -255,15 +245,10 @@ final class Check {
       throws UsageException, ProbeException, InterruptedException {
     try {
       PastCheck past = past(target);
-      askedSidecar = sidecar.asked();
-      Optional<NodeReport> healthy =
-          sidecar
-              .about(target, environment)
-              .filter(NodeReport::healthy)
-              .filter(_ -> !machine.atRisk(target.local()));
+      NodeReport known = ask(sidecar, target);
       CheckReport report =
-          healthy.isPresent()
-              ? from(healthy.get(), target, past)
+          known != null
+              ? from(known, target, target.local().label(), past)
               : watch(target, place(target), past);
       if (Objects.requireNonNull(report.watch()).respondingCount() > 0 || !hasExited(target)) {
         return report.status() == Status.OK || request.monitors()
@@ -276,28 +261,72 @@ final class Check {
         throw unreachable;
       }
     }
-    return besideStopped(new Target.Stopped(target.settings(), target.local()));
+    return besideStopped(new Target.Stopped(target.settings(), target.local()), sidecar);
   }
 
-  private CheckReport from(NodeReport sidecar, Target.Running target, @Nullable PastCheck past)
-      throws InterruptedException {
-    WatchReport watch =
-        request.localOnly() ? sidecar.watch().of(sidecar.member()) : sidecar.watch();
+  /** Returns the report of this node's sidecar, or null if it has no current one on the target. */
+  private @Nullable NodeReport ask(NodeSidecar sidecar, Target target)
+      throws UsageException, InterruptedException {
+    StopSignals.handle(stop::countDown, () -> {});
+    NodeSidecar.Response response = sidecar.about(target, interrupt);
+    remark = response.remark();
+    return response.report();
+  }
+
+  /** Gives the result of this node's sidecar, with our own steps (decision 0078). */
+  private CheckReport from(
+      NodeReport sidecar, Target target, String label, @Nullable PastCheck past)
+      throws UsageException, ProbeException, InterruptedException {
+    WatchReport all = withSteps(sidecar, target);
+    WatchReport watch = request.localOnly() ? all.of(sidecar.member()) : all;
     CheckReport present =
-        new ClusterChecklist(watch)
-            .report(tool(), target.local().label() + " through this node's sidecar");
-    if (!watch.findings().isEmpty()) {
-      // No steps are taken from another process (SECURITY.md).
-      present =
-          present.withNext(
-              List.of(
-                  Step.run(
-                      "To get the steps for the notes", "sudo etcd-probe check --duration 10s")));
-    }
-    measuredMember = sidecar.member();
+        new ClusterChecklist(watch).report(tool(), label + " through this node's sidecar");
     return past == null
         ? present
-        : past.lookBack(present, sidecar.watch(), sidecar.totals(), sidecar.member(), true);
+        : past.with(sidecar.unsaved())
+            .lookBack(present, all, sidecar.totals(), sidecar.member(), true);
+  }
+
+  private WatchReport withSteps(NodeReport sidecar, Target target)
+      throws UsageException, ProbeException, InterruptedException {
+    // Our credentials go only to the target, and never to an address that the sidecar names.
+    URI endpoint = target.settings().endpoints().getFirst();
+    WatchReport report =
+        NodeEvidence.addTo(
+            sidecar.watch(), sidecar.member(), sidecar.readings(), endpoint, machine);
+    boolean down = sidecar.has(Cause.MEMBER_DOWN);
+    if (request.keys()
+        && !down
+        && report.status().atLeast(Status.WARNING)
+        && !sidecar.readings().isEmpty()
+        && KeyCount.isDue(report, sidecar.readings().getLast().window())) {
+      try (MemberSources sources = cluster.access().sources(target);
+          StoredKeys keys = sources.storedKeys(endpoint)) {
+        report = KeyCount.addTo(report, keys, interrupt::requested);
+      }
+    }
+    if (down && target.local() == null) {
+      report = withoutSupervisor(report, sidecar.member());
+    }
+    withoutEngine =
+        ClusterProbe.installation(
+            report, target.installation(environment), down ? null : sidecar.member());
+    return ClusterProbe.withSteps(report, withoutEngine);
+  }
+
+  /** In a sidecar's pod, another check would not show why its member is down. */
+  private static WatchReport withoutSupervisor(WatchReport report, String member) {
+    List<Step> steps =
+        List.of(
+            Step.readLog("Find out why etcd exited", member),
+            Step.of("If it was not started again, check its unit or its static pod's manifest."));
+    return report.withFindings(
+        report.findings().stream()
+            .map(each ->
+                each.cause() == Cause.MEMBER_DOWN && each.member().equals(member)
+                    ? each.withAdvice(steps)
+                    : each)
+            .toList());
   }
 
   /** A member that exits at each start has a process for a moment, and may even open its port. */
@@ -308,20 +337,24 @@ final class Check {
   }
 
   /** Checks endpoints that the user chose, one of which is this node's stopped member. */
-  private CheckReport atStopped(Target.Stopped target)
+  private CheckReport atStopped(Target.Stopped target, NodeSidecar sidecar)
       throws UsageException, ProbeException, InterruptedException {
     // If other endpoints fail too, the reason may be a wrong option, which the error must name.
     return target.local().ofNode() && target.settings().endpoints().size() == 1
-        ? besideStopped(target)
+        ? besideStopped(target, sidecar)
         : watch(target, place(target), past(target));
   }
 
-  private CheckReport besideStopped(Target.Stopped target)
+  private CheckReport besideStopped(Target.Stopped target, NodeSidecar sidecar)
       throws UsageException, ProbeException, InterruptedException {
     PastCheck past = past(target);
-    CheckReport present = otherMembers(target);
+    NodeReport known = request.localOnly() ? null : ask(sidecar, target);
+    CheckReport present =
+        known != null && known.has(Cause.MEMBER_DOWN)
+            ? from(known, target, " (stopped on this node)", null)
+            : otherMembers(target);
     if (past != null && present.status().atLeast(Status.WARNING)) {
-      present = past.lookBack(present, "");
+      present = (known == null ? past : past.with(known.unsaved())).lookBack(present, "");
     }
     LogSource log = supervisedLog(target).orElse(target.local().log());
 
@@ -430,8 +463,13 @@ final class Check {
   }
 
   /** The variables of etcdctl often name this node's member, even before it has ever run. */
-  private CheckReport remote(Target.Remote target)
+  private CheckReport remote(Target.Remote target, NodeSidecar sidecar)
       throws UsageException, ProbeException, InterruptedException {
+    // In a sidecar's pod, the member is on this node although its process is not visible.
+    NodeReport known = ask(sidecar, target);
+    if (known != null) {
+      return from(known, target, "", past(target));
+    }
     try {
       return watch(target, place(target), past(target));
     } catch (ProbeException unreachable) {
@@ -443,9 +481,9 @@ final class Check {
         throw unreachable;
       }
       // In a sidecar's pod, only the sidecar still knows the other members.
-      WatchReport known = SidecarFindings.ask(history, environment).ifDown(first).orElse(null);
-      if (known != null) {
-        return new ClusterChecklist(known).report(tool(), " through this node's sidecar");
+      NodeReport last = sidecar.asked() ? null : ask(NodeSidecar.ask(history, environment), target);
+      if (last != null && last.has(Cause.MEMBER_DOWN)) {
+        return from(last, target, "", past(target));
       }
       if (!target.endpointFromShell()) {
         throw unreachable;
@@ -492,9 +530,7 @@ final class Check {
               ? machine.installationWithoutData(environment.shell())
               : target.installation(environment);
     }
-    return measuredMember == null
-        ? withoutEngine
-        : withoutEngine.measuring(measuredMember, List.of());
+    return withoutEngine;
   }
 
   /** Returns the log of the unit or container in which etcd ran last. */

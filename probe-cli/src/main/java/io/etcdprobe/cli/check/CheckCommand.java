@@ -97,6 +97,7 @@ public final class CheckCommand extends ProbeCommand {
           "--since",
           "--history",
           "--no-keys",
+          "--trace",
           "--format",
           "--output",
           "--no-color",
@@ -110,8 +111,8 @@ public final class CheckCommand extends ProbeCommand {
       converter = DurationText.class,
       description = {
         "longest time to measure (default: 10s, or 20s to confirm a problem)",
-        "Without etcd, the default is 100s. With this option, check measures by itself even if this"
-            + " node's sidecar says that all is well."
+        "Without etcd, the default is 100s. With this option, check measures by itself instead of"
+            + " asking this node's sidecar."
       })
   private @Nullable Duration duration;
 
@@ -183,7 +184,9 @@ public final class CheckCommand extends ProbeCommand {
             Deadline.start(format.get(), stop::countDown, () -> knownSoFar(check));
         ResultOutput<CheckReport> file = output.open()) {
       NodeSidecar nodeSidecar =
-          measuresAsUsual() ? NodeSidecar.ask(history, environment()) : NodeSidecar.NONE;
+          measuresAsUsual()
+              ? NodeSidecar.ask(history, environment())
+              : NodeSidecar.none(environment());
       Target target = cluster.access().target(sidecar);
       BundleOutput bundle =
           new BundleOutput(environment(), file, redact, target, cluster.access(), history);

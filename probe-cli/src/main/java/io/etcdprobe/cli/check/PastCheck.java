@@ -97,6 +97,17 @@ record PastCheck(
         request.bundle());
   }
 
+  /** Returns a copy that prefers a sidecar's latest records to their copies in the files. */
+  PastCheck with(History unsaved) {
+    HistoryOption.Reading updated =
+        now -> {
+          HistoryOption.Found files = history.await(now);
+          return new HistoryOption.Found(
+              files.history().updatedBy(unsaved), files.problem(), files.traces());
+        };
+    return new PastCheck(environment, updated, local, podLogs, pods, period, localOnly, scrubbed);
+  }
+
   /** Adds the earlier problems and the members at risk to a result. */
   CheckReport lookBack(CheckReport present, ClusterProbe probe) throws InterruptedException {
     WatchReport all = probe.latest();

@@ -134,7 +134,7 @@ public final class DefragCommand extends ProbeCommand {
       if (!yes && !confirmed()) {
         return print(plan.ended(Outcome.DECLINED, null, null), style);
       }
-      boolean watched = sidecar.about(target, environment()).isPresent();
+      boolean watched = sidecar.confirmsSteady(target);
       if (watched) {
         environment().err().println("This node's sidecar has seen no recent delays.");
       }

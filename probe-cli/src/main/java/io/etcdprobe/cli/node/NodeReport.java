@@ -2,87 +2,103 @@ package io.etcdprobe.cli.node;
 
 import io.etcdprobe.cli.common.Version;
 import io.etcdprobe.core.check.Retrospect;
-import io.etcdprobe.core.common.json.Json;
-import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.explain.evidence.ProcessTotals;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.member.CertificateChain;
-import io.etcdprobe.core.member.FlagsReading;
-import io.etcdprobe.fsync.host.EtcdProcess;
-import io.etcdprobe.watch.client.access.ClientUrl;
-import io.etcdprobe.watch.client.start.StartSettings;
-import io.etcdprobe.watch.discovery.LocalEtcd;
-import io.etcdprobe.watch.discovery.LocalMachine;
-import io.etcdprobe.watch.discovery.LocalMembers;
-import io.etcdprobe.watch.engine.ClusterProbe;
+import io.etcdprobe.core.member.MetricsReading;
+import io.etcdprobe.core.watch.history.History;
+import io.etcdprobe.core.watch.window.WatchReadings;
+import io.etcdprobe.watch.trace.Message;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What a sidecar gives a command on its node, so that the command is never milder, and need not
- * watch a steady cluster again (decision 0078).
+ * What a sidecar gives a command on its node, all as of one evaluation (decision 0078). It is read
+ * without its steps.
  *
  * @param origin the sidecar's build and network namespace
  * @param endpoint the client URL of the sidecar's member
  * @param member the name of that member
  * @param watch the sidecar's latest report
- * @param steady whether the cluster is steady, and was polled for this command
- * @param totals the members' counters; empty unless it is steady
+ * @param state whether that report can replace a measurement
+ * @param steady whether the cluster has had no delays for 30s, and was polled for this command
  * @param seesFlags whether the sidecar sees its member's process. In a pod, it usually does not
- * @param healthy whether there is nothing to report or to wait for, apart from notes on the setup
+ * @param totals the members' counters
+ * @param unsaved the end of the history, which is newer than the files
+ * @param readings the readings behind the findings, oldest first; empty if there are no findings
  */
 public record NodeReport(
     String origin,
     String endpoint,
     String member,
     WatchReport watch,
+    State state,
     boolean steady,
-    List<ProcessTotals> totals,
     boolean seesFlags,
-    boolean healthy) {
-
+    List<ProcessTotals> totals,
+    History unsaved,
+    List<WatchReadings> readings) {
   /** Names this build and its network namespace, within which a URL identifies a member. */
-  static final String ORIGIN = Version.text() + " " + network();
+  public static final String ORIGIN = Version.text() + " " + network();
 
-  /** Describes a probe's latest report. */
-  public static NodeReport of(ClusterProbe cluster, WatchReport report, boolean steady) {
-    return new NodeReport(
-        ORIGIN,
-        cluster.endpoint().toString(),
-        cluster.watch().localMember(),
-        report,
-        steady,
-        steady ? Retrospect.totals(report, cluster.pastMetrics()) : List.of(),
-        cluster.watch().seesFlags(),
-        steady
-            && report.status() == Status.OK
-            && report.doubts().isEmpty()
-            && cluster.watch().suspectsOnly(Cause::permanent));
+  private static final Message<NodeReport> FORMAT = new Message<>(NodeReport.class);
+
+  /** Whether a report can replace a command's own measurement. */
+  public enum State {
+    /** It can. */
+    SETTLED,
+    /** A few more seconds may change its status or its cause. */
+    UNSETTLED,
+    /** It has no problem, but the sidecar polls too rarely to judge the delays that it has seen. */
+    UNSTEADY,
+    /** The sidecar has watched for less time than a command would. */
+    STARTING,
+    /** The sidecar lacks credentials, CPU time or a source. */
+    BLIND
   }
 
-  static Optional<NodeReport> parse(byte[] json) {
-    try {
-      return Optional.ofNullable(Json.mapper().readValue(json, NodeReport.class));
-    } catch (IOException unreadable) {
-      return Optional.empty();
-    }
+  /** Rejects a response that lacks a part, and copies the lists. */
+  public NodeReport {
+    Stream.of(origin, endpoint, member, watch, state, unsaved).forEach(Objects::requireNonNull);
+    totals = List.copyOf(totals);
+    readings = List.copyOf(readings);
+  }
+
+  /** Reads a response. Returns empty if it is not in the format of this build. */
+  public static Optional<NodeReport> parse(byte[] json) {
+    return FORMAT.decode(json);
   }
 
   /** Returns this report as JSON. */
   public byte[] json() {
-    try {
-      return Json.mapper().writeValueAsBytes(this);
-    } catch (IOException impossible) {
-      throw new UncheckedIOException(impossible);
-    }
+    return FORMAT.encode(this);
+  }
+
+  /** Returns the members' counters from their metrics, which are given by name. */
+  public static List<ProcessTotals> totalsOf(
+      WatchReport report, Map<String, MetricsReading> pages) {
+    return Retrospect.totals(report, pages);
+  }
+
+  /** Returns a report's problems, without those of the setup. They make a sidecar poll often. */
+  public static List<Finding> trouble(WatchReport report) {
+    return report.findings().stream()
+        .filter(each -> each.severity() != Severity.INFO && !each.cause().permanent())
+        .toList();
+  }
+
+  /** Returns whether the sidecar's own member has a finding with this cause. */
+  public boolean has(Cause cause) {
+    return watch.findings().stream()
+        .anyMatch(each -> each.member().equals(member) && each.cause() == cause);
   }
 
   private static String network() {
@@ -91,39 +107,5 @@ public record NodeReport(
     } catch (IOException noProc) {
       return "unknown to process " + ProcessHandle.current().pid();
     }
-  }
-
-  /** Returns whether this is about a local member, whose process and files add no problem. */
-  boolean covers(LocalEtcd local, LocalMachine machine, Instant now) {
-    EtcdProcess process = LocalMembers.serving(local.endpoint());
-    // The sidecar reads the certificates only hourly, and may not see the API server's.
-    List<CertificateChain> files = machine.finder().certificates(local.endpoint());
-    return process != null
-        && (endpoint.equals(local.endpoint().toString()) || isAbout(process))
-        && (seesFlags || needsNoFlags(local))
-        && !process.waits().blockedOnLog()
-        && files != null
-        && files.stream()
-            .flatMap(chain -> chain.certificates().stream())
-            .allMatch(each -> now.isBefore(each.overdueAt()));
-  }
-
-  private boolean isAbout(EtcdProcess process) {
-    EtcdProcess watched =
-        ClientUrl.unusable(endpoint) == null ? LocalMembers.serving(URI.create(endpoint)) : null;
-    return watched != null && watched.root().equals(process.root());
-  }
-
-  /** A single member's flags show whether it was meant to join others. */
-  private boolean needsNoFlags(LocalEtcd local) {
-    StartSettings settings = new LocalMembers().at(local.endpoint());
-    FlagsReading flags = settings == null ? null : settings.reading();
-    return flags != null
-        && watch.known() > 1
-        && !flags.unsafe()
-        && !flags.walDir()
-        && watch.members().stream()
-            .flatMap(each -> Stream.ofNullable(each.timing()))
-            .allMatch(each -> each.timing().equals(flags.timing()));
   }
 }

@@ -1,66 +1,259 @@
 package io.etcdprobe.cli.node;
 
 import io.etcdprobe.cli.common.Environment;
+import io.etcdprobe.cli.common.Interrupt;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.settings.HistoryOption;
 import io.etcdprobe.cli.settings.Target;
+import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.member.CertificateChain;
+import io.etcdprobe.core.member.FlagsReading;
+import io.etcdprobe.fsync.host.EtcdProcess;
+import io.etcdprobe.watch.client.access.ClientUrl;
+import io.etcdprobe.watch.client.start.StartSettings;
+import io.etcdprobe.watch.discovery.LocalEtcd;
+import io.etcdprobe.watch.discovery.LocalMachine;
+import io.etcdprobe.watch.discovery.LocalMembers;
 import io.etcdprobe.watch.history.SidecarSocket;
+import io.etcdprobe.watch.trace.Input;
+import java.net.SocketException;
+import java.net.URI;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/**
- * A request to this node's sidecar, which may confirm that the cluster is steady (decision 0078).
- */
+/** A request to this node's sidecar, whose report may replace a measurement (decision 0078). */
 public final class NodeSidecar {
+  private static final Input<Response> INPUT =
+      Input.of("response of sidecar", Response.class).as(Input.Role.OPTIONAL);
 
-  /** Asks nobody. */
-  public static final NodeSidecar NONE =
-      new NodeSidecar(CompletableFuture.completedFuture(Optional.empty()));
+  /** The age at which a report of trouble is stale. A sidecar then makes one every second. */
+  private static final Duration STALE = Duration.ofSeconds(5);
 
-  private final CompletableFuture<Optional<NodeReport>> response;
+  private static final Duration PAUSE = Duration.ofMillis(500);
 
-  private NodeSidecar(CompletableFuture<Optional<NodeReport>> response) {
-    this.response = response;
-  }
+  /** How long to wait for a sidecar that is confirming a problem. */
+  private static final Duration CONFIRMING = Duration.ofSeconds(10);
 
-  /** Starts the request, unless the command is recorded, because a trace must have the readings. */
-  public static NodeSidecar ask(HistoryOption history, Environment environment)
-      throws UsageException {
-    Path directory = environment.inputs().recorded() ? null : history.directory();
-    if (directory == null) {
-      return NONE;
-    }
-    Instant asked = environment.now();
-    return new NodeSidecar(
-        SidecarSocket.ask(directory, SidecarSocket.LIMIT)
-            .thenApply(json -> parse(json, asked))
-            .exceptionally(_ -> Optional.empty()));
-  }
+  /** How long to wait for one that suspects nothing yet, but cannot vouch for its OK. */
+  private static final Duration HESITATING = Duration.ofSeconds(2);
 
   /**
-   * Returns the report if it is steady, from this build and network, and newer than the request.
+   * The outcome of asking.
+   *
+   * @param report the current report; null if there is none
+   * @param obstacle why there is none. It completes "This node's sidecar", and is empty if there is
+   *     no sidecar
    */
-  static Optional<NodeReport> parse(byte[] json, Instant asked) {
-    return NodeReport.parse(json)
-        .filter(report -> report.steady() && report.origin().equals(NodeReport.ORIGIN))
-        .filter(report -> report.watch().time().isAfter(asked));
+  public record Response(@Nullable NodeReport report, String obstacle) {
+    static final Response NONE = without("");
+
+    static Response without(String obstacle) {
+      return new Response(null, obstacle);
+    }
+
+    /** Returns a sentence on why the sidecar was not used, or an empty string. */
+    public String remark() {
+      return obstacle.isEmpty() ? "" : "This node's sidecar " + obstacle + ", so it was not used";
+    }
+  }
+
+  private final Environment environment;
+  private final boolean asked;
+  private final @Nullable Path directory;
+  private CompletableFuture<Response> response;
+
+  private NodeSidecar(Environment environment, boolean asked, @Nullable Path directory) {
+    this.asked = asked;
+    this.environment = environment;
+    this.directory = directory;
+    response = send();
+  }
+
+  /** Starts the request in the background. */
+  public static NodeSidecar ask(HistoryOption history, Environment environment)
+      throws UsageException {
+    return new NodeSidecar(
+        environment, true, environment.inputs().replayed() ? null : history.directory());
+  }
+
+  /** Asks nobody. */
+  public static NodeSidecar none(Environment environment) {
+    return new NodeSidecar(environment, false, null);
   }
 
   /** Returns whether a request was sent. */
   public boolean asked() {
-    return !equals(NONE);
+    return asked;
   }
 
-  /** Waits for the report. It is empty unless it answers all that was asked about the target. */
-  public Optional<NodeReport> about(Target target, Environment environment) throws UsageException {
+  private CompletableFuture<Response> send() {
+    if (directory == null) {
+      return CompletableFuture.completedFuture(Response.NONE);
+    }
+    Instant sent = Instant.now();
+    return SidecarSocket.ask(directory, SidecarSocket.LIMIT)
+        .handle((json, failure) -> json == null ? failed(failure) : parse(json, sent));
+  }
+
+  private static Response failed(Throwable failure) {
+    return Response.without(
+        switch (failure instanceof CompletionException ? failure.getCause() : failure) {
+          case NoSuchFileException _ -> "";
+          case TimeoutException _ -> "did not respond";
+          case AccessDeniedException _ -> "answers only root";
+          case SocketException _ -> "is not running";
+          case null, default -> "has a directory that is not trusted";
+        });
+  }
+
+  /** Accepts a report from this build and network. Without trouble, it must follow the request. */
+  static Response parse(byte[] json, Instant asked) {
+    NodeReport report = NodeReport.parse(json).orElse(null);
+    if (report == null) {
+      return Response.without(json.length == 0 ? "is still starting" : "has another version");
+    }
+    if (!report.origin().equals(NodeReport.ORIGIN)) {
+      return Response.without("has another version or network");
+    }
+    Instant oldest = NodeReport.trouble(report.watch()).isEmpty() ? asked : asked.minus(STALE);
+    if (report.watch().time().isBefore(oldest)) {
+      return Response.without("has no current report");
+    }
+    return switch (report.state()) {
+      case SETTLED, UNSETTLED -> new Response(report, "");
+      case UNSTEADY -> Response.without("has not confirmed 30s without delays");
+      case STARTING -> Response.without("is still starting");
+      case BLIND -> Response.without("cannot measure the cluster now");
+    };
+  }
+
+  /** Returns whether the sidecar has just confirmed that the target has had no delays for 30s. */
+  public boolean confirmsSteady(Target target) throws UsageException {
+    return target instanceof Target.Running
+        && Optional.ofNullable(latest(target).report()).filter(NodeReport::steady).isPresent();
+  }
+
+  /**
+   * Returns the report that answers for a target, or why there is none. While the sidecar is
+   * confirming a problem, this asks again for up to 10s.
+   */
+  public Response about(Target target, Interrupt interrupt)
+      throws UsageException, InterruptedException {
+    if (!asked) {
+      return Response.NONE;
+    }
+    List<URI> endpoints = target.settings().endpoints();
+    return Objects.requireNonNullElse(
+        environment.inputs().readOrNull(INPUT, () -> settled(target, endpoints, interrupt)),
+        Response.NONE);
+  }
+
+  private Response settled(Target target, List<URI> endpoints, Interrupt interrupt)
+      throws InterruptedException {
+    long start = System.nanoTime();
+    while (true) {
+      Response latest = latest(target, endpoints);
+      NodeReport report = latest.report();
+      if (report == null || report.state() == NodeReport.State.SETTLED) {
+        return latest;
+      }
+      boolean ok = report.watch().status() == Status.OK;
+      if (System.nanoTime() - start > (ok ? HESITATING : CONFIRMING).toNanos()
+          || interrupt.await(PAUSE)) {
+        return ok ? Response.without("has not confirmed that the delays are over") : latest;
+      }
+      response = send();
+    }
+  }
+
+  private Response latest(Target target) throws UsageException {
+    return latest(target, target.settings().endpoints());
+  }
+
+  private Response latest(Target target, List<URI> endpoints) {
     // Each of several endpoints must be tried, because one may be wrong.
-    return target instanceof Target.Running member && member.settings().endpoints().size() == 1
-        ? response
-            .join()
-            .filter(
-                report -> report.covers(member.local(), environment.machine(), environment.now()))
-        : Optional.empty();
+    if (directory == null
+        || endpoints.size() != 1
+        || !target.isLocal(endpoints.getFirst(), environment.machine())) {
+      return Response.NONE;
+    }
+    Response latest = response.join();
+    NodeReport report = latest.report();
+    if (report == null) {
+      return latest;
+    }
+    EtcdProcess process = LocalMembers.serving(endpoints.getFirst());
+    if (!report.endpoint().equals(endpoints.getFirst().toString()) && !watches(report, process)) {
+      return Response.without("watches another endpoint");
+    }
+    LocalEtcd local = target.local();
+    return process == null || local == null || seesAll(report, local, process)
+        ? latest
+        : Response.without("cannot see all of this node's setup");
+  }
+
+  private static boolean watches(NodeReport report, @Nullable EtcdProcess process) {
+    EtcdProcess watched =
+        process != null && ClientUrl.unusable(report.endpoint()) == null
+            ? LocalMembers.serving(URI.create(report.endpoint()))
+            : null;
+    return process != null && watched != null && watched.root().equals(process.root());
+  }
+
+  /**
+   * Returns whether the member's process and files show no problem that the report lacks. What
+   * merely may hide a problem rules out only a report without trouble.
+   */
+  private boolean seesAll(NodeReport report, LocalEtcd local, EtcdProcess process) {
+    LocalMachine machine = environment.machine();
+    Instant now = Instant.now();
+    // The sidecar reads the certificates only hourly, and may not see the API server's.
+    List<CertificateChain> files = machine.finder().certificates(local.endpoint());
+    boolean overdue =
+        Stream.ofNullable(files)
+            .flatMap(List::stream)
+            .flatMap(chain -> chain.certificates().stream())
+            .anyMatch(each -> !now.isBefore(each.overdueAt()));
+    StartSettings settings = report.seesFlags() ? null : new LocalMembers().at(local.endpoint());
+    FlagsReading flags = settings == null ? null : settings.reading();
+    if ((overdue && lacks(report, Cause.CERTIFICATE_EXPIRY))
+        || (flags != null && flags.unsafe() && lacks(report, Cause.NOT_DURABLE))
+        || (lacks(report, Cause.POOL_FULL, Cause.STORAGE_DEGRADED, Cause.MEMORY_LIMIT)
+            && machine.atRisk(local))) {
+      return false;
+    }
+    return !NodeReport.trouble(report.watch()).isEmpty()
+        || (files != null
+            && (report.seesFlags() || needsNoFlags(report, flags))
+            && !process.waits().blockedOnLog());
+  }
+
+  private static boolean lacks(NodeReport report, Cause... causes) {
+    return report.watch().findings().stream()
+        .filter(each -> List.of(report.member(), Finding.CLUSTER).contains(each.member()))
+        .noneMatch(each -> List.of(causes).contains(each.cause()));
+  }
+
+  /** A single member's flags show whether it was meant to join others. */
+  private static boolean needsNoFlags(NodeReport report, @Nullable FlagsReading flags) {
+    return flags != null
+        && report.watch().known() > 1
+        && !flags.walDir()
+        && report.watch().members().stream()
+            .flatMap(each -> Stream.ofNullable(each.timing()))
+            .allMatch(each -> each.timing().equals(flags.timing()));
   }
 }

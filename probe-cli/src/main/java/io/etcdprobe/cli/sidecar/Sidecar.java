@@ -249,8 +249,8 @@ public final class Sidecar implements AutoCloseable {
     ClusterProbe cluster = components.cluster();
     LocalHost host = components.host();
     cluster.portTaken(followed.portTaken());
-    WatchReport watched =
-        components.commands().around(cluster, () -> followed.credible(cluster.evaluate()));
+    components.commands().poll(cluster);
+    WatchReport watched = followed.credible(cluster.evaluate());
     if (cluster.starting() && latest != null) {
       // After a reload, this report would wrongly say that a known problem has ended.
       return;
@@ -284,6 +284,7 @@ public final class Sidecar implements AutoCloseable {
             components.options().output().events(), before == null ? null : before.watch(), watched)
         .forEach(components.events()::offer);
     components.history().add(Objects.requireNonNull(cluster.watch().readings()), watched);
+    components.commands().respond(cluster, watched, components.history().unsaved(watched.time()));
     logListener();
     if (host.pauses().longestDelayNanos() < SECOND_NANOS && cluster.watch().ready()) {
       // Do not log reachability if this process was paused for 1s or more. After such a pause,

@@ -11,9 +11,11 @@ import io.etcdprobe.testing.EtcdCluster;
 import io.etcdprobe.testing.MemoryDirectory;
 import io.etcdprobe.testing.Nightly;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -51,7 +53,7 @@ class NodeSidecarIT {
             "--listen=off",
             "--endpoints=" + cluster.url(0),
             "--history=" + scratch.resolve("history"));
-    sidecar.until("check uses the sidecar", () -> check(0, "-v").text().contains(USED));
+    sidecar.until("check uses the sidecar", () -> check(0).text().contains(USED));
   }
 
   @AfterEach
@@ -62,16 +64,16 @@ class NodeSidecarIT {
     }
   }
 
-  /**
-   * Runs check without the trace that ProbeProcess adds, because a traced check asks no sidecar.
-   */
-  private Result check(int member, String option) {
-    String[] arguments = {
-      "check",
-      "--endpoints=" + cluster.url(member),
-      "--history=" + scratch.resolve("history"),
-      option
-    };
+  private Result check(int member, String... options) {
+    List<String> arguments = new ArrayList<>(List.of("check", "-v"));
+    arguments.add("--endpoints=" + cluster.url(member));
+    arguments.add("--history=" + scratch.resolve("history"));
+    arguments.addAll(List.of(options));
+    return run(arguments.toArray(String[]::new));
+  }
+
+  /** Runs a command without the trace that ProbeProcess adds, which would leave out the keys. */
+  private static Result run(String... arguments) {
     ByteArrayOutputStream printed = new ByteArrayOutputStream();
     PrintStream out = new PrintStream(printed, true, StandardCharsets.UTF_8);
     return new Result(Main.run(arguments, out, out), printed.toString(StandardCharsets.UTF_8), "");
@@ -79,10 +81,12 @@ class NodeSidecarIT {
 
   @Test
   void measuresByItselfForAnotherMemberOnRequestAndIfTheSidecarHangs() throws Exception {
-    assertThat(check(1, "-v").text()).contains("3 members").doesNotContain(USED);
+    assertThat(check(1).text()).contains("3 members").doesNotContain(USED);
     assertThat(check(0, "--duration=5s").text()).contains("3 members").doesNotContain(USED);
     sidecar.signal("STOP");
-    assertThat(check(0, "-v").text()).contains("3 members").doesNotContain(USED);
+    assertThat(check(0).text())
+        .contains("3 members", "sidecar did not respond")
+        .doesNotContain(USED);
   }
 
   @ParameterizedTest
@@ -96,7 +100,50 @@ class NodeSidecarIT {
 
     Result result = check(0, "--since=0s");
 
-    assertThat(result.text()).doesNotContain(USED);
-    assertThat(result.status()).isBetween(1, 2);
+    assertThat(result.status()).as("%s", result).isBetween(1, 2);
+  }
+
+  @Test
+  void givesTheStepsOfItsOwnMeasurementForALostQuorumAndReplaysThem() throws Exception {
+    cluster.member(1).kill();
+    cluster.member(2).kill();
+    sidecar.until("the quorum is lost", () -> check(0).text().startsWith("CRITICAL No quorum"));
+    Path trace = scratch.resolve("check.trace");
+
+    Result result = check(0, "--trace=" + trace);
+    Result replay = run("check", "--replay=" + trace);
+
+    assertThat(result.text()).contains(USED, "Start etcd on m2 and m3");
+    assertThat(replay.out()).endsWith(result.out());
+    assertThat(next(check(0, "--json"))).isEqualTo(next(check(0, "--json", "--duration=5s")));
+  }
+
+  @Test
+  void confirmsTheProcessThatTheStepResumes() throws Exception {
+    cluster.member(0).halt();
+
+    sidecar.until(
+        "check names the process",
+        () -> {
+          String text = check(0).text();
+          return text.contains(USED) && text.contains("kill -CONT " + cluster.member(0).pid());
+        });
+  }
+
+  @Test
+  void countsTheKeysForAnAlarm() throws Exception {
+    cluster.member(0).put("/registry/pods/a", new byte[100_000]);
+    cluster.member(2).raiseAlarm("NOSPACE");
+
+    sidecar.until(
+        "check tells what fills the database",
+        () -> {
+          String text = check(0).text();
+          return text.contains(USED) && text.contains("of live data");
+        });
+  }
+
+  private static String next(Result result) throws IOException {
+    return result.json().required("next").toString();
   }
 }

@@ -52,6 +52,11 @@ public record Culprit(
     return new Culprit(Kind.PROCESSES, contributors, null, 0, false);
   }
 
+  /** Returns whether the search has shown that no process on the node began the stall. */
+  public boolean rulesOutProcesses() {
+    return kind == Kind.AS_BEFORE || kind == Kind.STALLED_FIRST;
+  }
+
   /** Returns the name of the main contributor, if the search found one. */
   public Optional<String> name() {
     return contributors.stream().findFirst().map(Contributor::name);

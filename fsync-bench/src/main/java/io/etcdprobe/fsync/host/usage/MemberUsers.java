@@ -41,6 +41,11 @@ public final class MemberUsers {
     this(UsageReader::new);
   }
 
+  /** Creates an instance that scans at each look in its first seconds, whatever that costs. */
+  public static MemberUsers scanningAlways() {
+    return new MemberUsers(() -> new UsageReader(() -> 0));
+  }
+
   MemberUsers(Supplier<UsageReader> readers) {
     this.readers = readers;
     this.main = readers.get();

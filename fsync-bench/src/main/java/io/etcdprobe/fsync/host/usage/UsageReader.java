@@ -82,12 +82,16 @@ public final class UsageReader {
 
   /** Creates a reader for the local machine. */
   public UsageReader() {
+    this(() -> ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime());
+  }
+
+  UsageReader(LongSupplier cost) {
     this(
         Path.of("/proc"),
         Path.of("/sys"),
         Files.isDirectory(HOST_CGROUPS) ? HOST_CGROUPS : Path.of("/sys/fs/cgroup"),
         Path.of("/var/log"),
-        () -> ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime());
+        cost);
   }
 
   /**

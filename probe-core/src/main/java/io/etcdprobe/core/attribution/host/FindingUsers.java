@@ -230,7 +230,7 @@ public final class FindingUsers {
   static Finding with(Finding finding, LoadCulprits.Result result) {
     Culprit culprit = result.culprit();
     Finding completed = finding.withCulprit(culprit);
-    if (culprit.kind() == Culprit.Kind.AS_BEFORE || culprit.kind() == Culprit.Kind.STALLED_FIRST) {
+    if (culprit.rulesOutProcesses()) {
       List<Step> rest =
           finding.advice().stream().filter(step -> step.action() != Step.Action.CHECK).toList();
       return rest.isEmpty() ? completed : completed.withAdvice(rest);

@@ -1,10 +1,14 @@
 package io.etcdprobe.core.attribution.host;
 
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Contributor;
 import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.WatchReport;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +38,48 @@ public record LoadCulprits(String member, List<Result> results) {
 
   public LoadCulprits {
     results = List.copyOf(results);
+  }
+
+  /**
+   * Returns the culprits for a sidecar's report, where this is our own short search. The sidecar
+   * knows the load before the stall, so its result stands unless it could not tell. Only our search
+   * says where a process can be limited.
+   */
+  public LoadCulprits completing(WatchReport sidecar) {
+    Map<Cause, Result> all = new LinkedHashMap<>();
+    results.forEach(ours -> all.put(ours.cause, ours));
+    for (Finding finding : sidecar.findings()) {
+      Culprit theirs = finding.culprit();
+      if (theirs != null
+          && finding.member().equals(member)
+          && theirs.kind() != Culprit.Kind.NOT_VISIBLE) {
+        all.merge(
+            finding.cause(),
+            new Result(finding.cause(), theirs, false, null, 0),
+            LoadCulprits::choose);
+      }
+    }
+    return new LoadCulprits(member, List.copyOf(all.values()));
+  }
+
+  private static Result choose(Result ours, Result theirs) {
+    if (ours.culprit.contributors().isEmpty() || theirs.culprit.rulesOutProcesses()) {
+      return theirs;
+    }
+    if (theirs.culprit.contributors().isEmpty()) {
+      return ours;
+    }
+    Contributor seen = ours.culprit.contributors().getFirst();
+    Contributor named = theirs.culprit.contributors().getFirst();
+    if (seen.isSameAs(named)) {
+      return new Result(ours.cause, theirs.culprit, false, ours.throttle, ours.achieved);
+    }
+    // A sidecar that cannot see processes names only their cgroup.
+    boolean inside =
+        named.process() == null
+            && Objects.equals(named.unit(), seen.unit())
+            && Objects.equals(named.pod(), seen.pod());
+    return inside ? ours : theirs;
   }
 
   /** Returns a copy of the report whose findings name the culprits, with the matching steps. */

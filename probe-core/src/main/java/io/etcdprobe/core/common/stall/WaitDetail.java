@@ -44,6 +44,11 @@ public record WaitDetail(
     return measured ? new Trusted(part) : new Untrusted(part, "another process measured this");
   }
 
+  /** Returns whether another detail is about the same setting, whatever its value and origin. */
+  public boolean isAt(@Nullable WaitDetail other) {
+    return other != null && place.equals(other.place) && reset.equals(other.reset);
+  }
+
   /** Returns whether this is a limit that covers other processes too. */
   public boolean shared() {
     return owner != null && owner.kind() == LimitOwner.Kind.SHARED;

@@ -203,6 +203,17 @@ public record History(
     return new History(end, intervals, records);
   }
 
+  /** Returns this history with a sidecar's latest records, which replace their older copies. */
+  public History updatedBy(History latest) {
+    Map<Instant, HistoryInterval> periods = new HashMap<>();
+    Stream.concat(intervals.stream(), latest.intervals.stream())
+        .forEach(each -> periods.put(each.from(), each));
+    Map<String, HistoryRecord> byId = new HashMap<>();
+    Stream.concat(records.stream(), latest.records.stream())
+        .forEach(each -> byId.put(each.id(), each));
+    return new History(time, List.copyOf(periods.values()), List.copyOf(byId.values()));
+  }
+
   /** Returns the part that reaches into the given time before {@link #time}. */
   public History last(Duration period) {
     Instant from = time.minus(period);

@@ -392,12 +392,19 @@ public final class HistoryRecorder {
 
   /** Returns the current cluster's last week, including what has not been saved yet. */
   public synchronized History snapshot(Instant now) {
+    return snapshot(now, History.WEEK);
+  }
+
+  /** Works like {@link #snapshot(Instant)}, for the part that reaches into a shorter period. */
+  public synchronized History snapshot(Instant now, Duration period) {
+    Instant start = now.minus(period);
     List<HistoryInterval> all = new ArrayList<>(intervals);
+    all.removeIf(each -> !each.to().isAfter(start));
     Optional.ofNullable(latest == null ? null : current(latest.time())).ifPresent(all::add);
     Map<String, HistoryRecord> known = new HashMap<>(records);
     Optional.ofNullable(open)
         .map(each -> each.record(false))
         .ifPresent(each -> known.put(each.id(), each));
-    return new History(now, all, List.copyOf(known.values())).of(clusterId).last(History.WEEK);
+    return new History(now, all, List.copyOf(known.values())).of(clusterId).last(period);
   }
 }

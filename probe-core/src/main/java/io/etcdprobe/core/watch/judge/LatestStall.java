@@ -11,6 +11,7 @@ import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.StallPeriod;
 import io.etcdprobe.core.member.Buckets;
 import io.etcdprobe.core.member.EtcdMetric;
+import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.Blockage;
 import io.etcdprobe.core.watch.fact.Facts;
@@ -19,6 +20,7 @@ import io.etcdprobe.core.watch.fact.StallSeverity;
 import io.etcdprobe.core.watch.fact.WalHang;
 import io.etcdprobe.core.watch.fact.WalSyncs;
 import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
+import io.etcdprobe.core.watch.sidecar.HostReading;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
@@ -69,23 +71,39 @@ final class LatestStall {
             finding.withLatestStall(
                 new StallPeriod(
                     cluster.instantAt(latest.fromNanos), cluster.instantAt(latest.toNanos)));
-        StallReason reason =
-            StallReason.of(member.local().waits(), latest.fromNanos, latest.toNanos, latest.lost());
-        if (reason == null
-            ? finding.cause() == Cause.DISK_SLOW || finding.cause() == Cause.DISK_STALL
-            : reason.kind() == WaitReason.DISK) {
-          reason =
-              StackActivity.reason(member.local().host(), latest.fromNanos, latest.toNanos)
-                  .orElse(reason);
-        }
-        return StallReasons.withHiddenPool(
-            reason == null
-                ? StallReasons.withoutReason(dated, member)
-                : StallReasons.apply(dated, reason),
+        return StallReasons.explain(
+            dated,
+            reason(
+                finding,
+                member.local().waits(),
+                member.local().host(),
+                latest.fromNanos,
+                latest.toNanos,
+                latest.lost()),
             member);
       }
     }
     return finding;
+  }
+
+  /**
+   * Returns the reason that the threads, or else the storage layers, show for a period.
+   *
+   * @param lost the fraction of the period in which etcd is known to have waited, 0 to 1
+   */
+  static @Nullable StallReason reason(
+      Finding finding,
+      List<Wait> waits,
+      List<ReadResult<HostReading>> host,
+      long fromNanos,
+      long toNanos,
+      double lost) {
+    StallReason reason = StallReason.of(waits, fromNanos, toNanos, lost);
+    boolean ofDisk =
+        reason == null
+            ? finding.cause() == Cause.DISK_SLOW || finding.cause() == Cause.DISK_STALL
+            : reason.kind() == WaitReason.DISK;
+    return ofDisk ? StackActivity.reason(host, fromNanos, toNanos).orElse(reason) : reason;
   }
 
   private static List<Period> periods(

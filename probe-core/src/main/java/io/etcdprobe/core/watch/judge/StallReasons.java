@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Applies the reason that the samples of etcd's threads give for a stall (decision 0060). The rules
@@ -38,6 +39,12 @@ final class StallReasons {
 
   private StallReasons() {}
 
+  /** Returns a stall's finding with the steps that follow from its reason, or from having none. */
+  static Finding explain(Finding finding, @Nullable StallReason reason, MemberWindow member) {
+    return withHiddenPool(
+        reason == null ? withoutReason(finding, member) : apply(finding, reason), member);
+  }
+
   /** Returns the finding with its measured reason, or unchanged if the reason does not fit it. */
   static Finding apply(Finding finding, StallReason reason) {
     Cause cause = cause(finding.cause(), reason.kind());
@@ -48,6 +55,7 @@ final class StallReasons {
     // A limit can be lifted at once. A slow device cannot, so the clients need protection.
     List<Step> protection =
         reason.kind() == WaitReason.DEVICE
+                || reason.kind() == WaitReason.BUSY_DEVICE
                 || reason.kind() == WaitReason.SLOW_LAYER
                 || reason.kind() == WaitReason.DISCARDS
                 || reason.kind() == WaitReason.CPU_WAIT
