@@ -295,11 +295,7 @@ final class Check {
         NodeEvidence.addTo(
             sidecar.watch(), sidecar.member(), sidecar.readings(), endpoint, machine);
     boolean down = sidecar.has(Cause.MEMBER_DOWN);
-    if (request.keys()
-        && !down
-        && report.status().atLeast(Status.WARNING)
-        && !sidecar.readings().isEmpty()
-        && KeyCount.isDue(report, sidecar.readings().getLast().window())) {
+    if (needsKeys(sidecar) && !down) {
       try (MemberSources sources = cluster.access().sources(target);
           StoredKeys keys = sources.storedKeys(endpoint)) {
         report = KeyCount.addTo(report, keys, interrupt::requested);
@@ -312,6 +308,13 @@ final class Check {
         ClusterProbe.installation(
             report, target.installation(environment), down ? null : sidecar.member());
     return ClusterProbe.withSteps(report, withoutEngine);
+  }
+
+  private boolean needsKeys(NodeReport sidecar) {
+    return request.keys()
+        && sidecar.watch().status().atLeast(Status.WARNING)
+        && !sidecar.readings().isEmpty()
+        && KeyCount.isDue(sidecar.watch(), sidecar.readings().getLast().window());
   }
 
   /** In a sidecar's pod, another check would not show why its member is down. */
@@ -349,8 +352,9 @@ final class Check {
       throws UsageException, ProbeException, InterruptedException {
     PastCheck past = past(target);
     NodeReport known = request.localOnly() ? null : ask(sidecar, target);
+    // Keys can then be counted only at another member, whose address we must find ourselves.
     CheckReport present =
-        known != null && known.has(Cause.MEMBER_DOWN)
+        known != null && known.has(Cause.MEMBER_DOWN) && !needsKeys(known)
             ? from(known, target, " (stopped on this node)", null)
             : otherMembers(target);
     if (past != null && present.status().atLeast(Status.WARNING)) {
