@@ -127,6 +127,7 @@ public final class NodeEvidence {
         && (culprit == null || !culprit.rulesOutProcesses());
   }
 
+  @SuppressWarnings("NullAway") // It misses the @Nullable of the stopped member, a nested type.
   private NodeSample sample(LocalMachine machine) throws InterruptedException {
     try (LocalHost local = new LocalHost(endpoint)) {
       local.sampleThreadsWhile(_ -> watches);
