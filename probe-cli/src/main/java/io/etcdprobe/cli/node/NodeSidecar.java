@@ -223,10 +223,10 @@ public final class NodeSidecar {
     // The sidecar reads the certificates only hourly, and may not see the API server's.
     List<CertificateChain> files = machine.finder().certificates(local.endpoint());
     boolean overdue =
-        Stream.ofNullable(files)
-            .flatMap(List::stream)
-            .flatMap(chain -> chain.certificates().stream())
-            .anyMatch(each -> !now.isBefore(each.overdueAt()));
+        files != null
+            && files.stream()
+                .flatMap(chain -> chain.certificates().stream())
+                .anyMatch(each -> !now.isBefore(each.overdueAt()));
     StartSettings settings = report.seesFlags() ? null : new LocalMembers().at(local.endpoint());
     FlagsReading flags = settings == null ? null : settings.reading();
     if ((overdue && lacks(report, Cause.CERTIFICATE_EXPIRY))
