@@ -330,24 +330,21 @@ class CheckTextTest {
   }
 
   @Test
-  void shortensLongRowsUnlessVerbose() {
-    String text = "word ".repeat(200) + "end";
+  void showsALongRowWholeAndKeepsOnlyTheRemarkOfTheSubject() {
     Finding finding =
         new Finding(
             "m1",
             Cause.QUOTA,
             Severity.WARNING,
             WatchReports.NOW,
-            text,
+            "word ".repeat(300) + "end",
             List.of(),
             List.of(Step.of("Compact.")));
     CheckReport report =
-        cluster(WatchReports.report("m1", List.of(WatchReports.member("m1")), List.of(finding)));
+        cluster(WatchReports.report("m1", List.of(WatchReports.member("m1")), List.of(finding)))
+            .withRemark("This node's sidecar is stuck");
 
-    Golden.assertFitsScreen(render(report, SCREEN));
-    assertThat(render(report, SCREEN)).contains(" ...").doesNotContain(" end");
-    assertThat(render(report, new Style(false, true, 80, true))).contains(" end");
-  }
+    String text = render(report, SCREEN);
 
   @Test
   void showsWhatFillsTheDatabaseIfItsRowIsShortened() {
