@@ -253,7 +253,7 @@ public final class LogReader {
                   .collect(Collectors.joining("\n")));
     }
 
-    /** Returns whether the file has JSON lines of etcd-probe, and no line of etcd. */
+    /** Returns whether the file begins with a JSON line of etcd-probe, and has none of etcd. */
     boolean isProbeOutput() {
       return ofProbe && understood() == 0;
     }
@@ -332,7 +332,8 @@ public final class LogReader {
       }
       if (format == Format.PROBE) {
         // A node's journal has these lines too, and they can quote the errors of etcd.
-        ofProbe = true;
+        // Only the first line says what the file is, because a client may have written a later one.
+        ofProbe |= number == 1;
         return false;
       }
       Timestamp time = record.time();
