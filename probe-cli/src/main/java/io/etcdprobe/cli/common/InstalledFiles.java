@@ -18,8 +18,11 @@ public final class InstalledFiles {
    * @param page the path from the root of the repository
    */
   public static String page(String page) {
-    return Stream.ofNullable(home())
-        .flatMap(home -> Stream.of(home, home.resolve("../../share/doc/etcd-probe").normalize()))
+    Path home = home();
+    if (home == null) {
+      return page;
+    }
+    return Stream.of(home, home.resolve("../../share/doc/etcd-probe").normalize())
         .map(directory -> directory.resolve(page))
         .filter(Files::exists)
         .findFirst()
