@@ -11,8 +11,8 @@
 <section id="verdict" class="verdict ${look.style()}" aria-label="status">
   <h2>
     <span class="status">${look.word()}</span> <bdi>${verdict.title()}</bdi>
-    @if(lead != null)
-      <span class="age">for ${LatencyText.span(lead.age())}</span>
+    @if(verdict.age() != null)
+      <span class="age">for ${LatencyText.span(verdict.age())}</span>
     @endif
   </h2>
   @if(lead != null)

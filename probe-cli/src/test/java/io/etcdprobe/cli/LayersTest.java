@@ -75,7 +75,8 @@ class LayersTest {
           "WatchReport.withDoubts",
           "Finding.withSeverity",
           "Incident.<init>",
-          "Episode.<init>",
+          "WatchReport.withIncidents",
+          "OngoingIncident.<init>",
           "PastReport.<init>",
           "Timeline.of");
 
@@ -97,7 +98,14 @@ class LayersTest {
     CHECK("core.check", "logs.bundle", "export.text.check", "cli.check", "cli.node"),
     DISK("core.disk", "fsync.disk", "export.text.disk", "cli.disk"),
     IOPING("core.disk.ioping", "fsync.ioping", "export.text.ioping", "cli.ioping"),
-    WATCH("core.watch", "fsync.probe", "watch", "export.text.watch", "cli.watch", "cli.sidecar"),
+    WATCH(
+        "core.watch",
+        "core.alert",
+        "fsync.probe",
+        "watch",
+        "export.text.watch",
+        "cli.watch",
+        "cli.sidecar"),
     EXPLAIN("core.explain", "logs", "export.text.explain", "cli.explain"),
     PREFLIGHT("core.preflight", "preflight", "export.text.preflight", "cli.preflight"),
     CANSTOP("core.canstop", "export.text.canstop", "cli.canstop", "cli.gate"),
@@ -175,6 +183,8 @@ class LayersTest {
               Feature.CHECK,
               List.of("logs.scrub", "watch.history"),
               "a bundle has the log and the history, in a form that explain can read"),
+          new Allowed(
+              Feature.WATCH, List.of("core.explain"), "a watch and its alerts show the incidents"),
           new Allowed(Feature.WATCH, List.of("cli.node"), "a sidecar measures for check"),
           new Allowed(
               Feature.EXPLAIN,
@@ -188,7 +198,7 @@ class LayersTest {
           new Allowed(
               Feature.CANSTOP,
               List.of("core.check", "core.explain", "export.text.watch.HistoryText"),
-              "can-stop uses the episodes of check"),
+              "can-stop uses the earlier incidents of check"),
           new Allowed(Feature.DEFRAG, List.of("cli.node"), "defrag asks the sidecar as check does"),
           new Allowed(
               Feature.DEFRAG,

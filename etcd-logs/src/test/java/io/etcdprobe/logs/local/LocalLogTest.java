@@ -3,7 +3,6 @@ package io.etcdprobe.logs.local;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.etcdprobe.core.check.Episode;
 import io.etcdprobe.core.check.PastReport;
 import io.etcdprobe.core.check.Retrospect;
 import io.etcdprobe.core.common.limit.Status;
@@ -78,8 +77,13 @@ class LocalLogTest {
         directory.resolve("kube-system_etcd-m1_" + "0".repeat(32) + "/etcd"));
   }
 
-  private static List<Episode> problems(MemberLog log, LookbackPeriod period) {
-    return past(log, period).episodes();
+  private static List<Incident> problems(MemberLog log, LookbackPeriod period) {
+    PastReport past = past(log, period);
+    return Stream.concat(past.incidents().stream(), past.notes().stream()).toList();
+  }
+
+  private static Instant end(Incident incident) {
+    return incident.timeWithStalls().to();
   }
 
   private static PastReport past(MemberLog log, LookbackPeriod period) {
@@ -98,12 +102,13 @@ class LocalLogTest {
     List<Duration> stalls = Stream.of(ages.split(" ")).map(Duration::parse).toList();
     String log = stalls.stream().map(LocalLogTest::stall).collect(Collectors.joining());
 
-    assertThat(problems(read(file(log + compaction(Duration.ZERO))), LookbackPeriod.DEFAULT))
-        .extracting(Episode::status, Episode::member, Episode::to)
+    PastReport past = past(read(file(log + compaction(Duration.ZERO))), LookbackPeriod.DEFAULT);
+
+    assertThat(past.status()).isEqualTo(warning ? Status.WARNING : Status.OK);
+    assertThat(warning ? past.incidents() : past.notes())
+        .extracting(Incident::member, LocalLogTest::end)
         .containsExactlyInAnyOrderElementsOf(
-            stalls.stream()
-                .map(age -> tuple(warning ? Status.WARNING : Status.OK, "m1", NOW.minus(age)))
-                .toList());
+            stalls.stream().map(age -> tuple("m1", NOW.minus(age))).toList());
   }
 
   @ParameterizedTest
@@ -134,8 +139,8 @@ class LocalLogTest {
             + stall(Duration.ofSeconds(35));
 
     assertThat(problems(read(file(log + compaction(Duration.ZERO))), LookbackPeriod.DEFAULT))
-        .filteredOn(episode -> episode.cause() != null)
-        .extracting(Episode::member, Episode::cause)
+        .filteredOn(incident -> incident.cause() != null)
+        .extracting(Incident::member, Incident::cause)
         .containsExactly(tuple("m1", Cause.DISK_STALL));
   }
 
@@ -201,7 +206,9 @@ class LocalLogTest {
                 _ -> true);
 
     assertThat(past.planned()).extracting(Restart::member).containsExactly("m2");
-    assertThat(past.episodes()).isEmpty();
+    assertThat(past.incidents()).isEmpty();
+    assertThat(past.notes()).isEmpty();
+    assertThat(past.counts()).isEmpty();
   }
 
   /** The first errors that etcd 3.4.23 logged with peer TLS after SIGTERM, and after SIGKILL. */
@@ -281,7 +288,7 @@ class LocalLogTest {
   }
 
   @Test
-  void includesTheStallsThatFollowAnElectionInItsEpisode() throws Exception {
+  void includesTheStallsThatFollowAnElectionInItsIncident() throws Exception {
     String raft = "\"logger\":\"raft\",\"msg\":\"raft.node: " + ID + " %s at term 3\"";
     String log =
         line(
@@ -292,7 +299,7 @@ class LocalLogTest {
             + stall(Duration.ofSeconds(45));
 
     assertThat(problems(read(file(log + compaction(Duration.ZERO))), LookbackPeriod.DEFAULT))
-        .extracting(Episode::cause, Episode::to)
+        .extracting(Incident::cause, LocalLogTest::end)
         .containsExactly(tuple(Cause.DISK_STALL, NOW.minusSeconds(45)));
   }
 
@@ -307,7 +314,7 @@ class LocalLogTest {
                     + compaction(Duration.ZERO).repeat(5000)));
 
     assertThat(problems(log, new LookbackPeriod(Duration.ofDays(10), true)))
-        .extracting(Episode::to)
+        .extracting(LocalLogTest::end)
         .containsExactly(NOW.minus(Duration.ofHours(23)));
   }
 

@@ -150,7 +150,7 @@ class MessagesTest {
 
     assertThat(
             said.incidents().stream()
-                .sorted(Incident.WORST_FIRST)
+                .sorted(Incident.ORDER)
                 .flatMap(each -> each.suspects().stream()))
         .map(Suspect::cause)
         .startsWith(Cause.DISK_STALL)

@@ -5,15 +5,16 @@ import io.etcdprobe.core.attribution.keys.KeyEvidence;
 import io.etcdprobe.core.availability.ClusterAvailability;
 import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.explain.LiveAssessment;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Doubt;
 import io.etcdprobe.core.finding.Finding;
-import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.finding.SafeSteps;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.ReadResult;
+import io.etcdprobe.core.watch.history.HistoryRecorder;
 import io.etcdprobe.core.watch.judge.Evaluation;
 import io.etcdprobe.core.watch.pod.PodFindings;
 import io.etcdprobe.core.watch.window.ClusterWindow;
@@ -111,6 +112,7 @@ public final class ClusterProbe implements AutoCloseable {
     private boolean onNode;
     private boolean readsKeys;
     private boolean memberStopped;
+    private boolean assesses = true;
     private Installation installation = Installation.UNKNOWN;
 
     /** Creates a builder with other sources of time and readings, such as simulated ones. */
@@ -189,8 +191,12 @@ public final class ClusterProbe implements AutoCloseable {
       return this;
     }
 
-    /** Takes the longest stalls from a history, which the caller adds this probe's reports to. */
+    /**
+     * Takes the longest stalls from a history. The caller adds this probe's reports to it, and the
+     * incidents to the reports.
+     */
     public Builder history(HistoryStore store) {
+      assesses = false;
       features.add(watch -> watch.takeStallsFrom(store::longestStalls));
       return this;
     }
@@ -218,6 +224,8 @@ public final class ClusterProbe implements AutoCloseable {
   private final @Nullable LocalHost host;
   private final boolean lackedCredentials;
   private final LocalSpace space = new LocalSpace();
+  private final HistoryRecorder history = new HistoryRecorder(HistoryRecorder.Listener.NONE);
+  private final LiveAssessment incidents = new LiveAssessment(history);
   private volatile WatchReport latest;
 
   /** The latest report before its steps and this machine's readings were completed. */
@@ -436,6 +444,10 @@ public final class ClusterProbe implements AutoCloseable {
                   setup.podLookback.apply(window.now()))
               .complete(report);
     }
+    if (setup.assesses && evaluation != null) {
+      history.add(evaluation.facts().window(), report);
+      report = incidents.of(report).addTo(report);
+    }
     report = withSteps(report, installation(report));
     LOG.debug(
         "{}, with findings {} and doubts {}", report.status(), report.findings(), report.doubts());
@@ -573,7 +585,7 @@ public final class ClusterProbe implements AutoCloseable {
 
   /** Returns whether the remedy depends on a member that is not named yet, or on its peers. */
   private boolean lacksCause() {
-    Cause cause = Headline.of(latest).finding().map(Finding::cause).orElse(null);
+    Cause cause = latest.lead().map(Finding::cause).orElse(null);
     Evaluation last = watch.evaluation();
     boolean linkInDoubt =
         last != null

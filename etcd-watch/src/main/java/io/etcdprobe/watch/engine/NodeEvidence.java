@@ -124,7 +124,7 @@ public final class NodeEvidence {
     Culprit culprit = finding.culprit();
     return RebuiltSteps.stallsNow(finding, report)
         && (finding.reason() == null || Resource.of(finding) != null)
-        && (culprit == null || !culprit.rulesOutProcesses());
+        && (culprit == null || !culprit.rulesOutLoad());
   }
 
   @SuppressWarnings("NullAway") // It misses the @Nullable of the stopped member, a nested type.

@@ -2,6 +2,8 @@ package io.etcdprobe.watch.history;
 
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.text.Plural;
+import io.etcdprobe.core.explain.Assessment;
+import io.etcdprobe.core.explain.LiveAssessment;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.history.History;
@@ -69,6 +71,7 @@ public final class HistoryStore implements AutoCloseable {
   private final Consumer<String> notices;
   private final Supplier<byte[]> response;
   private final HistoryRecorder recorder = new HistoryRecorder(new Saver());
+  private final LiveAssessment incidents = new LiveAssessment(recorder);
   private final Queue<HistoryInterval> intervals = new ArrayBlockingQueue<>(WAITING_INTERVALS);
   private final Map<String, HistoryRecord> records = new ConcurrentSkipListMap<>();
   private final Queue<Traced> traced = new ArrayBlockingQueue<>(WAITING_READINGS);
@@ -150,6 +153,11 @@ public final class HistoryStore implements AutoCloseable {
     if (lead.size() > TRACE_LEAD) {
       lead.removeFirst();
     }
+  }
+
+  /** Concludes from the history and its latest report. */
+  public synchronized Assessment assess(WatchReport report) {
+    return incidents.of(report);
   }
 
   /** Returns the last week, including what has not been saved yet. */

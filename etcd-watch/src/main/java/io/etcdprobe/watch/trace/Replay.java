@@ -1,9 +1,13 @@
 package io.etcdprobe.watch.trace;
 
 import io.etcdprobe.core.availability.ClusterAvailability;
+import io.etcdprobe.core.explain.Assessment;
+import io.etcdprobe.core.explain.LiveAssessment;
 import io.etcdprobe.core.finding.SafeSteps;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.ReadResult;
+import io.etcdprobe.core.watch.history.History;
+import io.etcdprobe.core.watch.history.HistoryRecorder;
 import io.etcdprobe.core.watch.judge.AvailabilityFacts;
 import io.etcdprobe.core.watch.judge.ClusterJudge;
 import io.etcdprobe.core.watch.judge.ClusterReport;
@@ -13,6 +17,7 @@ import io.etcdprobe.core.watch.window.Inspection;
 import io.etcdprobe.core.watch.window.WatchReadings;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -34,11 +39,14 @@ public final class Replay implements AutoCloseable {
       long elapsedNanos,
       Evaluation evaluation,
       WatchReport report,
-      ClusterAvailability availability) {}
+      ClusterAvailability availability,
+      Assessment assessment) {}
 
   private final TraceReader trace;
   private final ClusterJudge judge = new ClusterJudge(() -> {});
   private final Probation probation = new Probation();
+  private final HistoryRecorder history = new HistoryRecorder(HistoryRecorder.Listener.NONE);
+  private final LiveAssessment incidents = new LiveAssessment(history);
   private @Nullable Long startNanos;
 
   /**
@@ -78,16 +86,25 @@ public final class Replay implements AutoCloseable {
               evaluation.findings(),
               Inspection.NONE,
               probation);
+      history.add(readings.window(), report);
+      Assessment assessment = incidents.of(report);
+      report = assessment.addTo(report);
       return new Step(
           now - startNanos,
           evaluation,
           report.withFindings(new SafeSteps(report, availability).findings()),
-          availability);
+          availability,
+          assessment);
     } catch (RuntimeException rejected) {
       // The diagnosis rules only expect values that a live watch can produce, but an edited trace
       // file may contain other values.
       throw trace.impossibleValue(rejected);
     }
+  }
+
+  /** Returns the history that a sidecar would have at a time after the last step. */
+  public History history(Instant now) {
+    return history.snapshot(now);
   }
 
   @Override

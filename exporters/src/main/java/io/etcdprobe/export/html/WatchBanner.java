@@ -5,6 +5,7 @@ import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.export.text.CulpritText;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,13 @@ public record WatchBanner(WatchReport report) {
         .finding()
         .map(found -> new FindingCard(found, report.time()))
         .orElse(null);
+  }
+
+  /** Returns for how long the leading incident has gone on, or null if there is none. */
+  public @Nullable Duration age() {
+    return report.incidents().isEmpty()
+        ? null
+        : Duration.between(report.incidents().getFirst().since(), report.time());
   }
 
   /**

@@ -5,7 +5,6 @@ import io.etcdprobe.core.common.text.Plural;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.explain.Assessment;
 import io.etcdprobe.core.explain.Incident;
-import io.etcdprobe.core.explain.LookbackPeriod;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.timeline.Availability;
 import io.etcdprobe.core.watch.history.History;
@@ -107,14 +106,11 @@ public final class Week {
                     .anyMatch(each -> each.finding().equals(near.stall().finding())));
   }
 
-  /** Returns the past incident that check would lead with, or else the latest, or null. */
+  /** Returns the leading incident of those that have ended, or null if there is none. */
   public @Nullable WeekEntry last() {
-    Instant recent = now().minus(LookbackPeriod.DEFAULT.recent());
-    List<WeekEntry> past = cards.stream().filter(card -> card.counts() && !card.ongoing()).toList();
-    return past.stream()
-        .filter(card -> card.incident().time().to().isAfter(recent))
-        .min(Comparator.comparing(WeekEntry::incident, Incident.WORST_FIRST))
-        .or(() -> past.stream().findFirst())
+    return cards.stream()
+        .filter(card -> card.counts() && !card.ongoing())
+        .min(Comparator.comparing(WeekEntry::incident, Incident.ORDER))
         .orElse(null);
   }
 

@@ -1,10 +1,10 @@
 package io.etcdprobe.export.prometheus;
 
+import io.etcdprobe.core.alert.Problem;
+import io.etcdprobe.core.alert.Problems;
 import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.finding.Cause;
-import io.etcdprobe.core.watch.alert.Problem;
-import io.etcdprobe.core.watch.alert.Problems;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

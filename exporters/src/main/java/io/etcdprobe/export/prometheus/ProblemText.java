@@ -1,5 +1,7 @@
 package io.etcdprobe.export.prometheus;
 
+import io.etcdprobe.core.alert.Problem;
+import io.etcdprobe.core.alert.ProblemSanitizer;
 import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.latency.ValueText;
@@ -12,8 +14,6 @@ import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.timeline.Harm;
-import io.etcdprobe.core.watch.alert.Problem;
-import io.etcdprobe.core.watch.alert.ProblemSanitizer;
 import io.etcdprobe.export.text.CulpritText;
 import io.etcdprobe.export.text.FindingImpactText;
 import io.etcdprobe.export.text.StepText;
@@ -126,16 +126,7 @@ record ProblemText(Problem problem) {
     return lead().map(each -> each.cause().key()).orElse("alerts");
   }
 
-  /** A member that is cut off fails its requests, whatever else is wrong in the cluster. */
   private Optional<Finding> lead() {
-    Problem.Loss loss = problem.loss();
-    return problem.report().findings().stream()
-        .filter(each ->
-            each.cause() == Cause.NETWORK_PARTITION
-                && loss != null
-                && loss.members().contains(each.member()))
-        .findFirst()
-        .or(() -> Headline.of(problem.report()).finding())
-        .or(() -> problem.report().findings().stream().findFirst());
+    return problem.report().findings().stream().findFirst();
   }
 }

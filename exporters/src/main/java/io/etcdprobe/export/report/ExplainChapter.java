@@ -2,7 +2,7 @@ package io.etcdprobe.export.report;
 
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Explanation.Conclusion;
-import io.etcdprobe.core.explain.IncidentOrder;
+import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.explain.evidence.MemberCoverage;
 import io.etcdprobe.core.explain.evidence.SourceFacts;
@@ -44,7 +44,8 @@ public record ExplainChapter(Explanation result) implements Chapter {
 
   /** Returns the most important incidents, the leading one first. */
   public List<IncidentCard> incidents() {
-    return IncidentOrder.of(result.incidents()).stream()
+    return result.incidents().stream()
+        .sorted(Incident.ORDER)
         .limit(SHOWN_INCIDENTS)
         .map(incident -> new IncidentCard(result, incident))
         .toList();

@@ -2,7 +2,10 @@ package io.etcdprobe.export.html;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.Doubt;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.OngoingIncident;
 import io.etcdprobe.core.finding.Protection;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
@@ -12,6 +15,7 @@ import io.etcdprobe.export.Histories;
 import io.etcdprobe.export.SidecarReports;
 import io.etcdprobe.export.WatchReports;
 import io.etcdprobe.export.Weeks;
+import io.etcdprobe.testing.RecordBuilder;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -132,7 +136,12 @@ class StatusPageTest {
 
   @Test
   void showsMemberAndCauseInTitleAndHeadline() throws Exception {
-    Document page = parsed(render(SidecarReports.critical()));
+    SidecarReport found = SidecarReports.critical();
+    Finding lead = found.watch().lead().orElseThrow();
+    OngoingIncident incident =
+        new OngoingIncident(Status.CRITICAL, lead.member(), lead.cause(), lead.since());
+    WatchReport watch = found.watch().withIncidents(List.of(incident), found.watch().findings());
+    Document page = parsed(render(RecordBuilder.from(found).with("watch", watch).build()));
 
     assertThat(page.getElementsByTagName("title").item(0).getTextContent())
         .isEqualTo("CRITICAL: m2: disk stalls");

@@ -2,6 +2,7 @@ package io.etcdprobe.export.prometheus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.alert.Problem;
 import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
@@ -12,7 +13,6 @@ import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.ReadError;
-import io.etcdprobe.core.watch.alert.Problem;
 import io.etcdprobe.core.watch.judge.ClusterJudge;
 import io.etcdprobe.core.watch.judge.Samples;
 import io.etcdprobe.core.watch.window.ClusterWindow;
@@ -215,18 +215,5 @@ class ProblemTextTest {
 
     assertThat(text.impact()).doesNotContain("\n", "`");
     assertThat(next(text, name)).doesNotContain("\nRun", "`true`");
-  }
-
-  @Test
-  void advisesOnTheCutOfTheMemberWhoseRequestsFail() {
-    ProblemText text =
-        text(
-            Problem.Kind.REQUESTS_FAILING,
-            Finding.CLUSTER,
-            new Problem.Loss(List.of("m2"), LENGTH),
-            finding("m3", Cause.DISK_SLOW, Severity.CRITICAL),
-            finding("m2", Cause.NETWORK_PARTITION, Severity.CRITICAL));
-
-    assertThat(text.runbook()).isEqualTo(Cause.NETWORK_PARTITION.key());
   }
 }

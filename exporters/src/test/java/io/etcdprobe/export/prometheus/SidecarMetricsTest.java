@@ -2,6 +2,8 @@ package io.etcdprobe.export.prometheus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.alert.Problem;
+import io.etcdprobe.core.alert.Problems;
 import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.stall.StallOrigin;
 import io.etcdprobe.core.common.timing.ElectionTiming;
@@ -12,8 +14,6 @@ import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Protection;
 import io.etcdprobe.core.finding.ProtectionEvent;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.watch.alert.Problem;
-import io.etcdprobe.core.watch.alert.Problems;
 import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
 import io.etcdprobe.core.watch.sidecar.HostReading;
 import io.etcdprobe.core.watch.sidecar.MemberVolumes;

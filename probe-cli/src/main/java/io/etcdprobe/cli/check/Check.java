@@ -20,10 +20,12 @@ import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.explain.Assessment;
 import io.etcdprobe.core.explain.LookbackPeriod;
 import io.etcdprobe.core.explain.MemberLog;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.pod.PodFindings;
 import io.etcdprobe.core.watch.pod.PodReadings;
 import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
@@ -238,7 +240,9 @@ final class Check {
 
   private WatchReport complete(PodReadings readings) {
     WatchReport view = readings.bestView().orElseThrow();
-    return new PodFindings(readings, view.time(), null, request.recent(view.time())).complete(view);
+    WatchReport all =
+        new PodFindings(readings, view.time(), null, request.recent(view.time())).complete(view);
+    return Assessment.of(History.empty(view.time()), all).addTo(all);
   }
 
   private CheckReport onNode(Target.Running target, NodeSidecar sidecar)

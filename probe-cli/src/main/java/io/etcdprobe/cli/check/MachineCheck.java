@@ -191,7 +191,7 @@ final class MachineCheck {
     List<RecordedFinding> open =
         Assessment.of(history.last(History.CONTINUED)).incidents().stream()
             .filter(each -> each.recorded() != null && !each.recorded().ended())
-            .sorted(Incident.WORST_FIRST)
+            .sorted(Incident.ORDER)
             .flatMap(each -> each.main().stream())
             .toList();
     if (open.isEmpty() || history.records().getLast().clusterId().isEmpty()) {

@@ -207,7 +207,6 @@ record PastCheck(
             log,
             all.findings(),
             period.apply(present.time()),
-            all.flappedInterface().isPresent() ? Set.of(member) : Set.of(),
             pods == null ? List.of() : pods.starts());
     ElectionTiming timing =
         all.members().stream()

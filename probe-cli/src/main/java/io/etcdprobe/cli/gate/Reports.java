@@ -3,9 +3,12 @@ package io.etcdprobe.cli.gate;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.settings.AccessOptions;
 import io.etcdprobe.cli.settings.SidecarAddress;
-import io.etcdprobe.core.check.Episode;
+import io.etcdprobe.core.check.PastReport;
 import io.etcdprobe.core.check.Retrospect;
+import io.etcdprobe.core.explain.CountedProblem;
+import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.LookbackPeriod;
+import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.explain.evidence.ProcessTotals;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.WatchReport;
@@ -99,33 +102,32 @@ public interface Reports {
       return cluster.isEmpty() ? History.empty(history.time()) : history.of(cluster);
     }
 
-    /** Passes on the episodes that check shows. One without a date may have only just ended. */
+    /** Passes on the stalls that check shows. A count has no date, so it may have just ended. */
     private void recall(WatchReport report, Instant start) {
       List<ProcessTotals> totals = Retrospect.totals(report, probe.pastMetrics());
       recalled = totals.size();
-      List<Episode> episodes =
+      PastReport past =
           new Retrospect(own(report), null, List.of(), LookbackPeriod.DEFAULT)
-              .report(totals, report.known(), List.of(), _ -> true).episodes().stream()
-                  .filter(Episode::unsteady)
-                  .sorted(
-                      Comparator.comparing(each -> Objects.requireNonNullElse(each.to(), start)))
-                  .toList();
-      for (Episode each : episodes) {
-        String text =
-            each.to() == null
-                ? "stalled at an unknown time"
-                : "had an incident at " + HistoryText.time(each.to(), start);
-        report.members().stream()
-            .filter(member -> member.name().equals(each.member()))
-            .forEach(member ->
-                probe
-                    .watch()
-                    .recall(
-                        member.id(),
-                        Objects.requireNonNullElse(each.from(), start),
-                        Objects.requireNonNullElse(each.to(), start),
-                        text));
-      }
+              .report(totals, report.known(), List.of(), _ -> true);
+      past.warnings().stream()
+          .filter(Incident::unsteady)
+          .sorted(Comparator.comparing(each -> each.timeWithStalls().to()))
+          .forEach(each -> {
+            TimeRange time = each.timeWithStalls();
+            String text = "had an incident at " + HistoryText.time(time.to(), start);
+            recall(report, each.member(), time, text);
+          });
+      past.counts().stream()
+          .filter(CountedProblem::unsteady)
+          .forEach(each ->
+              recall(
+                  report, each.member(), TimeRange.of(start, start), "stalled at an unknown time"));
+    }
+
+    private void recall(WatchReport report, String name, TimeRange time, String text) {
+      report.members().stream()
+          .filter(member -> member.name().equals(name))
+          .forEach(member -> probe.watch().recall(member.id(), time.from(), time.to(), text));
     }
 
     @Override

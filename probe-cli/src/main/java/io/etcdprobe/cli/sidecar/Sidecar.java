@@ -13,13 +13,15 @@ import io.etcdprobe.cli.settings.Setting;
 import io.etcdprobe.cli.settings.Settings;
 import io.etcdprobe.cli.settings.SidecarOptions;
 import io.etcdprobe.cli.settings.Target;
+import io.etcdprobe.core.alert.ProblemTracker;
 import io.etcdprobe.core.common.installation.ControlPlane;
+import io.etcdprobe.core.explain.Assessment;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.ReadResult;
-import io.etcdprobe.core.watch.alert.ProblemTracker;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.fact.RequestWait;
+import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
 import io.etcdprobe.core.watch.sidecar.HostReading;
 import io.etcdprobe.core.watch.sidecar.SidecarReport;
@@ -68,6 +70,7 @@ public final class Sidecar implements AutoCloseable {
   private final Thread end = Thread.ofPlatform().daemon().name("end").unstarted(Sidecar::endLate);
   private final SidecarComponents components;
   private volatile @Nullable SidecarReport latest;
+  private Assessment assessment = Assessment.of(History.empty(Instant.EPOCH));
   private Target target;
   private List<String> credentialProblems = List.of();
 
@@ -250,7 +253,7 @@ public final class Sidecar implements AutoCloseable {
     LocalHost host = components.host();
     cluster.portTaken(followed.portTaken());
     components.commands().poll(cluster);
-    WatchReport watched = followed.credible(cluster.evaluate());
+    WatchReport watched = assess(cluster);
     if (cluster.starting() && latest != null) {
       // After a reload, this report would wrongly say that a known problem has ended.
       return;
@@ -277,13 +280,12 @@ public final class Sidecar implements AutoCloseable {
     Facts facts = Objects.requireNonNull(cluster.watch().evaluation()).facts();
     metrics.updateWaits(RequestWait.longest(facts));
     metrics.updateProblems(
-        problems.update(facts, watched, report.member()), cluster.installation());
+        problems.update(facts, watched, assessment, report.member()), cluster.installation());
     SidecarReport before = latest;
     latest = report;
     OutputTargets.lines(
             components.options().output().events(), before == null ? null : before.watch(), watched)
         .forEach(components.events()::offer);
-    components.history().add(Objects.requireNonNull(cluster.watch().readings()), watched);
     components.commands().respond(cluster, watched, components.history().unsaved(watched.time()));
     logListener();
     if (host.pauses().longestDelayNanos() < SECOND_NANOS && cluster.watch().ready()) {
@@ -294,6 +296,19 @@ public final class Sidecar implements AutoCloseable {
     logCredentials(cluster.credentialProblems());
     probeLog.update(components.options().probe().directory(), probe, reading.answer());
     heap.enforce();
+  }
+
+  /** Evaluates the cluster, records the result, and returns it with its incidents. */
+  private WatchReport assess(ClusterProbe cluster) {
+    WatchReport found = followed.credible(cluster.evaluate());
+    if (!cluster.starting() || latest == null) {
+      components.history().add(Objects.requireNonNull(cluster.watch().readings()), found);
+    }
+    assessment = components.history().assess(found);
+    WatchReport report = assessment.addTo(found);
+    return report.incidents().isEmpty()
+        ? report
+        : ClusterProbe.withSteps(report, cluster.installation());
   }
 
   /** Returns the etcd name of the member at an endpoint, or an empty string while it is unknown. */

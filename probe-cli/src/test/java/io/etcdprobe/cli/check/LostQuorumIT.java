@@ -84,9 +84,9 @@ class LostQuorumIT {
     JsonNode result =
         ProbeProcess.inside("check", "--endpoints=" + node.url(), "--format=json").json();
     return result
-        .requiredAt("/earlier/episodes")
+        .requiredAt("/earlier/incidents")
         .valueStream()
-        .map(episode -> episode.path("harm").asText())
+        .map(incident -> incident.at("/harm/kind").asText())
         .toList();
   }
 

@@ -86,8 +86,8 @@ public record CheckReport(
   public enum Lead {
     /** What was measured now. A problem of the present always leads. */
     PRESENT,
-    /** The first earlier episode. */
-    EPISODE,
+    /** An incident that has ended, or else what a member has counted. */
+    EARLIER,
     /** The first member at risk. */
     RISK
   }
@@ -98,11 +98,11 @@ public record CheckReport(
       return Lead.PRESENT;
     }
     return earlier.status() == Status.WARNING || earlier.risks().isEmpty()
-        ? Lead.EPISODE
+        ? Lead.EARLIER
         : Lead.RISK;
   }
 
-  /** Returns a copy whose status includes the episodes and the risks of the past. */
+  /** Returns a copy whose status includes the incidents and the risks of the past. */
   public CheckReport with(PastReport past) {
     Status risk = past.risks().isEmpty() ? status : Risk.STATUS;
     return with(

@@ -4,7 +4,8 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.etcdprobe.core.common.json.Keyed;
 import io.etcdprobe.core.common.limit.Status;
-import io.etcdprobe.core.explain.IncidentOrder;
+import io.etcdprobe.core.explain.CountedProblem;
+import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.MemberLog;
 import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.timeline.Restart;
@@ -13,22 +14,25 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What happened before a check began.
  *
- * @param status the verdict on the episodes. It is at most warning, because they are over. It is
- *     null if the sources cannot tell, and nothing has just happened
+ * @param status the verdict on what has ended. It is at most warning. It is null if the sources
+ *     cannot tell, and nothing has just happened
  * @param present the status of the present alone
  * @param from the start of the period that was asked for
  * @param coverage the sources that were read
- * @param times how many episodes have the member and the cause of the first one
- * @param over whether it has been quiet for clearly longer than between those episodes, and between
- *     the signs within them
- * @param episodes the episodes, the most important first
+ * @param times how many incidents have the member and the cause of the first one
+ * @param over whether it has been quiet for clearly longer than between those incidents, and
+ *     between the signs within them
+ * @param ongoing the incidents that go on, if their past says more than the findings do
+ * @param incidents the incidents that have ended and are recent or recurring, the leading one first
+ * @param notes the other incidents that have ended, which need no action
+ * @param counts what the members have counted and no incident accounts for, the worst first
  * @param planned the planned restarts, oldest first
  * @param risks the members that the history shows to be at risk, the most urgent first
  */
@@ -39,7 +43,10 @@ public record PastReport(
     List<Coverage> coverage,
     int times,
     boolean over,
-    List<Episode> episodes,
+    List<Incident> ongoing,
+    List<Incident> incidents,
+    List<Incident> notes,
+    List<CountedProblem> counts,
     @JsonSetter(nulls = Nulls.AS_EMPTY) List<Restart> planned,
     List<Risk> risks) {
 
@@ -69,83 +76,95 @@ public record PastReport(
   /** Copies the lists. */
   public PastReport {
     coverage = List.copyOf(coverage);
-    episodes = List.copyOf(episodes);
+    ongoing = List.copyOf(ongoing);
+    incidents = List.copyOf(incidents);
+    notes = List.copyOf(notes);
+    counts = List.copyOf(counts);
     planned = List.copyOf(planned);
     risks = List.copyOf(risks);
   }
 
-  /** Returns the status of an episode's row. An outage that goes on is as severe as the present. */
-  public Status statusOf(Episode episode) {
-    return episode.goesOn() && episode.outage()
-        ? episode.status().worse(present)
-        : episode.status();
+  /** Returns the incidents that have ended and deserve a warning. */
+  public List<Incident> warnings() {
+    return incidents.stream().filter(each -> each.statusAfterward() == Status.WARNING).toList();
   }
 
   /**
-   * Orders the episodes, and takes the status from the first.
+   * Returns the incident that the result is about if nothing is wrong now. It is empty if a count
+   * is worse, because an incident that may have been planned work only makes the result unknown.
+   */
+  public Optional<Incident> first() {
+    boolean counted = counts.stream().anyMatch(each -> each.status() == Status.WARNING);
+    return (counted ? warnings() : incidents).stream().findFirst();
+  }
+
+  /** Returns a warning with a cause within five minutes of the first incident, if that has none. */
+  public Optional<Incident> relatedCause() {
+    return first()
+        .filter(lead -> lead.cause() == null)
+        .flatMap(lead ->
+            warnings().stream()
+                .filter(each -> each.cause() != null)
+                .filter(each ->
+                    Duration.between(lead.time().from(), each.time().from())
+                            .abs()
+                            .compareTo(JUST_NOW)
+                        <= 0)
+                .findFirst());
+  }
+
+  PastReport beside(Status now) {
+    return new PastReport(
+        status, now, from, coverage, times, over, ongoing, incidents, notes, counts, planned,
+        risks);
+  }
+
+  /**
+   * Returns a copy with the status, the number of times and whether it is over.
    *
    * @param blind whether the sources could not have shown trouble in the period
    */
-  static PastReport of(
-      Instant from,
-      Instant now,
-      List<Coverage> coverage,
-      boolean blind,
-      List<Episode> all,
-      List<Restart> planned,
-      List<Risk> risks) {
-    List<Episode> episodes =
-        IncidentOrder.of(
-            all.stream().sorted(Episode.WORST_FIRST).toList(), Episode::incident, Episode::status);
-    if (episodes.isEmpty()) {
-      return new PastReport(
-          blind ? null : Status.OK, Status.OK, from, coverage, 0, true, episodes, planned, risks);
-    }
-    Episode lead = episodes.getFirst();
-    List<Episode> series = episodes.stream().filter(each -> each.repeats(lead)).toList();
-    boolean untold =
-        lead.status() == Status.UNKNOWN
-            ? episodes.stream()
-                .noneMatch(
-                    each -> each.status() == Status.UNKNOWN && each.endsAfter(now.minus(JUST_NOW)))
-            : lead.status() == Status.OK && blind;
-    // Without a date, the quiet time is unknown.
-    boolean over = lead.counted() != null ? lead.to() != null : isOver(series, now);
+  PastReport judged(Instant now, boolean blind) {
+    Status worst =
+        Stream.concat(
+                incidents.stream().map(Incident::statusAfterward),
+                counts.stream().map(CountedProblem::status))
+            .reduce(Status.OK, Status::worse);
+    boolean justNow =
+        Stream.concat(
+                incidents.stream().map(each -> each.timeWithStalls().to()),
+                counts.stream()
+                    .filter(CountedProblem::recent)
+                    .flatMap(each -> each.end(now).stream()))
+            .anyMatch(now.minus(JUST_NOW)::isBefore);
+    boolean untold = worst == Status.UNKNOWN ? !justNow : worst == Status.OK && blind;
+    Incident lead = first().orElse(null);
+    List<Incident> series =
+        Stream.concat(incidents.stream(), notes.stream())
+            .filter(each -> lead != null && each.repeats(lead))
+            .toList();
     return new PastReport(
-        untold ? null : lead.status(),
-        Status.OK,
+        untold ? null : worst,
+        present,
         from,
         coverage,
         series.size(),
-        over,
-        episodes,
+        // A count has no date, so the quiet time is unknown.
+        lead == null ? worst != Status.WARNING : isOver(series, now),
+        ongoing,
+        incidents,
+        notes,
+        counts,
         planned,
         risks);
   }
 
-  /** Returns a warning with a cause within five minutes of the first episode, if that has none. */
-  public Optional<Episode> relatedCause() {
-    Episode lead = episodes.getFirst();
-    Instant from = lead.from();
-    return episodes.stream()
-        .filter(each -> lead.cause() == null && each.cause() != null && each.warns())
-        .filter(each ->
-            from != null
-                && each.from() != null
-                && Duration.between(from, each.from()).abs().compareTo(JUST_NOW) <= 0)
-        .findFirst();
-  }
-
-  PastReport beside(Status now) {
-    return new PastReport(status, now, from, coverage, times, over, episodes, planned, risks);
-  }
-
-  private static boolean isOver(List<Episode> series, Instant now) {
+  private static boolean isOver(List<Incident> series, Instant now) {
     long gap = 0;
     long end = 0;
     for (TimeRange sign :
         series.stream()
-            .flatMap(each -> Objects.requireNonNull(each.incident()).signs())
+            .flatMap(Incident::signs)
             .sorted(Comparator.comparingLong(TimeRange::fromNanos))
             .toList()) {
       gap = end == 0 ? 0 : Math.max(gap, sign.fromNanos() - end);

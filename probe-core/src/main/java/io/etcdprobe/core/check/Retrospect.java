@@ -1,14 +1,16 @@
 package io.etcdprobe.core.check;
 
-import io.etcdprobe.core.check.Episode.Basis;
 import io.etcdprobe.core.check.PastReport.Coverage;
 import io.etcdprobe.core.check.PastReport.Source;
+import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.explain.Assessment;
+import io.etcdprobe.core.explain.Confidence;
 import io.etcdprobe.core.explain.CountedProblem;
 import io.etcdprobe.core.explain.CountedProblems;
 import io.etcdprobe.core.explain.Explanation;
+import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.LookbackPeriod;
 import io.etcdprobe.core.explain.MemberLog;
 import io.etcdprobe.core.explain.Observations;
@@ -19,6 +21,7 @@ import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.MetricsReading;
+import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.core.timeline.MemberPeriod;
 import io.etcdprobe.core.timeline.Restart;
 import io.etcdprobe.core.timeline.Timeline;
@@ -33,22 +36,19 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects the part of the {@link Assessment} that a check shows: what lies in its period, and is
- * not the present problem. It adds the counts that no incident accounts for.
+ * Selects the part of the {@link Assessment} that lies in a check's period. It adds the counts that
+ * no incident accounts for.
  *
  * @param history the cluster's history, which is empty without a sidecar. It ends when the check
  *     ended
  * @param log the local member's log, or those of all pods; null if there is none
  * @param present the findings of the check itself
- * @param flapped the members whose network link went down at some time
  * @param replaced the starts of pods that Kubernetes has replaced
  */
 public record Retrospect(
@@ -56,11 +56,13 @@ public record Retrospect(
     @Nullable MemberLog log,
     List<Finding> present,
     LookbackPeriod period,
-    Set<String> flapped,
     List<MemberPeriod> replaced) {
 
   /** The part of a period that a history must cover to show that nothing happened in it. */
   private static final double MOSTLY = 0.9;
+
+  /** The findings of a check describe an incident that is younger than this well enough. */
+  private static final Duration YOUNG = Duration.ofSeconds(30);
 
   /** Leaves out the notes among the present findings, except that a member is starting. */
   public Retrospect {
@@ -70,19 +72,19 @@ public record Retrospect(
             .toList();
   }
 
-  /** Creates a view that knows nothing about network interfaces and pods. */
+  /** Creates a view that knows nothing about pods. */
   public Retrospect(
       History history, @Nullable MemberLog log, List<Finding> present, LookbackPeriod period) {
-    this(history, log, present, period, Set.of(), List.of());
+    this(history, log, present, period, List.of());
   }
 
   /**
-   * Returns the episodes.
+   * Returns the incidents, the counts and the risks.
    *
    * @param totals the counters of the members, without a problem of the present
    * @param members the size of the cluster
    * @param risks the members at risk, from {@link #risks}
-   * @param shown selects the episodes and risks by their member, which may be {@code cluster}
+   * @param shown selects them by their member, which may be {@code cluster}
    */
   public PastReport report(
       List<ProcessTotals> totals, int members, List<Risk> risks, Predicate<String> shown) {
@@ -94,7 +96,6 @@ public record Retrospect(
             .orElse(Observations.NONE)
             .withCounters(totals, period.length())
             .and(Observations.of(history))
-            .and(Observations.of(present, now()))
             .and(new Observations(replaced, List.of(), members));
     // A follower's log shows a transfer like any election. The counters tell them apart, but they
     // also excuse one election for each restart, which may not have had one.
@@ -102,22 +103,24 @@ public record Retrospect(
         totals.stream().anyMatch(each -> each.leaderMoves() != null && each.leaderMoves() > 0);
     boolean onlyTransfers =
         totals.size() == members && !has(counted, CountedProblem.Kind.ELECTIONS);
+    Observations judged = onlyTransfers && requested ? seen.withOnlyTransfers() : seen;
+    // A history from the same evaluation as the findings already says which are open.
+    boolean upToDate = history.records().stream().anyMatch(each -> each.to().equals(now()));
     Assessment assessment =
-        Assessment.of(onlyTransfers && requested ? seen.withOnlyTransfers() : seen, now());
-
-    List<Episode> recorded =
+        upToDate ? Assessment.of(judged, now()) : Assessment.of(judged, present, now());
+    List<Incident> all =
         assessment.incidents().stream()
             .filter(each -> !(onlyTransfers && each.onlyLeaderChange()))
-            .map(each -> Episode.of(each, flapped))
-            .filter(each -> each.endsAfter(from()))
+            .filter(each -> each.ongoing() || each.timeWithStalls().to().isAfter(from()))
+            .sorted(Incident.ORDER)
             .toList();
-    List<Episode> all = new ArrayList<>();
-    recorded.forEach(
-        each -> all.add(recentOrRecurring(each, recorded) ? each : each.with(Status.OK)));
-    List<Episode> dated = all.stream().filter(each -> !each.isPresent(present)).toList();
-    counted.stream()
-        .filter(each -> !isPlannedStart(each, assessment.planned()))
-        .forEach(each -> undated(each, counted, all).ifPresent(all::add));
+    List<Incident> current = all.stream().filter(each -> stillCounts(each, all)).toList();
+    List<Incident> warnings =
+        current.stream()
+            .filter(each -> each.ongoing() || each.statusAfterward() == Status.WARNING)
+            .toList();
+    List<Incident> listed =
+        all.stream().filter(each -> concerns(each, shown) && !addsNothing(each)).toList();
     List<Coverage> coverage = coverage(totals);
     boolean blind =
         coverage.isEmpty()
@@ -125,16 +128,72 @@ public record Retrospect(
                 && !mostlyWatched()
                 && counted.stream()
                     .anyMatch(each -> CountedProblems.undated(each.totals(), period)));
-    return PastReport.of(
-        from(),
-        now(),
-        coverage,
-        blind,
-        all.stream().filter(each -> each.concerns(shown) && !each.isPresent(present)).toList(),
-        assessment.planned().stream()
-            .filter(each -> each.to().isAfter(from()) && shown.test(each.member()))
-            .toList(),
-        risks.stream().filter(risk -> shown.test(risk.member()) && isNew(risk, dated)).toList());
+    return new PastReport(
+            null,
+            Status.OK,
+            from(),
+            coverage,
+            0,
+            true,
+            listed.stream().filter(Incident::ongoing).toList(),
+            listed.stream().filter(each -> !each.ongoing() && current.contains(each)).toList(),
+            listed.stream().filter(each -> !current.contains(each)).toList(),
+            remaining(counted, assessment.planned(), warnings).stream()
+                .filter(each -> shown.test(each.member()) && !isPresent(each))
+                .sorted(Ranked.by(CountedProblem::status).reversed())
+                .toList(),
+            assessment.planned().stream()
+                .filter(each -> each.to().isAfter(from()) && shown.test(each.member()))
+                .toList(),
+            risks.stream()
+                .filter(risk -> shown.test(risk.member()) && isNew(risk, all, warnings))
+                .toList())
+        .judged(now(), blind);
+  }
+
+  /** Returns whether a member caused it, or had harm that nobody is known to have caused. */
+  private static boolean concerns(Incident incident, Predicate<String> members) {
+    Harm harm = incident.cause() == null ? incident.harm() : null;
+    return members.test(incident.member())
+        || (harm != null && harm.members().stream().anyMatch(members));
+  }
+
+  /** Returns whether the findings of the present say all that is known about an incident. */
+  private boolean addsNothing(Incident incident) {
+    Harm harm = incident.harm();
+    if (!incident.ongoing()) {
+      // m2 logs that it has no leader until it has received its snapshot.
+      return incident.recorded() == null
+          && incident.cause() == null
+          && harm != null
+          && harm.is(Harm.Kind.MEMBER_OUT)
+          && present.stream()
+              .anyMatch(now ->
+                  now.cause() == Cause.NOT_SERVING && concerns(incident, now.member()::equals));
+    }
+    boolean logStatesCause =
+        incident.main().isEmpty()
+            && incident.culprit().filter(each -> each.confidence() == Confidence.HIGH).isPresent()
+            && present.stream().noneMatch(now -> now.cause() == incident.cause());
+    boolean worseBefore =
+        harm != null
+            && harm.kind().outage()
+            && present.stream()
+                .flatMap(now -> now.harm().stream())
+                .noneMatch(now -> now.atLeast(harm.kind()));
+    // The history does not keep the past of a problem with the setup.
+    boolean old =
+        incident.time().nanos() >= YOUNG.toNanos()
+            && incident.open().stream().allMatch(now -> now.cause().isEvent());
+    return !logStatesCause && !worseBefore && !old;
+  }
+
+  private boolean isPresent(CountedProblem problem) {
+    Cause cause = problem.cause();
+    return present.stream()
+        .anyMatch(now ->
+            (now.harm().isPresent() || now.cause() == cause)
+                && (cause == null || now.member().equals(problem.member())));
   }
 
   /** Returns the counters of the members that have a metrics page, which are given by name. */
@@ -161,18 +220,23 @@ public record Retrospect(
     return new RiskFinder(period.chosen() ? history.since(from()) : history, timing).judge(members);
   }
 
-  private boolean recentOrRecurring(Episode episode, List<Episode> all) {
-    return episode.endsAfter(now().minus(period.recent()))
-        || all.stream()
-                .filter(each -> each.repeats(episode) && each.status() == episode.status())
-                .map(each -> Objects.requireNonNull(each.to()).truncatedTo(ChronoUnit.HOURS))
-                .distinct()
-                .count()
-            >= LookbackPeriod.RECURRING;
+  /** Returns whether an incident goes on, or may need action and is recent or recurring. */
+  private boolean stillCounts(Incident incident, List<Incident> all) {
+    Status status = incident.statusAfterward();
+    long hours =
+        all.stream()
+            .filter(each -> each.repeats(incident) && each.statusAfterward() == status)
+            .map(each -> each.timeWithStalls().to().truncatedTo(ChronoUnit.HOURS))
+            .distinct()
+            .count();
+    return incident.ongoing()
+        || (status != Status.OK
+            && (incident.timeWithStalls().to().isAfter(now().minus(period.recent()))
+                || hours >= LookbackPeriod.RECURRING));
   }
 
   private boolean isPlannedStart(CountedProblem problem, List<Restart> planned) {
-    Instant started = Episode.of(problem, now()).to();
+    Instant started = problem.end(now()).orElse(null);
     return problem.kind() == CountedProblem.Kind.LATE_START
         && started != null
         && planned.stream()
@@ -187,28 +251,51 @@ public record Retrospect(
         && !started.isAfter(restart.to().plus(late));
   }
 
-  /** Drops a count that a known episode accounts for, and demotes one that must be old. */
-  private Optional<Episode> undated(
-      CountedProblem problem, List<CountedProblem> all, List<Episode> known) {
-    Episode episode = Episode.of(problem, now());
-    boolean ownLog = log != null && log.isOf(episode.member()) && logged().isPositive();
+  /** Returns the counts that nothing else accounts for. Causes come before their effects. */
+  private List<CountedProblem> remaining(
+      List<CountedProblem> counted, List<Restart> planned, List<Incident> warnings) {
+    List<CountedProblem> kept = new ArrayList<>();
+    for (CountedProblem next : counted) {
+      if (!isPlannedStart(next, planned)
+          && kept.stream().noneMatch(each -> accountsFor(each, next))) {
+        undated(next, counted, warnings).ifPresent(kept::add);
+      }
+    }
+    return kept;
+  }
+
+  private static boolean accountsFor(CountedProblem first, CountedProblem next) {
+    return first.status() == Status.WARNING
+        && next.kind() != CountedProblem.Kind.LATE_START
+        && first.kind().harm().atLeast(next.kind().harm())
+        && (next.cause() == null
+            || (first.cause() != null && first.member().equals(next.member())));
+  }
+
+  /** Drops a count that an incident accounts for, and demotes one that must be old. */
+  private Optional<CountedProblem> undated(
+      CountedProblem problem, List<CountedProblem> all, List<Incident> warnings) {
+    boolean ownLog = log != null && log.isOf(problem.member()) && logged().isPositive();
     if (problem.kind() == CountedProblem.Kind.LATE_START) {
       // A leader's crash and its planned restart can leave the same counters.
       boolean mayBeCrash = logged().isZero() && has(all, CountedProblem.Kind.FAILED_REQUESTS);
-      return ownLog
-          ? Optional.empty()
-          : Optional.of(episode.with(mayBeCrash ? Status.UNKNOWN : Status.OK));
+      return ownLog ? Optional.empty() : Optional.of(problem.withRecent(mayBeCrash));
     }
-    if (known.stream()
-        .filter(each -> each.warns() && each.asHarmfulAs(episode))
-        .anyMatch(each ->
-            episode.cause() == null
-                || (each.member().equals(episode.member())
-                    && each.basis().atLeast(Basis.COUNTED)))) {
+    if (warnings.stream().anyMatch(each -> accountsFor(each, problem))) {
       return Optional.empty();
     }
-    return Optional.of(
-        episode.to() == null && wouldBeDated(problem, ownLog) ? episode.with(Status.OK) : episode);
+    return Optional.of(wouldBeDated(problem, ownLog) ? problem.withRecent(false) : problem);
+  }
+
+  /** Returns whether an incident did as much harm as was counted, on the member that it blames. */
+  private static boolean accountsFor(Incident incident, CountedProblem problem) {
+    return incident.harms().stream().anyMatch(each -> each.kind().atLeast(problem.kind().harm()))
+        && (problem.cause() == null
+            || incident
+                .culprit()
+                .filter(each -> each.member().equals(problem.member()))
+                .filter(each -> each.confidence() != Confidence.LOW)
+                .isPresent());
   }
 
   /** Returns whether a source with dates would show a counted problem if it needed action. */
@@ -234,20 +321,20 @@ public record Retrospect(
   }
 
   /**
-   * Returns whether a risk is more than a stall that already is a warning, or that was only the
-   * start of another node's cut.
+   * Returns whether no warning shows a risk's stall already. m1 also seems to stall when m2 is cut
+   * off and sees it go silent, which is no risk of m1.
    */
-  private boolean isNew(Risk risk, List<Episode> dated) {
+  private boolean isNew(Risk risk, List<Incident> all, List<Incident> warnings) {
     Risk.NearMiss near = risk.nearMiss();
     return near == null
         || (present.stream()
                 .noneMatch(now -> now.member().equals(risk.member()) && now.cause().stalls())
-            && dated.stream()
+            && all.stream()
                 .filter(each ->
                     each.member().equals(risk.member())
-                        ? each.warns()
+                        ? warnings.contains(each)
                         : each.cause() == Cause.NETWORK_PARTITION)
-                .flatMap(each -> Objects.requireNonNull(each.incident()).findings().stream())
+                .flatMap(each -> each.findings().stream())
                 .filter(each -> each.finding().member().equals(risk.member()))
                 .noneMatch(each -> each.finding().stallNanos() >= near.stall().nanos()));
   }

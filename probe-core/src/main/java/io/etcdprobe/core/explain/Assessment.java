@@ -4,9 +4,13 @@ import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.TimeRange;
+import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Measure;
+import io.etcdprobe.core.finding.OngoingIncident;
+import io.etcdprobe.core.finding.Remedies;
 import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.timeline.Availability;
 import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.core.timeline.MemberPeriod;
@@ -25,19 +29,28 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one conclusion from all observations, which {@code check}, {@code explain}, the status page
- * and {@code can-stop} share (decision 0080).
+ * The one conclusion from all observations, for the present and the past (decisions 0080 and 0095).
+ * Every command, the status page, the metrics and the alerts show it, and choose nothing
+ * themselves.
  *
- * @param incidents the incidents, oldest first. See {@link IncidentOrder}
+ * <p>Its invariants:
+ *
+ * <ul>
+ *   <li>Each open finding that needs action belongs to exactly one incident, which is ongoing.
+ *   <li>While etcd-probe measures, an incident without one is ongoing only if requests still fail.
+ *   <li>Only {@link Incident#ORDER} decides what leads.
+ * </ul>
+ *
+ * @param incidents the incidents, oldest first
  * @param notes the stalls that were too short to be incidents, oldest first
  * @param planned the restarts after a clean shutdown that did no harm, oldest first
- * @param availability how long clients were harmed
+ * @param timeline what clients lost, also outside of incidents
  */
 public record Assessment(
-    List<Incident> incidents,
-    List<Incident> notes,
-    List<Restart> planned,
-    Availability availability) {
+    List<Incident> incidents, List<Incident> notes, List<Restart> planned, Timeline timeline) {
+
+  /** An incident that begins this soon after another one may be its effect. */
+  private static final Duration AFTEREFFECTS = Duration.ofMinutes(1);
 
   /** A member that has started can be slow, and findings about it can last, for this long. */
   private static final Duration SETTLING = Duration.ofSeconds(30);
@@ -45,9 +58,19 @@ public record Assessment(
   /** etcd's average round trip stays high for this long after a fault. */
   private static final Duration AVERAGED = Duration.ofSeconds(60);
 
+  /** Concludes from a history and its latest report. */
+  public static Assessment of(History history, WatchReport report) {
+    return of(Observations.of(history), report.findings(), report.time());
+  }
+
   /** Concludes from a history alone. */
   public static Assessment of(History history) {
     return of(Observations.of(history), history.time());
+  }
+
+  /** Concludes from observations, and from the findings that are open now. */
+  public static Assessment of(Observations seen, List<Finding> open, Instant now) {
+    return of(seen.with(open, now), now, true);
   }
 
   /**
@@ -57,6 +80,16 @@ public record Assessment(
    * @param now the present; null if the sources were saved at an unknown time
    */
   public static Assessment of(Observations seen, @Nullable Instant now) {
+    return of(
+        seen,
+        now,
+        now != null
+            && seen.periods().stream()
+                .filter(each -> each.is(MemberPeriod.State.VOTER))
+                .anyMatch(each -> each.to().plus(MergedClaims.STILL).isAfter(now)));
+  }
+
+  private static Assessment of(Observations seen, @Nullable Instant now, boolean watched) {
     Transfers transfers = Transfers.in(seen.claims());
     Timeline timeline = Timeline.of(transfers.withoutGaps(seen), seen.voters());
     List<Claim> claims = new ArrayList<>();
@@ -67,7 +100,8 @@ public record Assessment(
     List<Trouble> restarts = new ArrayList<>();
     for (Restart restart : timeline.restarts()) {
       if (claims.stream().noneMatch(each -> contradicts(each, restart))) {
-        List<Claim> own = claims.stream().filter(each -> isPartOf(each, restart)).toList();
+        List<Claim> own =
+            claims.stream().filter(each -> isPartOf(each, restart) && !each.lasts()).toList();
         claims.removeAll(own);
         harms.removeIf(each -> isPartOf(each, restart));
         if (restart.clean()) {
@@ -88,16 +122,115 @@ public record Assessment(
     timeline.doubts().forEach(grouping::add);
     Instant last =
         seen.periods().stream().map(MemberPeriod::to).max(Instant::compareTo).orElse(Instant.MIN);
+    MergedClaims.End end = new MergedClaims.End(last, now, watched);
     Map<Boolean, List<Incident>> all =
         Stream.concat(grouping.troubles().stream(), restarts.stream())
-            .map(trouble -> trouble.incident(grouping.troubles(), now, last))
+            .map(trouble -> trouble.incident(grouping.troubles(), end))
             .sorted(Comparator.comparingLong(each -> each.time().fromNanos()))
             .collect(Collectors.groupingBy(each -> each.status() == Status.OK));
+    List<Incident> incidents = all.getOrDefault(false, List.of());
     return new Assessment(
-        all.getOrDefault(false, List.of()),
+        incidents.stream().map(each -> aged(each, incidents)).toList(),
         all.getOrDefault(true, List.of()),
         planned,
-        Availability.of(timeline));
+        timeline);
+  }
+
+  /**
+   * Returns an incident in its final phase. If one has just ended and an equally severe one has
+   * followed, the user probably asks about the later one, so that takes over the phase.
+   */
+  private static Incident aged(Incident incident, List<Incident> all) {
+    if (all.stream().anyMatch(later -> supersedes(later, incident))) {
+      return incident.in(Incident.Phase.RECENT);
+    }
+    return all.stream().anyMatch(earlier -> supersedes(incident, earlier))
+        ? incident.in(Incident.Phase.JUST_ENDED)
+        : incident;
+  }
+
+  /** Lost data is never superseded, because it still needs its repair. */
+  private static boolean supersedes(Incident later, Incident earlier) {
+    return earlier.phase() == Incident.Phase.JUST_ENDED
+        && !later.ongoing()
+        && later.time().from().isAfter(earlier.time().to().plus(AFTEREFFECTS))
+        && later.status() == earlier.status()
+        && !earlier.dataLost();
+  }
+
+  /** Returns how long clients were harmed. */
+  public Availability availability() {
+    return Availability.of(timeline);
+  }
+
+  /** Returns the incidents that have not ended, the leading one first. */
+  public List<Incident> ongoing() {
+    return incidents.stream().filter(Incident::ongoing).sorted(Incident.ORDER).toList();
+  }
+
+  /**
+   * Returns the report that this was concluded from, with the ongoing incidents and their status.
+   * Its first findings are the causes of the incidents, in their order and with their severities.
+   */
+  public WatchReport addTo(WatchReport report) {
+    List<Incident> ongoing = ongoing();
+    List<Finding> findings = new ArrayList<>();
+    Stream.of(
+            ongoing.stream().map(Assessment::rated),
+            ongoing.stream().flatMap(each -> each.open().stream()),
+            report.findings().stream())
+        .flatMap(each -> each)
+        .forEach(next -> {
+          if (findings.stream().noneMatch(next::isSameAs)) {
+            findings.add(next);
+          }
+        });
+    return report.withIncidents(
+        ongoing.stream()
+            .map(each ->
+                new OngoingIncident(each.status(), each.member(), each.cause(), each.time().from()))
+            .toList(),
+        findings);
+  }
+
+  private static Finding rated(Incident incident) {
+    Finding cause = shown(incident).findFirst().orElseThrow();
+    return incident.status() == Status.CRITICAL ? cause.withSeverity(Severity.CRITICAL) : cause;
+  }
+
+  /**
+   * Returns the findings that describe an ongoing incident. The first one gives its cause, even if
+   * its rule no longer sees it. Without any finding, it states the harm.
+   */
+  public static Stream<Finding> shown(Incident incident) {
+    List<Finding> open = incident.open();
+    Finding main =
+        incident
+            .main()
+            .map(RecordedFinding::finding)
+            .filter(each -> each.severity() != Severity.INFO)
+            .or(() -> open.stream().findFirst())
+            .filter(each ->
+                !each.member().equals(Finding.CLUSTER) || incident.member().equals(Finding.CLUSTER))
+            .orElseGet(() -> harmOnly(incident));
+    Finding first =
+        open.stream()
+            .filter(main::isSameAs)
+            .findFirst()
+            .orElseGet(() -> main.withSeverity(Severity.WARNING).withAdvice(Remedies.usual(main)));
+    return Stream.concat(Stream.of(first), open.stream().filter(each -> !each.isSameAs(first)));
+  }
+
+  private static Finding harmOnly(Incident incident) {
+    boolean outage = incident.harms().stream().anyMatch(each -> each.kind().outage());
+    return new Finding(
+        incident.member(),
+        outage ? Cause.WRITES_STALLED : Cause.REQUESTS_FAIL,
+        Severity.WARNING,
+        incident.time().from(),
+        outage ? "no test write succeeds" : "test requests keep failing",
+        List.of(),
+        List.of());
   }
 
   /**
@@ -138,8 +271,15 @@ public record Assessment(
         && claim.culprit().filter(each -> each.member().equals(restart.member())).isPresent();
   }
 
-  /** Returns whether a log shows that something was wrong with a member when it restarted. */
+  /**
+   * Returns whether a log shows that something was wrong with a member when it restarted, or
+   * whether the finding of its absence is still open.
+   */
   private static boolean contradicts(Claim claim, Restart restart) {
+    RecordedFinding found = claim.finding();
+    if (found != null) {
+      return found.absent() && claim.lasts() && isPartOf(claim, restart);
+    }
     return claim.polled() == null
         && !onlyMisses(claim, restart.member())
         && claim.time().gapNanos(TimeRange.of(restart.from(), restart.to()))

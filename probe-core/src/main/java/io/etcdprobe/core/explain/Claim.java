@@ -5,6 +5,8 @@ import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.explain.evidence.ClientRequests;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.core.watch.history.RecordedFinding;
 import java.util.List;
@@ -44,10 +46,10 @@ public record Claim(
    * @param record the ID of the history's record; empty if it is not from a history
    * @param finding the finding; null if the claim is a leader change
    * @param ended whether its end was seen
-   * @param lasts whether it goes on at the end of the history
+   * @param open the finding as it is now; null unless it is open
    */
   public record Polled(
-      String record, @Nullable RecordedFinding finding, boolean ended, boolean lasts) {}
+      String record, @Nullable RecordedFinding finding, boolean ended, @Nullable Finding open) {}
 
   /** Creates a claim from logs and metrics that names no clients. */
   public Claim(
@@ -141,8 +143,33 @@ public record Claim(
     return polled == null ? null : polled.finding;
   }
 
+  /** Returns the finding as it is now, if it is open and needs action. */
+  Optional<Finding> open() {
+    return Optional.ofNullable(polled)
+        .map(Polled::open)
+        .filter(each -> each.severity() != Severity.INFO);
+  }
+
   boolean lasts() {
-    return polled != null && polled.lasts;
+    return open().isPresent();
+  }
+
+  /** Returns a copy of a measured claim whose finding is now the given one, or closed if null. */
+  Claim withOpen(@Nullable Finding now) {
+    return polled == null
+        ? this
+        : new Claim(
+            time,
+            kind,
+            elections,
+            suspects,
+            missing,
+            lostLeader,
+            course,
+            leftOut,
+            clients,
+            reported,
+            new Polled(polled.record, polled.finding, polled.ended, now));
   }
 
   Optional<Culprit> culprit() {

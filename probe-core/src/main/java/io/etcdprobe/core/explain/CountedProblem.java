@@ -1,10 +1,16 @@
 package io.etcdprobe.core.explain;
 
+import static com.fasterxml.jackson.annotation.JsonProperty.Access.READ_ONLY;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.etcdprobe.core.common.json.Keyed;
 import io.etcdprobe.core.common.limit.Ranked;
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.explain.evidence.ProcessTotals;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.timeline.Harm;
+import java.time.Instant;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +24,43 @@ import org.jspecify.annotations.Nullable;
  */
 public record CountedProblem(
     Kind kind, @Nullable String peer, long count, boolean recent, ProcessTotals totals) {
+
+  /** Returns the member that counted it. */
+  @JsonProperty(access = READ_ONLY)
+  public String member() {
+    return totals.member();
+  }
+
+  /** Returns the status that it gives a check. A late start may have been a crash or planned. */
+  @JsonProperty(access = READ_ONLY)
+  public Status status() {
+    return !recent ? Status.OK : kind == Kind.LATE_START ? Status.UNKNOWN : Status.WARNING;
+  }
+
+  /** Returns the cause that the count suggests, or null if it suggests none. */
+  @JsonProperty(access = READ_ONLY)
+  public @Nullable Cause cause() {
+    return kind.cause();
+  }
+
+  /** Returns a copy that is recent or not, because another source has settled that. */
+  public CountedProblem withRecent(boolean known) {
+    return new CountedProblem(kind, peer, count, known, totals);
+  }
+
+  /** Returns whether the member recently stalled, paused or lagged, which can come back. */
+  public boolean unsteady() {
+    return recent
+        && switch (kind) {
+          case DISK_STALLS, SLOW_TO_PEERS, LOST_LEADER, SLOW_READS -> true;
+          default -> false;
+        };
+  }
+
+  /** Returns when it ended, if the member's start shows that. */
+  public Optional<Instant> end(Instant now) {
+    return Optional.ofNullable(totals.uptime()).filter(_ -> kind.endsAtStart()).map(now::minus);
+  }
 
   /** What was counted. Causes come before their effects. */
   public enum Kind implements Keyed, Ranked<Kind> {

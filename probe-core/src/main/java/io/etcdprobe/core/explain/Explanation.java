@@ -182,7 +182,7 @@ public record Explanation(
 
     private static Blame of(String member, List<Incident> caused) {
       // Of two causes with the same weight, that of the worse incident wins.
-      List<Incident> worstFirst = caused.stream().sorted(Incident.WORST_FIRST).toList();
+      List<Incident> worstFirst = caused.stream().sorted(Incident.ORDER).toList();
       Map<Cause, Integer> weights = new LinkedHashMap<>();
       worstFirst.forEach(
           each -> weights.merge(culprit(each).cause(), 1 + each.elections(), Integer::sum));

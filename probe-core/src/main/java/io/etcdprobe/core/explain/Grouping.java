@@ -81,7 +81,10 @@ final class Grouping {
     troubles.remove(other);
   }
 
-  /** Returns the trouble that shares most of a time, or else began closest to it. */
+  /**
+   * Returns the trouble that shares most of a time. Of equal ones, that with a measured reason
+   * wins, because it says what to do, and then the one that began closest.
+   */
   private static Optional<Trouble> closest(TimeRange time, Stream<Trouble> candidates) {
     return candidates
         .filter(each -> each.time().gapNanos(time) <= NEAR_NANOS)
@@ -90,27 +93,38 @@ final class Grouping {
                     Math.max(0, each.time().fromNanos() - NEAR_NANOS - (double) time.fromNanos())
                         + Math.max(0, (double) time.toNanos() - NEAR_NANOS - each.time().toNanos()))
                 .thenComparing(each -> each.member().equals(Finding.CLUSTER))
+                .thenComparing(each -> !each.hasReasonUntil(time))
                 .thenComparingDouble(
                     each -> Math.abs((double) each.time().fromNanos() - time.fromNanos())));
   }
 
   /** Adds each episode to the trouble that accounts for it. An outage needs none. */
   void add(List<Harm> harms) {
-    for (Harm harm : harms.stream().sorted(Ranked.by(Harm::kind).reversed()).toList()) {
+    for (Harm harm :
+        harms.stream()
+            .sorted(Ranked.by(Harm::kind).reversed().thenComparing(Harm::from))
+            .toList()) {
       TimeRange time = TimeRange.of(harm.from(), harm.to());
       List<Trouble> near =
-          troubles.stream().filter(each -> each.time().gapNanos(time) <= NEAR_NANOS).toList();
+          troubles.stream()
+              .filter(each -> each.time().gapNanos(time) <= NEAR_NANOS && !each.outlasts(harm))
+              .toList();
+      // Requests that keep failing continue their trouble, whose findings may have ended.
+      Optional<Trouble> failing =
+          troubles.stream().filter(each -> each.failsAlike(harm)).findFirst();
       List<Trouble> blamed =
           near.stream()
               .filter(each -> harm.members().contains(each.member()) && each.canCause(harm))
               // Harm that began much earlier may be due to another member.
-              .filter(each ->
-                  harm.is(Harm.Kind.MEMBER_OUT)
-                      || each.time().fromNanos() - time.fromNanos() <= NEAR_NANOS)
+              .filter(each -> harm.is(Harm.Kind.MEMBER_OUT) || each.began(time))
               .toList();
       Optional<Trouble> own = closest(time, blamed.stream());
       if (own.isEmpty() && !harm.is(Harm.Kind.MEMBER_OUT)) {
-        own = closest(time, near.stream().filter(each -> each.mayHaveCaused(harm)));
+        List<Trouble> possible = near.stream().filter(each -> each.mayHaveCaused(harm)).toList();
+        Stream<Trouble> earlier =
+            possible.stream()
+                .filter(each -> harm.is(Harm.Kind.FAILED_REQUESTS) && each.began(time));
+        own = failing.or(() -> closest(time, earlier)).or(() -> closest(time, possible.stream()));
       }
       if (own.isEmpty() && standsAlone(harm)) {
         own = Optional.of(new Trouble(time));
@@ -133,11 +147,16 @@ final class Grouping {
         || (harm.is(Harm.Kind.FAILED_REQUESTS) && harm.length().compareTo(Timeline.GAP) >= 0);
   }
 
-  /** Adds a possible outage, which is an incident unless a worse one has that time. */
+  /**
+   * Adds a possible outage, which is an incident unless a worse one, or the cut that causes the
+   * doubt, has that time.
+   */
   void add(Outage doubt) {
     TimeRange time = TimeRange.of(doubt.from(), doubt.to());
     Trouble own =
-        closest(time, troubles.stream().filter(Trouble::critical))
+        closest(
+                time,
+                troubles.stream().filter(each -> each.critical() || each.isolatedDuring(time)))
             .orElseGet(() -> {
               troubles.add(new Trouble(time));
               return troubles.getLast();

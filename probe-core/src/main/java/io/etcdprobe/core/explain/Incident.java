@@ -11,6 +11,7 @@ import io.etcdprobe.core.common.json.Keyed;
 import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stall.StallReason;
+import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.timing.ClientDeadlines;
 import io.etcdprobe.core.explain.event.ErrorSign;
@@ -55,12 +56,11 @@ import org.jspecify.annotations.Nullable;
  * @param clients the clients that sent a significant share of the slow requests, by count or by
  *     bytes. The client with the most bytes comes first
  * @param recorded what a sidecar measured; null if none saw the incident
- * @param harms the episodes in which clients lost something, oldest first. Only the 50 worst are
- *     listed
+ * @param harms the episodes in which clients lost something, oldest first
  * @param alreadyOut the members that other incidents had taken out of service before its outage
  *     began, sorted
  */
-@JsonPropertyOrder({"status", "harm", "culprit", "experience", "impact"})
+@JsonPropertyOrder({"status", "member", "cause", "harm", "culprit", "experience", "impact"})
 public record Incident(
     TimeRange time,
     Phase phase,
@@ -77,26 +77,42 @@ public record Incident(
     List<String> alreadyOut) {
 
   /**
-   * Orders incidents by their weight, from which {@link IncidentOrder} starts. Harm that goes on
-   * comes first, and then harm that has just ended. Lost data follows, because it needs a repair.
-   * Then failed writes come before slow ones, and those before an election.
+   * Orders incidents with the leading one first, for every command, page and alert (decision 0095).
    *
-   * <p>If members were only slow, an incident with a known cause comes before a longer incident
-   * without a known cause. The length of such an incident says little, because even a long
-   * fdatasync is a single log line.
+   * <ol>
+   *   <li>What goes on comes first, and then what still deserves a warning, the most recent first.
+   *   <li>Then comes the worse status, and at the same status lost data, which needs a repair.
+   *   <li>An outage leads failed writes, and those lead slow ones, whatever their causes.
+   *   <li>Of two that go on, a member's problem leads the cluster's, which is usually its effect.
+   *       CPU steal and the setup are last, because they can last for weeks without harm. Then a
+   *       measured reason leads, because it says what to do, and otherwise the older one.
+   *   <li>Of two that have ended, an election leads, then a known cause, and then the longer one.
+   * </ol>
    */
-  public static final Comparator<Incident> WORST_FIRST =
-      Comparator.comparing((Incident each) ->
-              each.statusAfterward() == Status.WARNING || each.phase == Phase.ONGOING)
-          .thenComparing(
-              Ranked.by(each ->
-                  each.harms.isEmpty() || !each.decided() || each.phase == Phase.UNKNOWN
-                      ? Phase.OVER
-                      : each.phase))
+  public static final Comparator<Incident> ORDER =
+      Comparator.comparing(Incident::ongoing)
+          .thenComparing(each -> each.ongoing() || each.statusAfterward() == Status.WARNING)
+          .thenComparing(Ranked.by(Incident::recency))
           .thenComparing(Incident::critical)
           .thenComparing(Incident::dataLost)
-          .thenComparing(Incident::hadOutage)
-          .thenComparing(Incident::failing)
+          .thenComparing(each -> each.lasting().anyMatch(Finding::isolated))
+          .thenComparing(each -> each.ongoing() ? each.endangersWrites() : each.hadOutage())
+          .thenComparing(each ->
+              each.ongoing()
+                  && (each.has(Harm.Kind.MEMBER_OUT)
+                      || each.failing().compareTo(Timeline.GAP) >= 0))
+          .thenComparing(each -> each.ongoing() ? Duration.ZERO : each.failing())
+          .thenComparing(
+              each -> each.lasting().findFirst().orElse(null),
+              Comparator.nullsFirst(
+                  Comparator.comparing((Finding now) -> !now.member().equals(Finding.CLUSTER))
+                      .thenComparing(now -> !now.onlySteal() && !now.cause().permanent())
+                      .thenComparing(
+                          now -> now.reason() != null && now.reason().kind() != WaitReason.DISK)
+                      .thenComparing(Ranked.by(Finding::severity))
+                      .thenComparing(now -> now.harm().isPresent())
+                      .thenComparing(now -> !now.contributors().isEmpty())
+                      .thenComparing(Finding::since, Comparator.reverseOrder())))
           .thenComparing(each -> each.recorded != null && each.has(Harm.Kind.SLOW_REQUESTS))
           .thenComparing(Ranked.by(Incident::kind))
           .thenComparingInt(Incident::elections)
@@ -106,6 +122,12 @@ public record Incident(
           .thenComparing(each -> each.kind == Kind.SLOW && each.culprit().isPresent())
           .thenComparingDouble(each -> each.time.nanos())
           .reversed();
+
+  /** Requests that fail for this much of a minute make an incident critical, and cause a page. */
+  public static final Duration FAILING = Duration.ofSeconds(15);
+
+  /** An incident that has gone on for this long is only as severe as its open findings. */
+  public static final Duration CHRONIC = Duration.ofMinutes(10);
 
   /**
    * The usual reasons why a leader stops responding, as reported by operators and etcd's
@@ -124,12 +146,17 @@ public record Incident(
   public enum Phase implements Keyed, Ranked<Phase> {
     /** The sources were saved at an unknown time. */
     UNKNOWN(0),
-    /** It ended some time ago. */
+    /** It ended over an hour ago. */
     OVER(1),
-    /** It ended in the last minutes. */
-    JUST_ENDED(2),
+
+    /** It ended in the last hour. */
+    RECENT(2),
+
+    /** It ended in the last minutes, or it is the latest after an equally severe one that did. */
+    JUST_ENDED(3),
+
     /** It goes on at the end of the sources. */
-    ONGOING(3);
+    ONGOING(4);
 
     private final int rank;
 
@@ -149,7 +176,7 @@ public record Incident(
    * @param records the IDs of the history's records, oldest first
    * @param findings the findings, the best-founded first
    * @param explains whether the first finding gives the incident's cause
-   * @param present whether the running command has found it too
+   * @param open the findings that are open and need action, as they are now, in the same order
    * @param ended whether the sidecar saw it end
    * @param absent whether a member was only down for a while, as after a crash or a planned restart
    * @param restart that time if it did no other harm; otherwise null
@@ -158,7 +185,7 @@ public record Incident(
       List<String> records,
       List<RecordedFinding> findings,
       boolean explains,
-      @JsonIgnore @JsonSetter(nulls = Nulls.SET) boolean present,
+      @JsonIgnore @JsonSetter(nulls = Nulls.AS_EMPTY) List<Finding> open,
       boolean ended,
       boolean absent,
       @Nullable Restart restart) {}
@@ -198,6 +225,9 @@ public record Incident(
    */
   @JsonProperty(access = READ_ONLY)
   public Status status() {
+    if (!open().isEmpty()) {
+      return critical() ? Status.CRITICAL : Status.WARNING;
+    }
     if (!decided()) {
       return Status.UNKNOWN;
     }
@@ -206,6 +236,7 @@ public record Incident(
     }
     boolean note =
         !findings().isEmpty()
+            && !ongoing()
             && course.stream().allMatch(event -> event.is(EventType.WARNED_OF))
             && findings().stream().allMatch(each -> each.finding().severity() == Severity.INFO);
     return note ? Status.OK : Status.WARNING;
@@ -215,6 +246,7 @@ public record Incident(
    * Returns the status that the incident gives a cluster that works again. It is at most warning,
    * and ok for planned work and for a state that someone has fixed.
    */
+  @JsonProperty(access = READ_ONLY)
   public Status statusAfterward() {
     if (crashOrRestart() || (quorumInDoubt() && !decided())) {
       return Status.UNKNOWN;
@@ -229,6 +261,76 @@ public record Incident(
             : !main.disrupted()
                 && (harms.isEmpty() || main.finding().cause() == Cause.DEFRAGMENTATION);
     return harmless ? Status.OK : Status.WARNING;
+  }
+
+  /** Returns whether it has not ended. */
+  public boolean ongoing() {
+    return phase == Phase.ONGOING;
+  }
+
+  /** Returns the findings that are open and need action, the best-founded first. */
+  public List<Finding> open() {
+    return recorded == null ? List.of() : recorded.open();
+  }
+
+  /**
+   * Returns the open findings as the history has them, with their latest severities. A reader of
+   * the history knows no more, so only these may decide the order.
+   */
+  private Stream<Finding> lasting() {
+    return open().stream()
+        .flatMap(now ->
+            findings().stream()
+                .filter(each -> each.finding().isSameAs(now))
+                .max(Comparator.comparing(RecordedFinding::to))
+                .map(each -> each.finding().withSeverity(now.severity()))
+                .stream());
+  }
+
+  /**
+   * Returns the member that caused it. Without a culprit, it is the member that was down, or the
+   * only one through which requests failed, or else {@code cluster}.
+   */
+  @JsonProperty(access = READ_ONLY)
+  public String member() {
+    if (crashOrRestart()) {
+      return suspects.getFirst().member();
+    }
+    List<String> failed = members(Harm.Kind.FAILED_REQUESTS);
+    return culprit()
+        .map(Culprit::member)
+        .orElse(failed.size() == 1 && !stoppedWrites() ? failed.getFirst() : Finding.CLUSTER);
+  }
+
+  /** Returns the best-founded cause, or null if it is unknown. */
+  @JsonProperty(access = READ_ONLY)
+  public @Nullable Cause cause() {
+    return culprit().map(Culprit::cause).orElse(null);
+  }
+
+  /** Returns the phase by which it is ordered. Only harm makes the last minutes count more. */
+  private Phase recency() {
+    return phase == Phase.JUST_ENDED && (harms.isEmpty() || !decided())
+        ? Phase.RECENT
+        : phase == Phase.UNKNOWN ? Phase.OVER : phase;
+  }
+
+  /** Returns a copy in another phase. */
+  Incident in(Phase other) {
+    return new Incident(
+        time,
+        other,
+        kind,
+        elections,
+        suspects,
+        missing,
+        lostLeader,
+        course,
+        leftOut,
+        clients,
+        recorded,
+        harms,
+        alreadyOut);
   }
 
   /** A member that is stopped closes its connections in an orderly way, and logs the signal. */
@@ -270,9 +372,24 @@ public record Incident(
         && out.compareTo(failed.dividedBy(2)) >= 0) {
       return Harm.worst(all(Harm.Kind.MEMBER_OUT)).orElseThrow();
     }
-    return failed.compareTo(lasting) >= 0
-        ? Harm.worst(all(Harm.Kind.FAILED_REQUESTS)).orElseThrow()
-        : worst;
+    Harm main =
+        failed.compareTo(lasting) >= 0
+            ? Harm.worst(all(Harm.Kind.FAILED_REQUESTS)).orElseThrow()
+            : worst;
+    return main.is(Harm.Kind.SLOW_REQUESTS, Harm.Kind.FAILED_REQUESTS)
+        ? new Harm(
+            main.kind(),
+            members(main.kind()),
+            main.from(),
+            main.to(),
+            main.ended(),
+            main.gapNanos())
+        : main;
+  }
+
+  /** Returns the members that had a kind of harm at any time. */
+  private List<String> members(Harm.Kind kind) {
+    return all(kind).flatMap(each -> each.members().stream()).distinct().toList();
   }
 
   private Stream<Harm> all(Harm.Kind kind) {
@@ -294,6 +411,14 @@ public record Incident(
 
   private boolean has(Harm.Kind... kinds) {
     return harms.stream().anyMatch(each -> each.is(kinds));
+  }
+
+  /** Returns whether writes have stopped, or a member is down that the cluster cannot spare. */
+  private boolean endangersWrites() {
+    return stoppedWrites()
+        || open().stream()
+            .anyMatch(
+                each -> each.cause() == Cause.MEMBER_DOWN && each.severity() == Severity.CRITICAL);
   }
 
   /** A stall of all writes counts from the length at which controllers lose their leases. */
@@ -337,7 +462,7 @@ public record Incident(
    */
   private boolean stillIsolated(String member) {
     return recorded != null
-        && (recorded.present() || !recorded.ended())
+        && (ongoing() || !recorded.ended())
         && findings().stream()
             .map(RecordedFinding::finding)
             .filter(each -> each.member().equals(member))
@@ -347,6 +472,27 @@ public record Incident(
   /** Returns whether this incident began after another one had ended. */
   public boolean follows(Incident other) {
     return time.fromNanos() > other.time.toNanos();
+  }
+
+  /** Returns whether its member stalled, paused or lagged, in a way that can come back. */
+  public boolean unsteady() {
+    Cause cause = cause();
+    return !harms.isEmpty()
+        && cause != null
+        && cause != Cause.DEFRAGMENTATION
+        && (cause.affectsAllMembers() || cause == Cause.NETWORK_PARTITION);
+  }
+
+  /** Returns whether this would lead another incident if both were equally old. */
+  public boolean worseThan(Incident other) {
+    return ORDER.compare(in(Phase.OVER), other.in(Phase.OVER)) < 0;
+  }
+
+  /** Returns whether both have the same member and cause, and both or none was an outage. */
+  public boolean repeats(Incident other) {
+    return member().equals(other.member())
+        && cause() == other.cause()
+        && stoppedWrites() == other.stoppedWrites();
   }
 
   /** Returns whether another member caused this incident during the given one. */
@@ -458,7 +604,8 @@ public record Incident(
             || (!harms.isEmpty() && !onlyLeaderChange()));
   }
 
-  private boolean stoppedWrites() {
+  /** Returns whether no client could write for some time. */
+  public boolean stoppedWrites() {
     return harms.stream().anyMatch(each -> each.kind().outage());
   }
 
@@ -500,19 +647,49 @@ public record Incident(
   }
 
   /**
-   * Returns whether the incident is critical. It is critical in any of these cases: writes stopped,
-   * the leadership was at risk, a controller lost its lease, or a restore lowered etcd's revision.
-   * It is also critical if the member that caused it lost its data or exited with a fatal error, or
-   * if a sidecar recorded a critical disruption, or a critical state that has not ended.
+   * Returns whether the incident is critical. While it goes on, it stays as severe as it has been,
+   * unless it is {@linkplain #CHRONIC chronic}, or only a state such as a full database is left.
    */
   private boolean critical() {
+    if (open().stream().anyMatch(each -> each.severity() == Severity.CRITICAL) || keepsFailing()) {
+      return true;
+    }
+    boolean chronic = time.nanos() > CHRONIC.toNanos();
+    boolean acute =
+        Stream.concat(lasting(), main().map(RecordedFinding::finding).stream())
+            .anyMatch(each -> each.harm().isPresent() || each.cause().delays());
+    return (open().isEmpty() || (acute && !chronic)) && wasCritical();
+  }
+
+  /**
+   * Returns whether requests through a running member failed for much of the last minute. Those
+   * through a member that is down are expected to, and clients use the others.
+   */
+  private boolean keepsFailing() {
+    Instant first = time.to().minusSeconds(60);
+    Duration failed =
+        Harm.total(
+            all(Harm.Kind.FAILED_REQUESTS)
+                .filter(each -> each.to().isAfter(first))
+                .map(each -> each.since(first)));
+    return (recorded != null || course.isEmpty())
+        && failed.compareTo(FAILING) >= 0
+        && !crashOrRestart()
+        && cause() != Cause.MEMBER_DOWN
+        && cause() != Cause.DEFRAGMENTATION;
+  }
+
+  /**
+   * Returns whether writes stopped, the leadership was at risk, a controller lost its lease, a
+   * restore lowered etcd's revision, or a sidecar recorded a critical disruption. It also holds if
+   * the member that caused the incident lost its data or exited with a fatal error.
+   */
+  private boolean wasCritical() {
     return kind == Kind.LEADERSHIP
         || stoppedWrites()
         || course.stream().anyMatch(event -> event.is(EventType.LEASE_LOST))
         || findings().stream()
-            .anyMatch(each ->
-                each.finding().severity() == Severity.CRITICAL
-                    && (each.disrupted() || phase == Phase.ONGOING))
+            .anyMatch(each -> each.finding().severity() == Severity.CRITICAL && each.disrupted())
         || revisionWentBack()
         || dataLost()
         || culprit().map(Culprit::evidence).orElse(List.of()).stream()
@@ -637,6 +814,17 @@ public record Incident(
       return alternative == null || alternative.advice(member).equals(first)
           ? first
           : Step.concat(first, alternative.advice(member));
+    }
+
+    /**
+     * Returns whether one member's log is all that shows it as cut off. That log reads the same if
+     * its peers hung, unless a peer refused it a vote or it had no route.
+     */
+    public boolean mayBePeers(List<Event> course) {
+      return cause == Cause.NETWORK_PARTITION
+          && evidence.stream()
+              .noneMatch(each -> each.is(EventType.VOTE_IGNORED, EventType.WARNED_OF))
+          && course.stream().noneMatch(each -> each.member().equals(member) && each.lacksRoute());
     }
 
     /** Returns whether the cause rests on a host that acknowledged nothing. */

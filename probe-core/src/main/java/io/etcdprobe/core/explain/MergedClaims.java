@@ -15,6 +15,7 @@ import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.core.timeline.Outage;
 import io.etcdprobe.core.timeline.Restart;
+import io.etcdprobe.core.timeline.Timeline;
 import io.etcdprobe.core.watch.history.RecordedFinding;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,21 +38,26 @@ import org.jspecify.annotations.Nullable;
  * @param claims the claims, the best-founded first
  * @param harms the episodes of the timeline
  * @param extent the time of all claims, or that of the harm if there is none
- * @param last the end of all sources
  */
-record MergedClaims(List<Claim> claims, List<Harm> harms, TimeRange extent, Instant last) {
+record MergedClaims(List<Claim> claims, List<Harm> harms, TimeRange extent, End end) {
 
-  /** The most episodes of harm that an incident lists. */
-  private static final int MAX_HARMS = 50;
+  /**
+   * The end of the sources.
+   *
+   * @param last the latest time in any of them
+   * @param now the present; null if they were saved at an unknown time
+   * @param watched whether etcd-probe measures the present, so that no log has to guess at it
+   */
+  record End(Instant last, @Nullable Instant now, boolean watched) {}
 
   /** The most stalls that a suspect's evidence cites. */
   private static final int MAX_EVIDENCE = 10;
 
   /** The longest time for which a finding stays open after its last sign. */
-  private static final Duration LINGER = Duration.ofSeconds(30);
+  static final Duration LINGER = Duration.ofSeconds(30);
 
   /** Trouble that a source saw this shortly before the present may still go on. */
-  private static final Duration STILL = Duration.ofSeconds(10);
+  static final Duration STILL = Duration.ofSeconds(10);
 
   /** Trouble that ended within this time is probably why the user asks. */
   private static final Duration JUST_NOW = Duration.ofMinutes(2);
@@ -58,11 +65,7 @@ record MergedClaims(List<Claim> claims, List<Harm> harms, TimeRange extent, Inst
   /** People ask about an outage for this many times its length, in addition. */
   private static final int AFTERMATH = 10;
 
-  Incident incident(
-      @Nullable Restart restart,
-      @Nullable Outage doubt,
-      List<String> alreadyOut,
-      @Nullable Instant now) {
+  Incident incident(@Nullable Restart restart, @Nullable Outage doubt, List<String> alreadyOut) {
     List<Event> course = course();
     List<Event> shown = claims.size() == 1 ? course : Events.mostRelevant(course);
     List<Harm> all = restart == null ? allHarms() : harms;
@@ -74,7 +77,7 @@ record MergedClaims(List<Claim> claims, List<Harm> harms, TimeRange extent, Inst
             || claims.stream().anyMatch(each -> each.kind() == Incident.Kind.LEADERSHIP);
     return new Incident(
         time,
-        phase(time, all, restart == null, now),
+        phase(time, all, restart == null),
         leadership && !absent ? Incident.Kind.LEADERSHIP : Incident.Kind.SLOW,
         absent ? 0 : Math.max(elections(true), elections(false)),
         // Only a log tells a crash from a planned restart.
@@ -113,7 +116,7 @@ record MergedClaims(List<Claim> claims, List<Harm> harms, TimeRange extent, Inst
     RecordedFinding main = claims.isEmpty() ? null : claims.getFirst().finding();
     return main != null
         && main.absent()
-        && claims.stream().allMatch(each -> each.polled() != null && !each.polled().lasts())
+        && claims.stream().allMatch(each -> each.polled() != null && !each.lasts())
         && claims.stream().noneMatch(each -> each.course().getFirst().is(EventType.STARTED))
         && claims.stream().flatMap(Claim::harms).noneMatch(each -> each.kind().outage())
         && harms.stream().noneMatch(each -> each.kind().outage() || each.is(Harm.Kind.LEADER_LOST))
@@ -161,7 +164,7 @@ record MergedClaims(List<Claim> claims, List<Harm> harms, TimeRange extent, Inst
     return all;
   }
 
-  /** Returns the worst and longest episodes, oldest first. The timeline's replace a claim's. */
+  /** Returns all harm, oldest first. The timeline's harm replaces a claim's of the same kind. */
   private List<Harm> allHarms() {
     Stream<Harm> claimed =
         claims.stream()
@@ -176,9 +179,9 @@ record MergedClaims(List<Claim> claims, List<Harm> harms, TimeRange extent, Inst
                 ? new Harm(each.kind(), each.members(), each.to(), each.to(), each.ended())
                 : each)
         .distinct()
-        .sorted(Ranked.by(Harm::kind).thenComparing(Harm::length).reversed())
-        .limit(MAX_HARMS)
-        .sorted(Comparator.comparing(Harm::from))
+        .sorted(
+            Comparator.comparing(Harm::from)
+                .thenComparing(Ranked.by(Harm::kind).thenComparing(Harm::length).reversed()))
         .toList();
   }
 
@@ -202,14 +205,20 @@ record MergedClaims(List<Claim> claims, List<Harm> harms, TimeRange extent, Inst
                 outages)
             .reduce(TimeRange::and)
             .orElseThrow();
+    Instant lastFailure =
+        harms.stream()
+            .filter(each -> each.is(Harm.Kind.FAILED_REQUESTS))
+            .map(Harm::to)
+            .reduce(measured.to(), BinaryOperator.maxBy(Instant::compareTo));
+    TimeRange sidecar = TimeRange.of(measured.from(), lastFailure);
     long slack = 2 * LINGER.toNanos();
     return claims.stream()
         .filter(each -> each.polled() == null)
         .map(MergedClaims::evidenced)
         .filter(each ->
-            each.fromNanos() < measured.fromNanos() - slack
-                || each.toNanos() > measured.toNanos() + slack)
-        .reduce(measured, TimeRange::and);
+            each.fromNanos() < sidecar.fromNanos() - slack
+                || each.toNanos() > sidecar.toNanos() + slack)
+        .reduce(sidecar, TimeRange::and);
   }
 
   /** Returns the time of a log's stalls. On a busy cluster, its other lines never pause. */
@@ -241,31 +250,44 @@ record MergedClaims(List<Claim> claims, List<Harm> harms, TimeRange extent, Inst
         : claim.time();
   }
 
-  private Incident.Phase phase(
-      TimeRange time, List<Harm> all, boolean mayLast, @Nullable Instant now) {
-    boolean unfinished =
-        harms.stream()
-            .filter(each -> !each.ended())
-            .anyMatch(each ->
-                each.is(Harm.Kind.NO_QUORUM)
-                    || (each.is(Harm.Kind.MEMBER_OUT) && each.to().plus(STILL).isAfter(last)));
-    if ((mayLast && polled().anyMatch(Claim.Polled::lasts))
-        || (unfinished && now == null && polled().findAny().isEmpty())) {
+  private Incident.Phase phase(TimeRange time, List<Harm> all, boolean mayLast) {
+    Instant now = end.now();
+    if (mayLast && (claims.stream().anyMatch(Claim::lasts) || requestsStillFail())) {
       return Incident.Phase.ONGOING;
     }
+    boolean logged = polled().findAny().isEmpty();
     if (now == null) {
-      return Incident.Phase.UNKNOWN;
+      return logged && unfinished() ? Incident.Phase.ONGOING : Incident.Phase.UNKNOWN;
     }
-    Instant end = polled().findAny().isEmpty() ? time.and(extent).to() : time.to();
-    if (polled().findAny().isEmpty() && end.plus(STILL).isAfter(now)) {
+    Instant last = logged ? time.and(extent).to() : time.to();
+    if (mayLast && logged && !end.watched() && last.plus(STILL).isAfter(now)) {
       return Incident.Phase.ONGOING;
     }
     Duration outage = Harm.total(all.stream().filter(each -> each.kind().outage()));
-    Duration aftermath =
-        Collections.min(List.of(outage.multipliedBy(AFTERMATH), Duration.ofHours(1)));
-    return end.plus(JUST_NOW).plus(aftermath).isAfter(now)
+    Duration recent = LookbackPeriod.DEFAULT.recent();
+    Duration aftermath = Collections.min(List.of(outage.multipliedBy(AFTERMATH), recent));
+    return last.plus(JUST_NOW).plus(aftermath).isAfter(now)
         ? Incident.Phase.JUST_ENDED
-        : Incident.Phase.OVER;
+        : last.plus(recent).isAfter(now) ? Incident.Phase.RECENT : Incident.Phase.OVER;
+  }
+
+  /** Returns whether test requests have kept failing until now, with or without a finding. */
+  private boolean requestsStillFail() {
+    Instant now = end.now();
+    return now != null
+        && harms.stream()
+            .filter(each -> each.is(Harm.Kind.FAILED_REQUESTS, Harm.Kind.WRITES_STALLED))
+            .filter(each -> each.length().compareTo(Timeline.GAP) >= 0)
+            .anyMatch(each -> !each.ended() && each.to().plus(Timeline.GAP).isAfter(now));
+  }
+
+  /** Returns whether the sources end while the quorum or a member is still missing. */
+  private boolean unfinished() {
+    return harms.stream()
+        .filter(each -> !each.ended())
+        .anyMatch(each ->
+            each.is(Harm.Kind.NO_QUORUM)
+                || (each.is(Harm.Kind.MEMBER_OUT) && each.to().plus(STILL).isAfter(end.last())));
   }
 
   /** Returns the best claim's suspects, and then the members that the other claims blame. */
@@ -367,19 +389,6 @@ record MergedClaims(List<Claim> claims, List<Harm> harms, TimeRange extent, Inst
         .toList();
   }
 
-  /**
-   * Returns whether the running command has found this trouble too. Once a lost quorum is back,
-   * another member that is still missing does not continue the culprit's trouble.
-   */
-  private boolean present() {
-    List<Harm> lost = harms.stream().filter(each -> each.is(Harm.Kind.NO_QUORUM)).toList();
-    boolean over = !lost.isEmpty() && lost.stream().allMatch(Harm::ended);
-    return claims.stream()
-        .filter(each -> !over || member(each).equals(member(claims.getFirst())))
-        .flatMap(each -> Stream.ofNullable(each.polled()))
-        .anyMatch(each -> each.record().isEmpty() && each.lasts());
-  }
-
   private static String member(Claim claim) {
     return claim.culprit().map(Culprit::member).orElse(Finding.CLUSTER);
   }
@@ -397,7 +406,7 @@ record MergedClaims(List<Claim> claims, List<Harm> harms, TimeRange extent, Inst
             .toList(),
         claims.stream().flatMap(each -> Stream.ofNullable(each.finding())).toList(),
         !claims.isEmpty() && claims.getFirst().finding() != null,
-        present(),
+        claims.stream().flatMap(each -> each.open().stream()).toList(),
         restart != null || polled().allMatch(Claim.Polled::ended),
         absent,
         restart);

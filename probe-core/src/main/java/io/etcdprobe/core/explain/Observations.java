@@ -7,6 +7,7 @@ import io.etcdprobe.core.explain.evidence.CountedPeriods;
 import io.etcdprobe.core.explain.evidence.ProcessTotals;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.timeline.Availability;
 import io.etcdprobe.core.timeline.Commits;
 import io.etcdprobe.core.timeline.Harm;
@@ -106,17 +107,29 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
   }
 
   /**
-   * Returns the findings of the running command. A count of past elections is left out, because it
-   * is no trouble that goes on.
+   * Returns a copy in which exactly the given findings are open. A history can be some seconds old,
+   * so they replace what it says about the present.
    */
-  public static Observations of(List<Finding> present, Instant now) {
-    return new Observations(
-        List.of(),
-        present.stream()
-            .filter(each -> each.cause() != Cause.LEADER_FLAPPING)
-            .map(each -> claim(new Claim.Polled("", RecordedFinding.of(each, now), false, true)))
-            .toList(),
-        0);
+  public Observations with(List<Finding> present, Instant now) {
+    List<Finding> unrecorded = new ArrayList<>(present);
+    List<Claim> all = new ArrayList<>();
+    for (Claim claim : claims) {
+      Finding was = claim.polled() == null ? null : claim.polled().open();
+      Finding is =
+          unrecorded.stream()
+              .filter(each -> was != null && each.isSameAs(was))
+              // A recorded note has none of the facts of a warning.
+              .filter(each -> each.severity() == Severity.INFO || claim.lasts())
+              .findFirst()
+              .orElse(null);
+      unrecorded.remove(is);
+      all.add(was == null ? claim : claim.withOpen(is));
+    }
+    unrecorded.stream()
+        .filter(each -> each.severity() != Severity.INFO)
+        .forEach(each ->
+            all.add(claim(new Claim.Polled("", RecordedFinding.of(each, now), false, each))));
+    return new Observations(periods, all, voters);
   }
 
   /** Returns what one or more sidecars have recorded about one cluster. */
@@ -133,8 +146,9 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
         if (supports(record.periods(), finding) && !supports(unrefuted, finding)) {
           continue;
         }
-        boolean ended = record.sawEndOf(finding);
-        claims.add(claim(new Claim.Polled(record.id(), finding, ended, lasts && !ended)));
+        Finding open = record.stillOpen(finding).orElse(null);
+        claims.add(
+            claim(new Claim.Polled(record.id(), finding, open == null, lasts ? open : null)));
       }
       record.leaderChanges().forEach(change -> changes.put(change, record.id()));
     }
@@ -219,7 +233,10 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
             time,
             new Event.Origin(origin.source(), origin.line(), null, finding.text()));
     boolean onlySymptom =
-        recorded.disrupted() && !recorded.explains() && finding.member().equals(Finding.CLUSTER);
+        recorded.disrupted()
+            && finding.cause().isEvent()
+            && !recorded.explains()
+            && finding.member().equals(Finding.CLUSTER);
     Confidence confidence =
         recorded.measured() || !recorded.disrupted() ? Confidence.HIGH : Confidence.MEDIUM;
     return new Claim(
@@ -237,7 +254,9 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
         List.of(warning),
         0,
         List.of(),
+        // The elections behind a count of them have their own claims.
         finding.harm().stream()
+            .filter(_ -> finding.cause().isEvent())
             .map(kind ->
                 new Harm(
                     counted(kind),
@@ -265,7 +284,7 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
         0,
         List.of(),
         List.of(new Harm(Harm.Kind.MEMBER_OUT, List.of(round.member()), round.from(), round.to())),
-        new Claim.Polled("", null, true, false));
+        new Claim.Polled("", null, true, null));
   }
 
   private static Claim claim(LeaderChange change, String record) {
@@ -286,7 +305,7 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
         0,
         List.of(),
         List.of(),
-        new Claim.Polled(record, null, true, false));
+        new Claim.Polled(record, null, true, null));
   }
 
   private static Event.Origin origin(String record) {

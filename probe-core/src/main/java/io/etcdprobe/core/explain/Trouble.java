@@ -1,6 +1,7 @@
 package io.etcdprobe.core.explain;
 
 import io.etcdprobe.core.common.limit.Ranked;
+import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.explain.Incident.Culprit;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.TimeRange;
@@ -18,6 +19,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -74,6 +76,7 @@ final class Trouble {
       Comparator.comparing((Claim each) -> family(each) != Family.NOTE)
           .thenComparing(Ranked.by(Trouble::support))
           .thenComparing(each -> cause(each) != Cause.MEMBER_DOWN)
+          .thenComparing(Claim::lasts)
           .thenComparing(Claim::finding, Comparator.nullsFirst(RecordedFinding.BY_IMPORTANCE))
           .thenComparing(Ranked.by(Claim::kind))
           .thenComparingInt(Claim::elections)
@@ -207,8 +210,8 @@ final class Trouble {
   /** Returns what two troubles must have in common for one to continue the other. */
   List<Object> key() {
     Cause cause = cause();
-    return cause == Cause.QUOTA || cause == Cause.ALARM
-        ? List.of(Cause.QUOTA)
+    return cause != null && cause.ofCluster()
+        ? List.of(cause == Cause.ALARM ? Cause.QUOTA : cause)
         : List.of(member(), family() == Family.STATE && cause != null ? cause : family());
   }
 
@@ -227,6 +230,12 @@ final class Trouble {
               || cause() == Cause.MEMBER_DOWN
               || !logged)
           && gap <= (logged ? Restart.BACKOFF.toNanos() : RECURS_NANOS);
+    }
+    // For example, m1's disk has been slow for hours when m1 gets a CPU limit.
+    if (family() == Family.DELAY
+        && !disrupts(next.time())
+        && claims.stream().noneMatch(each -> alike(cause(each), cause))) {
+      return false;
     }
     boolean loops = next.course().stream().anyMatch(each -> each.is(EventType.DIED));
     long recurs = loops ? Restart.BACKOFF.toNanos() : RECURS_NANOS;
@@ -345,7 +354,40 @@ final class Trouble {
   /** Returns whether this trouble can account for harm to other members. */
   boolean mayHaveCaused(Harm harm) {
     // What a sidecar sees on a survivor during an outage is not its cause.
-    return harm.is(Harm.Kind.NO_QUORUM) ? belongsTo(harm) || !polled() : canCause(harm);
+    if (harm.is(Harm.Kind.NO_QUORUM)) {
+      return belongsTo(harm) || !polled();
+    }
+    // If m2's requests have failed for minutes for no known reason, m3's later ones are new.
+    boolean unrelated =
+        empty()
+            && harm.is(Harm.Kind.FAILED_REQUESTS)
+            && time.from().plusNanos(Grouping.NEAR_NANOS).isBefore(harm.from())
+            && harms.stream()
+                .allMatch(each -> each.is(harm.kind()) && !each.members().equals(harm.members()));
+    return !unrelated && canCause(harm);
+  }
+
+  /** Returns whether this had begun at about the start of a time. */
+  boolean began(TimeRange when) {
+    return time.fromNanos() - when.fromNanos() <= Grouping.NEAR_NANOS;
+  }
+
+  /** Returns whether requests were failing because of this when more of them began to fail. */
+  boolean failsAlike(Harm harm) {
+    return family() == Family.DELAY
+        && harm.is(Harm.Kind.FAILED_REQUESTS)
+        && harms.stream()
+            .anyMatch(each -> each.is(harm.kind()) && each.overlaps(harm.from(), harm.from()));
+  }
+
+  /** Returns whether etcd's threads show why it stalled until about the end of a time. */
+  boolean hasReasonUntil(TimeRange when) {
+    return best != null
+        && best.culprit()
+            .map(Culprit::reason)
+            .filter(each -> each.kind() != WaitReason.DISK)
+            .isPresent()
+        && time.to().plusSeconds(2).isAfter(when.to());
   }
 
   /** Returns whether this is a part of an outage, whichever member it is about. */
@@ -368,7 +410,7 @@ final class Trouble {
    * Hosts without power are silent, so they are known to be down only when they boot, at the end of
    * the outage.
    */
-  private boolean isolatedDuring(TimeRange when) {
+  boolean isolatedDuring(TimeRange when) {
     List<Claim> blames = found(each -> each.finding().member().equals(member()));
     List<Claim> inside =
         found(each -> each.finding().isolated() && each.finding().member().equals(member()));
@@ -381,6 +423,17 @@ final class Trouble {
   private static boolean sameSidecar(Claim one, Claim other) {
     return records(List.of(one)).equals(records(List.of(other)))
         || one.time().fromNanos() == other.time().fromNanos();
+  }
+
+  /**
+   * Returns whether its member stayed down after an outage had ended. For example, m1 is down for
+   * an hour, and m2 stalls for a minute of it. The outage is then m2's incident.
+   */
+  boolean outlasts(Harm outage) {
+    return family() == Family.EXIT
+        && outage.is(Harm.Kind.NO_QUORUM)
+        && outage.ended()
+        && time.to().isAfter(outage.to().plus(MergedClaims.LINGER));
   }
 
   /** Takes over the claims and the harm of other trouble. */
@@ -427,6 +480,40 @@ final class Trouble {
             .anyMatch(each -> each.member().equals(found.finding().member()));
   }
 
+  /**
+   * Returns whether a claim is a hang that was only inferred while the member's link lost packets.
+   * For example, m1's acknowledgments are lost, which looks to m2 as if m1 could not write.
+   */
+  private boolean isRefuted(Claim claim) {
+    RecordedFinding found = claim.finding();
+    return found != null
+        && found.inferred()
+        && found(each -> each.finding().cause() == Cause.NETWORK_LOSS).stream()
+            .anyMatch(each -> each.time().gapNanos(claim.time()) <= Grouping.NEAR_NANOS);
+  }
+
+  /**
+   * Returns whether a claim can be the cause of trouble that goes on. One that has ended stays the
+   * cause while the open findings show only symptoms. For example, m1's disk is so slow that m1
+   * stops serving its metrics, and only "not serving clients" is left.
+   */
+  private boolean isCurrent(Claim claim) {
+    List<Claim> open = claims.stream().filter(Claim::lasts).toList();
+    return open.isEmpty()
+        || claim.lasts()
+        || (claim.finding() != null
+            && support(claim).atLeast(Support.RULE)
+            && cause(claim) != Cause.NETWORK_PARTITION
+            && open.stream().allMatch(this::hidesCause)
+            && open.stream()
+                .anyMatch(each -> each.time().gapNanos(claim.time()) <= Grouping.NEAR_NANOS));
+  }
+
+  private boolean hidesCause(Claim claim) {
+    RecordedFinding found = Objects.requireNonNull(claim.finding());
+    return isRefuted(claim) || found.onlySymptom();
+  }
+
   /** Returns the members without which each outage began. A lost quorum lists them by itself. */
   private List<String> alreadyOut(List<Trouble> all) {
     List<Harm> outages = harms.stream().filter(each -> each.kind().outage()).toList();
@@ -457,7 +544,7 @@ final class Trouble {
    *
    * @param all every trouble of the assessment
    */
-  Incident incident(List<Trouble> all, @Nullable Instant now, Instant last) {
+  Incident incident(List<Trouble> all, MergedClaims.End end) {
     List<String> missing =
         harms.stream()
             .filter(each -> each.is(Harm.Kind.NO_QUORUM))
@@ -466,17 +553,18 @@ final class Trouble {
     Predicate<Claim> secondary = each -> !missing.isEmpty() && isMinorBesideExit(each);
     List<Claim> ranked =
         claims.stream()
-            .filter(each -> !secondary.test(each) || support(each) != Support.SYMPTOM)
+            .filter(
+                each -> each.lasts() || !secondary.test(each) || support(each) != Support.SYMPTOM)
             .sorted(
-                Comparator.comparing((Claim each) ->
+                Comparator.comparing(this::isCurrent)
+                    .thenComparing(each ->
                         each.culprit()
                             .filter(blamed -> missing.contains(blamed.member()))
                             .isPresent())
-                    .thenComparing(each -> !secondary.test(each))
+                    .thenComparing(each -> !secondary.test(each) && !isRefuted(each))
                     .thenComparing(BEST_FOUNDED)
                     .reversed())
             .toList();
-    return new MergedClaims(ranked, harms, time, last)
-        .incident(restart, doubt, alreadyOut(all), now);
+    return new MergedClaims(ranked, harms, time, end).incident(restart, doubt, alreadyOut(all));
   }
 }

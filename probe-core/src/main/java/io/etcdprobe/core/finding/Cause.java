@@ -566,6 +566,30 @@ public enum Cause implements Keyed {
         || this == SETTINGS_DIFFER;
   }
 
+  /**
+   * Returns whether the history keeps this problem after its end. A problem with the setup is not
+   * an event, and elections are recorded one by one.
+   */
+  public boolean isEvent() {
+    return !permanent() && this != LEADER_FLAPPING;
+  }
+
+  /** Returns whether this is fixed for all members at once, so that it is one incident. */
+  public boolean ofCluster() {
+    return switch (this) {
+      case ALARM,
+          CERTIFICATE_EXPIRY,
+          DATA_DIVERGED,
+          NOT_COMPACTED,
+          PEER_LINK_DOWN,
+          QUOTA,
+          REVISION_WENT_BACK,
+          SETTINGS_DIFFER ->
+          true;
+      default -> false;
+    };
+  }
+
   /** Returns whether a member with this problem would be a worse leader than its peers. */
   public boolean bearsOnLeading() {
     return !permanent() && this != QUOTA && this != FRAGMENTATION;

@@ -135,6 +135,11 @@ public record Finding(
     return Measure.QUORUM_UNSEEN.isIn(evidence);
   }
 
+  /** Returns whether another finding has the same member and cause, which identify a finding. */
+  public boolean isSameAs(Finding other) {
+    return member.equals(other.member) && cause == other.cause;
+  }
+
   /** Returns whether it only reports CPU steal, which can last for weeks without harm. */
   public boolean onlySteal() {
     return reason == null && Measure.CPU_STEAL_RATIO.isIn(evidence);

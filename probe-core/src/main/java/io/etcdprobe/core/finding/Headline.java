@@ -7,8 +7,6 @@ import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.common.text.Plural;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.timeline.Harm;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -43,9 +41,6 @@ public record Headline(String title, Optional<Finding> finding) {
   /** The cause if a member's host acknowledges nothing. From outside, the three look the same. */
   public static final String SILENT = "off, frozen or cut off";
 
-  /** A stall that was seen this recently goes on, because its samples arrive every second. */
-  private static final Duration STALL_GAP = Duration.ofSeconds(2);
-
   /** Returns the headline of a report, with its main cause. */
   public static Headline of(WatchReport report) {
     return of(report, 1, Headline::title);
@@ -59,7 +54,7 @@ public record Headline(String title, Optional<Finding> finding) {
    * @param titles describes a cause that only one member has
    */
   public static Headline of(WatchReport report, int causes, Function<Finding, String> titles) {
-    Optional<Finding> lead = lead(report.findings()).map(first -> actionable(first, report));
+    Optional<Finding> lead = report.lead();
     if (lead.isEmpty()) {
       return new Headline(
           report.status() == Status.UNKNOWN ? whyUnknown(report) : healthy(report) + caveat(report),
@@ -67,8 +62,7 @@ public record Headline(String title, Optional<Finding> finding) {
     }
     Optional<Finding> outage = worstOutage(report);
     List<Finding> problems =
-        Stream.concat(lead.stream(), report.findings().stream())
-            .distinct()
+        report.findings().stream()
             .filter(each -> each.severity() != Severity.INFO)
             .filter(each -> outage.isEmpty() || !each.cause().ofOutage())
             .filter(each -> report.findings().stream().noneMatch(other -> hasReached(other, each)))
@@ -261,44 +255,6 @@ public record Headline(String title, Optional<Finding> finding) {
       return cause.text();
     }
     return (reason.kind().ofDisk() ? cause.text() + " because " : "") + reason.text("etcd");
-  }
-
-  /**
-   * Returns the finding to act on first, which is the most severe one. At equal severity, a finding
-   * about a member comes before a finding about the cluster. A cluster problem is usually the
-   * result of a member's problem. CPU steal is last among the members' findings, because it can
-   * last for weeks without harm.
-   */
-  private static Optional<Finding> lead(List<Finding> findings) {
-    return findings.stream()
-        .filter(finding -> finding.severity() != Severity.INFO)
-        .min(
-            Ranked.by(Finding::severity)
-                .reversed()
-                .thenComparing(finding -> !finding.isolated())
-                .thenComparing(finding -> finding.member().equals(Finding.CLUSTER))
-                .thenComparing(Finding::onlySteal)
-                .thenComparing(finding -> finding.cause().permanent())
-                .thenComparing(finding -> finding.contributors().isEmpty()));
-  }
-
-  /**
-   * In an outage, each member that comes back counts. So a stall that goes on, and whose reason is
-   * known, leads instead of a member that is only known to be silent or down.
-   */
-  private static Finding actionable(Finding first, WatchReport report) {
-    if ((first.cause() != Cause.UNRESPONSIVE && first.cause() != Cause.MEMBER_DOWN)
-        || first.reason() != null
-        || worstOutage(report).isEmpty()) {
-      return first;
-    }
-    Instant recent = report.time().minus(STALL_GAP);
-    return report.findings().stream()
-        .filter(each -> each.severity() != Severity.INFO && each.stallNanos() > 0)
-        .filter(each -> each.reason() != null && each.reason().kind() != WaitReason.DISK)
-        .filter(each -> each.latestStall() != null && each.latestStall().to().isAfter(recent))
-        .findFirst()
-        .orElse(first);
   }
 
   /** Returns the finding of the outage that the title begins with, if there is one. */

@@ -23,13 +23,13 @@ import org.jspecify.annotations.Nullable;
  * The state of a cluster at one point in time. In JSON, null means that a value is unknown.
  *
  * @param time the time of the report, in UTC
- * @param status the worst severity of the findings: ok, warning or critical. It is unknown instead
+ * @param status the worst status of the incidents: ok, warning or critical. It is unknown instead
  *     of ok if there is a doubt
  * @param cluster the state of the cluster as a whole
  * @param members the watched members, sorted by worst finding and then by name
  * @param unwatched the members and endpoints that are not watched, and why
- * @param findings the problems, worst first. Across reports, a finding is identified by its member
- *     and its cause
+ * @param findings the cause of each incident, then the other problems, and then the notes. Across
+ *     reports, a finding is identified by its member and its cause
  * @param doubts the reasons that rule out the status ok
  * @param peers the local member's connections to its peers. Null if etcd-probe does not run on a
  *     member's machine
@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param certificates the certificates that could be read
  * @param protection the state of --protect; null if it is off
  * @param machine the local member's machine; null if it was not measured
+ * @param incidents the incidents that have not ended, the leading one first
  */
 public record WatchReport(
     Instant time,
@@ -51,7 +52,8 @@ public record WatchReport(
     @Nullable ClusterAvailability availability,
     @JsonSetter(nulls = Nulls.AS_EMPTY) List<CertificateExpiry> certificates,
     @Nullable Protection protection,
-    @Nullable MachineReading machine) {
+    @Nullable MachineReading machine,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) List<OngoingIncident> incidents) {
 
   /**
    * The state of the cluster as a whole.
@@ -106,13 +108,16 @@ public record WatchReport(
     status =
         Verdict.of(
             findings.stream().flatMap(each -> each.harm().stream()),
-            status.worse(Finding.worst(findings)),
+            incidents.stream()
+                .map(OngoingIncident::status)
+                .reduce(status.worse(Finding.worst(findings)), Status::worse),
             doubts.isEmpty());
     members = List.copyOf(members);
     unwatched = List.copyOf(unwatched);
     findings = List.copyOf(findings);
     doubts = doubts.stream().sorted(Ranked.by(Doubt::kind)).toList();
     certificates = List.copyOf(certificates);
+    incidents = List.copyOf(incidents);
   }
 
   /** Creates a report that has no certificate expiry dates and no {@code --protect} state. */
@@ -137,7 +142,8 @@ public record WatchReport(
         availability,
         List.of(),
         null,
-        null);
+        null,
+        List.of());
   }
 
   private WatchReport with(
@@ -159,7 +165,51 @@ public record WatchReport(
         availability,
         certificates,
         protection,
-        machine);
+        machine,
+        incidents.stream()
+            .filter(each -> its.stream().anyMatch(found -> found.member().equals(each.member())))
+            .toList());
+  }
+
+  /** Returns a copy with the ongoing incidents, and the findings in their order. */
+  public WatchReport withIncidents(List<OngoingIncident> ongoing, List<Finding> ordered) {
+    return new WatchReport(
+        time,
+        status,
+        cluster,
+        members,
+        unwatched,
+        ordered,
+        doubts,
+        peers,
+        availability,
+        certificates,
+        protection,
+        machine,
+        ongoing);
+  }
+
+  /** Returns a copy with another time, for findings from that time. */
+  public WatchReport at(Instant then) {
+    return new WatchReport(
+        then,
+        status,
+        cluster,
+        members,
+        unwatched,
+        findings,
+        doubts,
+        peers,
+        availability,
+        certificates,
+        protection,
+        machine,
+        incidents);
+  }
+
+  /** Returns the finding that the headline names, if any needs action. */
+  public Optional<Finding> lead() {
+    return findings.stream().filter(each -> each.severity() != Severity.INFO).findFirst();
   }
 
   /** Returns a copy with the peer connections of the local member. */
@@ -172,9 +222,10 @@ public record WatchReport(
     return with(members, unwatched, same, doubts, status, peers);
   }
 
-  /** Returns a copy with other findings and doubts, and the status that follows from them. */
+  /** Returns a copy with other findings and doubts, their status, and no incidents yet. */
   public WatchReport judgedAgain(List<Finding> other, List<Doubt> open) {
-    return with(members, unwatched, other, open, Status.OK, peers);
+    return withIncidents(List.of(), findings)
+        .with(members, unwatched, other, open, Status.OK, peers);
   }
 
   /** Returns a copy with other reports on the same members. */
@@ -220,7 +271,8 @@ public record WatchReport(
         facts,
         certificates,
         protection,
-        machine);
+        machine,
+        incidents);
   }
 
   /** Returns a copy with the state of {@code --protect}. */
@@ -237,7 +289,8 @@ public record WatchReport(
         availability,
         certificates,
         state,
-        machine);
+        machine,
+        incidents);
   }
 
   /** Creates the report for a cluster about which nothing is known. */

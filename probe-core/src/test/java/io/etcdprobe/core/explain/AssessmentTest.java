@@ -11,7 +11,6 @@ import static io.etcdprobe.core.timeline.MemberPeriod.State.VOTER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.etcdprobe.core.check.Episode;
 import io.etcdprobe.core.check.PastReport;
 import io.etcdprobe.core.check.Retrospect;
 import io.etcdprobe.core.common.limit.Status;
@@ -25,7 +24,9 @@ import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Measure;
+import io.etcdprobe.core.finding.OngoingIncident;
 import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.core.timeline.MemberPeriod;
@@ -98,7 +99,8 @@ class AssessmentTest {
     WeekBuilder.MEMBERS.forEach(
         name -> all.add(new MemberPeriod(name, VOTER, at(0), at(now), MemberPeriod.POLLED)));
     HistoryRecord record =
-        new HistoryRecord("20261201T000000Z", "", at(now), false, Map.of(), all, findings, changes);
+        new HistoryRecord(
+            "20261201T000000Z", "", at(now), false, Map.of(), all, findings, changes, null);
     return new History(at(now), List.of(), List.of(record));
   }
 
@@ -114,7 +116,112 @@ class AssessmentTest {
   }
 
   private String leadingMember(int now) {
-    return IncidentOrder.of(assess(now).incidents()).getFirst().culprit().orElseThrow().member();
+    return Collections.min(assess(now).incidents(), Incident.ORDER).member();
+  }
+
+  /** Returns the report of a sidecar whose open findings are those that last until a time. */
+  private WatchReport report(int now) {
+    WatchReport found =
+        WatchReport.unknown(at(now))
+            .withFindings(
+                findings.stream()
+                    .filter(each -> each.to().equals(at(now)))
+                    .map(RecordedFinding::finding)
+                    .toList());
+    return Assessment.of(history(now), found).addTo(found);
+  }
+
+  @Test
+  void leadsWithFailedWritesAndNotWithAnOlderSlowDisk() {
+    found("m1", Cause.NOT_SERVING, 130, 160);
+    allAreWarnings();
+    found("m2", Cause.DISK_SLOW, 100, 160);
+    polled("m2", MemberPeriod.State.SLOW, 100, 160);
+    polled("m1", FAILING, 130, 160);
+
+    assertThat(report(160).incidents())
+        .extracting(OngoingIncident::status, OngoingIncident::member)
+        .containsExactly(tuple(Status.CRITICAL, "m1"), tuple(Status.CRITICAL, "m2"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "NOT_SERVING, DISK_SLOW",
+    "UNRESPONSIVE, DISK_SLOW",
+    "MEMBER_DOWN, MEMBER_DOWN",
+    "NETWORK_LOSS, NETWORK_LOSS"
+  })
+  void keepsACauseOnlyWhileItsSymptomsGoOn(Cause open, Cause shown) {
+    found("m1", Cause.DISK_SLOW, 100, 130);
+    found("m1", open, 132, 160);
+
+    assertThat(report(160).lead()).map(Finding::cause).contains(shown);
+    assertThat(report(160).incidents()).extracting(OngoingIncident::cause).containsExactly(shown);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"200, CRITICAL", "800, WARNING"})
+  void staysAsSevereAsItWasUntilItIsChronic(int now, Status status) {
+    found("m1", Cause.DISK_SLOW, 100, now);
+    allAreWarnings();
+    found("m1", Cause.DISK_STALL, 110, 115);
+
+    assertThat(report(now).incidents()).extracting(OngoingIncident::status).containsExactly(status);
+  }
+
+  @Test
+  void prefersCountedLossToAnInferredHang() {
+    found("m1", Cause.NETWORK_LOSS, 100, 249);
+    allAreWarnings();
+    found("m1", Cause.DISK_STALL, 150, 152, new Evidence(Measure.HANGING_SECONDS, 2, ""));
+
+    assertThat(only(400).cause()).isEqualTo(Cause.NETWORK_LOSS);
+  }
+
+  @Test
+  void beginsAnotherIncidentForAnotherCauseAfterAMinute() {
+    found("m1", Cause.NETWORK_LOSS, 100, 200);
+    found("m1", Cause.CPU_STARVED, 260, 300);
+
+    assertThat(report(300).incidents())
+        .extracting(OngoingIncident::cause, OngoingIncident::since)
+        .containsExactly(tuple(Cause.CPU_STARVED, at(260)));
+  }
+
+  @Test
+  void reportsRequestsThatKeepFailingWithoutAnyFinding() {
+    periods.add(new MemberPeriod("m2", FAILING, at(100), at(120), MemberPeriod.POLLED, false));
+
+    assertThat(report(120).status()).isEqualTo(Status.CRITICAL);
+    assertThat(report(120).lead()).map(Finding::member).contains("m2");
+  }
+
+  @Test
+  void countsAllHarmOfALongIncident() {
+    for (int i = 0; i < 80; i++) {
+      stalledWrites("m1", 100 + 30 * i, 104 + 30 * i);
+    }
+
+    assertThat(only(3000).impact()).contains("5m20s");
+  }
+
+  @Test
+  void namesAllMembersWithSlowRequestsWhicheverHadTheLongest() {
+    found("m2", Cause.DISK_SLOW, 100, 160);
+    polled("m1", MemberPeriod.State.SLOW, 100, 161);
+    polled("m2", MemberPeriod.State.SLOW, 100, 160);
+
+    assertThat(only(300).harm().members()).containsExactly("m1", "m2");
+  }
+
+  @Test
+  void makesOneIncidentOfACutAndTheDoubtAboutTheQuorum() {
+    found("m1", Cause.NETWORK_PARTITION, 100, 130, new Evidence(Measure.QUORUM_UNSEEN, 1, ""));
+    polled("m1", LEADERLESS, 100, 130);
+    polled("m2", MemberPeriod.State.NOT_SERVING, 100, 130);
+    polled("m3", MemberPeriod.State.NOT_SERVING, 100, 130);
+
+    assertThat(only(300).member()).isEqualTo("m1");
   }
 
   @Test
@@ -193,10 +300,10 @@ class AssessmentTest {
     assertThat(
             new Retrospect(history(200), null, List.of(now), LookbackPeriod.DEFAULT)
                 .report(List.of(), 3, List.of(), _ -> true)
-                .episodes())
+                .incidents())
         .singleElement()
-        .returns("m3", Episode::member)
-        .returns(false, Episode::goesOn);
+        .returns("m3", Incident::member)
+        .returns(false, Incident::ongoing);
   }
 
   @Test
@@ -289,15 +396,15 @@ class AssessmentTest {
     assertThat(
             new Retrospect(history(300), null, List.of(), LookbackPeriod.DEFAULT)
                 .report(totals, 3, List.of(), _ -> true)
-                .episodes())
-        .extracting(Episode::member, Episode::harm)
+                .incidents())
+        .extracting(Incident::member, each -> each.harm().kind())
         .containsExactly(tuple("m2", Harm.Kind.FAILED_REQUESTS));
   }
 
   private List<String> checked(int now) {
     return new Retrospect(history(now), null, List.of(), LookbackPeriod.DEFAULT)
-        .report(List.of(), 3, List.of(), _ -> true).episodes().stream()
-            .map(Episode::member)
+        .report(List.of(), 3, List.of(), _ -> true).incidents().stream()
+            .map(Incident::member)
             .toList();
   }
 
@@ -311,11 +418,11 @@ class AssessmentTest {
   }
 
   @Test
-  void putsTheLatestIncidentAmongTheFirstThree() {
+  void leadsWithTheWorstIfNoneHasJustEnded() {
     List.of(100, 400, 700).forEach(from -> stalledWrites("m1", from, from + 30));
     stalledWrites("m2", 1000, 1005);
 
-    assertThat(checked(3000)).containsExactly("m1", "m2", "m1", "m1");
+    assertThat(checked(3000)).containsExactly("m1", "m1", "m1", "m2");
   }
 
   @Test
@@ -402,7 +509,7 @@ class AssessmentTest {
         new Retrospect(history(300), null, List.of(), LookbackPeriod.DEFAULT)
             .report(List.of(), 3, List.of(), _ -> true);
 
-    assertThat(past.episodes()).extracting(Episode::member).containsExactly("m3", "m3");
+    assertThat(past.incidents()).extracting(Incident::member).containsExactly("m3", "m3");
     assertThat(past.times()).isOne();
   }
 
@@ -614,12 +721,12 @@ class AssessmentTest {
             "4 elections",
             List.of(),
             List.of());
-    Observations seen = Observations.of(history(380)).and(Observations.of(List.of(count), at(380)));
 
-    assertThat(Assessment.of(seen, at(380)).incidents())
-        .singleElement()
-        .returns(TimeRange.of(at(100), at(220)), Incident::time)
-        .returns(Incident.Phase.OVER, Incident::phase);
+    assertThat(Assessment.of(Observations.of(history(380)), List.of(count), at(380)).incidents())
+        .extracting(Incident::member, Incident::time, Incident::phase)
+        .containsExactly(
+            tuple("m2", TimeRange.of(at(100), at(220)), Incident.Phase.RECENT),
+            tuple(Finding.CLUSTER, TimeRange.of(at(110), at(380)), Incident.Phase.ONGOING));
   }
 
   private void cutAndThenHang(Cause hang) {
@@ -749,7 +856,8 @@ class AssessmentTest {
             List.of(),
             List.of(
                 new LeaderChange(cut, "m1", "m3", false),
-                new LeaderChange(healed, "m1", "m3", false)));
+                new LeaderChange(healed, "m1", "m3", false)),
+            null);
 
     assertThat(Observations.of(new History(healed, List.of(), List.of(both))).claims())
         .extracting(each -> each.time().from())
@@ -899,7 +1007,8 @@ class AssessmentTest {
             Map.of(),
             List.of(),
             List.copyOf(findings),
-            List.of());
+            List.of(),
+            null);
     findings.clear();
     found("m1", Cause.NETWORK_PARTITION, 102, 180, new Evidence(Measure.QUORUM_UNSEEN, 1, ""));
     History both =
@@ -917,7 +1026,7 @@ class AssessmentTest {
     found("m1", Cause.UNRESPONSIVE, 135, 170);
     polled("m3", STALLED, 135, 170);
 
-    assertThat(Collections.min(assess(200).incidents(), Incident.WORST_FIRST).harm().kind())
+    assertThat(Collections.min(assess(200).incidents(), Incident.ORDER).harm().kind())
         .isEqualTo(Harm.Kind.WRITES_STALLED);
   }
 

@@ -132,43 +132,6 @@ public final class CheckText {
     return status == null ? "NO DATA" : status.name();
   }
 
-  /** Names the culprit of the worst problem that has one, because its row may be shortened. */
-  private static String suspect(CheckReport report) {
-    return Optional.ofNullable(report.watch()).stream()
-        .flatMap(watch -> watch.findings().stream())
-        .filter(finding -> finding.severity() != Severity.INFO)
-        .flatMap(finding -> Optional.ofNullable(finding.culprit()).flatMap(Culprit::name).stream())
-        .findFirst()
-        .orElse("");
-  }
-
-  /** Says what fills the database, if the keys were counted, because its row was shortened. */
-  private static String space(CheckReport report) {
-    return Optional.ofNullable(report.watch()).stream()
-        .flatMap(watch -> watch.findings().stream())
-        .flatMap(finding -> Stream.ofNullable(DatabaseSpace.of(finding.evidence())))
-        .filter(space -> space.liveBytes() != null)
-        .findFirst()
-        .map(space ->
-            "About %s of live data, %s of old revisions and %s free."
-                .formatted(
-                    ValueText.bytes((double) requireNonNull(space.liveBytes())),
-                    ValueText.bytes((double) requireNonNull(space.historyBytes())),
-                    ValueText.bytes((double) space.freeBytes())))
-        .orElse("");
-  }
-
-  /** Removes words from the end until the text fits in the given number of lines. */
-  private static String shortened(String text, int columns, int lines) {
-    String kept = text;
-    String shown = text;
-    while (Page.wrap(shown, columns).size() > lines && kept.contains(" ")) {
-      kept = kept.substring(0, kept.lastIndexOf(' '));
-      shown = kept + " ...";
-    }
-    return shown;
-  }
-
   private static void details(CheckReport report, Page page, ZoneId zone) {
     WatchReport watch = report.watch();
     if (watch != null) {

@@ -3,13 +3,15 @@ package io.etcdprobe.export.text.check;
 import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.check.CheckReport.Item;
 import io.etcdprobe.core.check.CheckReport.Lead;
-import io.etcdprobe.core.check.Episode;
 import io.etcdprobe.core.check.PastReport;
 import io.etcdprobe.core.check.Topic;
 import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.WordList;
+import io.etcdprobe.core.explain.CountedProblem;
+import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.MemberLog;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.WatchReport;
@@ -18,6 +20,8 @@ import io.etcdprobe.export.text.explain.CounterText;
 import io.etcdprobe.export.text.watch.HistoryText;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -75,30 +79,18 @@ public record PastText(CheckReport present) {
    */
   public CheckReport describe(@Nullable MemberLog log, String local, Predicate<String> recorded) {
     PastReport past = Objects.requireNonNull(present.earlier());
-    boolean problemNow = past.present().atLeast(Status.WARNING);
-    boolean warns = past.status() == Status.WARNING;
     List<Item> rows = new ArrayList<>();
-    if (warns) {
-      rows.addAll(warnings(past, present.lead() == Lead.EPISODE));
-    } else if (!problemNow) {
-      rows.add(new Item(Topic.EARLIER, past.status(), withoutWarning(past)));
+    for (Incident each : past.ongoing()) {
+      Status status = Collections.min(List.of(each.status(), past.present()), Ranked.order());
+      rows.add(new Item(Topic.ONGOING, status, text(each).row(false)));
     }
-    for (Risk risk : past.risks()) {
-      boolean leads = present.lead() == Lead.RISK && risk.equals(past.risks().getFirst());
-      String facts = HistoryText.facts(risk, present.time());
-      rows.add(
-          new Item(
-              Topic.RISK,
-              Risk.STATUS,
-              (leads ? risk.member() : HistoryText.title(risk)) + ": " + facts));
-    }
+    rows.addAll(past.present().atLeast(Status.WARNING) ? summary(past) : earlier(past));
     Optional.ofNullable(present.watch())
         .flatMap(WatchReport::flappedInterface)
         .filter(_ ->
-            warns
-                && past.episodes().stream()
-                    .anyMatch(each ->
-                        each.cause() == Cause.NETWORK_PARTITION && each.member().equals(local)))
+            Stream.concat(past.ongoing().stream(), past.warnings().stream())
+                .anyMatch(
+                    each -> each.cause() == Cause.NETWORK_PARTITION && each.member().equals(local)))
         .ifPresent(device ->
             rows.add(
                 new Item(
@@ -107,7 +99,8 @@ public record PastText(CheckReport present) {
                     "%s has lost its carrier %s since boot"
                         .formatted(device.name(), CounterText.times(device.carrierLosses())))));
     Instant future = present.time().plusSeconds(60);
-    if (past.episodes().stream().anyMatch(each -> each.endsAfter(future))) {
+    if (Stream.concat(past.incidents().stream(), past.notes().stream())
+        .anyMatch(each -> each.time().to().isAfter(future))) {
       rows.add(
           new Item(
               Topic.CLOCK,
@@ -128,20 +121,50 @@ public record PastText(CheckReport present) {
       return report.withLead(
           HistoryText.title(risk) + unknown,
           HistoryText.impact(risk),
-          Step.concat(next, List.of(EpisodeText.CONFIRM)));
+          Step.concat(next, List.of(IncidentRow.CONFIRM)));
     }
-    EpisodeText main = text(past.episodes().getFirst());
+    String now =
+        (past.over() && unknown.isEmpty() ? ". It is fine now" : ". It may not be over") + unknown;
+    Incident first = past.first().orElse(null);
+    if (first == null) {
+      CountedProblem count = past.counts().getFirst();
+      return report.withLead(title(count) + now, "", next(count));
+    }
+    IncidentRow main = text(first);
+    String title =
+        main.title() + (past.times() > 1 ? ". It happened " + past.times() + " times" : "");
     // Harm without a cause still leads, but a cause from the same minutes is where to look.
-    Optional<EpisodeText> related = past.relatedCause().map(this::text);
-    String now = past.over() && unknown.isEmpty() ? ". It is fine now" : ". It may not be over";
+    Optional<IncidentRow> related = past.relatedCause().map(this::text);
+    Optional<CountedProblem> count =
+        counts(past, Status.WARNING)
+            .filter(each -> first.cause() == null && each.cause() != null)
+            .findFirst();
+    if (related.isEmpty() && count.isPresent()) {
+      return report.withLead(
+          title + ". " + title(count.get()) + now, main.impact(), next(count.get()));
+    }
     return report.withLead(
-        main.title()
-            + (past.times() > 1 ? ". It happened " + past.times() + " times" : "")
-            + related.map(each -> ". " + each.title()).orElse("")
-            + now
-            + unknown,
+        title + related.map(each -> ". " + each.title()).orElse("") + now,
         main.impact(),
         related.orElse(main).next(local, recorded, member -> wasRead(member, log)));
+  }
+
+  private String title(CountedProblem count) {
+    return count.status() == Status.UNKNOWN
+        ? "%s crashed or was restarted %s ago"
+            .formatted(
+                count.member(), LatencyText.span(Objects.requireNonNull(count.totals().uptime())))
+        : CounterText.of(count);
+  }
+
+  private static List<Step> next(CountedProblem count) {
+    return count.status() == Status.UNKNOWN
+        ? IncidentRow.crashOrRestart(count.member())
+        : CounterText.next(count);
+  }
+
+  private static Stream<CountedProblem> counts(PastReport past, Status status) {
+    return past.counts().stream().filter(each -> each.status() == status);
   }
 
   private boolean wasRead(String member, @Nullable MemberLog log) {
@@ -153,30 +176,78 @@ public record PastText(CheckReport present) {
                     == watch.cluster().size()));
   }
 
-  /** Returns one row for each of the most important episodes. */
-  private List<Item> warnings(PastReport past, boolean leads) {
-    // A possible crash or outage after the first episode may be why the user asks.
-    List<Episode> all =
-        past.episodes().stream()
-            .filter(each ->
-                each.status() == past.status()
-                    || (each.status() == Status.UNKNOWN
-                        && each.follows(past.episodes().getFirst())))
+  /** Returns one row for all earlier incidents and risks, so that a present problem stands out. */
+  private List<Item> summary(PastReport past) {
+    List<String> titles =
+        Stream.concat(
+                past.warnings().stream().map(each -> text(each).title()),
+                counts(past, Status.WARNING).map(this::title))
             .toList();
-    List<Item> rows = new ArrayList<>();
-    for (Episode each : all.subList(0, Math.min(all.size(), MAX_LISTED))) {
-      Topic topic = each.goesOn() ? Topic.ONGOING : Topic.EARLIER;
-      rows.add(new Item(topic, past.statusOf(each), text(each).row(leads && rows.isEmpty())));
+    List<String> parts = new ArrayList<>();
+    if (!titles.isEmpty()) {
+      parts.add(
+          titles.getFirst() + (titles.size() > 1 ? " (and " + (titles.size() - 1) + " more)" : ""));
     }
-    if (all.size() > MAX_LISTED) {
+    if (!past.risks().isEmpty()) {
+      parts.add(
+          "at risk: " + WordList.of(past.risks().stream().map(Risk::member).distinct().toList()));
+    }
+    return parts.isEmpty()
+        ? List.of()
+        : List.of(new Item(Topic.EARLIER, Status.WARNING, String.join("; ", parts)));
+  }
+
+  /** Returns the rows for the past of a cluster that works now. */
+  private List<Item> earlier(PastReport past) {
+    List<Item> rows =
+        new ArrayList<>(
+            past.status() == Status.WARNING
+                ? warnings(past)
+                : List.of(new Item(Topic.EARLIER, past.status(), withoutWarning(past))));
+    for (Risk risk : past.risks()) {
+      boolean leads = present.lead() == Lead.RISK && risk.equals(past.risks().getFirst());
+      String facts = HistoryText.facts(risk, present.time());
       rows.add(
-          new Item(Topic.EARLIER, past.status(), "and " + (all.size() - MAX_LISTED) + " more"));
+          new Item(
+              Topic.RISK,
+              Risk.STATUS,
+              (leads ? risk.member() : HistoryText.title(risk)) + ": " + facts));
     }
     return rows;
   }
 
-  private EpisodeText text(Episode episode) {
-    return new EpisodeText(episode, present.time());
+  /**
+   * Returns a row for each of the first incidents and counts. The latest incident is among them.
+   */
+  private List<Item> warnings(PastReport past) {
+    Incident first = past.first().orElse(null);
+    // A possible crash or outage after the first incident may be why the user asks.
+    List<Incident> incidents = new ArrayList<>(past.incidents());
+    incidents.removeIf(each ->
+        each.statusAfterward() != Status.WARNING && (first == null || !each.follows(first)));
+    incidents.stream()
+        .max(Comparator.comparingLong(each -> each.time().fromNanos()))
+        .filter(latest -> incidents.indexOf(latest) >= MAX_LISTED)
+        .ifPresent(
+            latest -> Collections.swap(incidents, MAX_LISTED - 1, incidents.indexOf(latest)));
+    List<Item> rows = new ArrayList<>();
+    for (Incident each : incidents) {
+      rows.add(new Item(Topic.EARLIER, each.statusAfterward(), text(each).row(rows.isEmpty())));
+    }
+    for (CountedProblem each : counts(past, Status.WARNING).toList()) {
+      String text = rows.isEmpty() ? CounterText.evidence(each) : title(each);
+      rows.add(new Item(Topic.EARLIER, Status.WARNING, text));
+    }
+    if (rows.size() > MAX_LISTED) {
+      Item more =
+          new Item(Topic.EARLIER, past.status(), "and " + (rows.size() - MAX_LISTED) + " more");
+      return Stream.concat(rows.stream().limit(MAX_LISTED), Stream.of(more)).toList();
+    }
+    return rows;
+  }
+
+  private IncidentRow text(Incident incident) {
+    return new IncidentRow(incident, present.time());
   }
 
   /** Returns the result with a row that says why the history, or a part of it, is missing. */
@@ -184,37 +255,33 @@ public record PastText(CheckReport present) {
     return present.withRows(List.of(new Item(Topic.HISTORY, null, problem)));
   }
 
-  private Stream<String> titles(PastReport past, Predicate<Episode> selected) {
-    return past.episodes().stream().filter(selected).map(each -> text(each).title());
-  }
-
   private String withoutWarning(PastReport past) {
-    if (past.coverage().isEmpty() && past.episodes().isEmpty()) {
-      return "not visible from here (no metrics and no log)";
-    }
     String notes =
         Stream.of(
-                titles(past, each -> each.status() != Status.OK),
+                past.incidents().stream().map(each -> text(each).title()),
+                counts(past, Status.UNKNOWN).map(this::title),
                 past.planned().reversed().stream()
                     .map(each -> HistoryText.restart(each, present.time())),
-                titles(past, each -> each.status() == Status.OK))
+                past.notes().stream().map(each -> text(each).title()),
+                counts(past, Status.OK).map(this::title))
             .flatMap(each -> each)
             .limit(MAX_LISTED)
             .collect(Collectors.joining("; "));
-    if (past.episodes().stream()
-        .limit(1)
-        .anyMatch(each -> each.status() == Status.UNKNOWN && text(each).quorumInDoubt())) {
+    if (past.coverage().isEmpty() && notes.isEmpty()) {
+      return "not visible from here (no metrics and no log)";
+    }
+    if (past.first().filter(each -> text(each).quorumInDoubt()).isPresent()) {
       return "this node's log lacks the time in which its member was down: " + notes;
     }
     if (past.status() != Status.OK) {
-      return past.episodes().stream().anyMatch(each -> each.status() == Status.UNKNOWN)
+      return past.first().isPresent() || counts(past, Status.UNKNOWN).findAny().isPresent()
           ? "only a member's log tells a crash from a planned restart: " + notes
           : "counters have no dates, so this may be older or not: " + notes;
     }
     if (!notes.isEmpty()) {
       return "nothing to act on. Note: " + notes;
     }
-    return "no trouble in " + WordList.of(past.coverage().stream().map(PastText::seen).toList());
+    return "no incident in " + WordList.of(past.coverage().stream().map(PastText::seen).toList());
   }
 
   /** A sidecar saves quiet time every five minutes, so it may have run for longer. */

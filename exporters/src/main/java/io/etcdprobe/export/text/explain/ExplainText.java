@@ -6,7 +6,6 @@ import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Incident;
-import io.etcdprobe.core.explain.IncidentOrder;
 import io.etcdprobe.core.explain.ShortDelays;
 import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.explain.evidence.CountedWarning;
@@ -71,7 +70,7 @@ public final class ExplainText {
   }
 
   private void screen() {
-    List<Incident> incidents = IncidentOrder.of(explanation.incidents());
+    List<Incident> incidents = explanation.incidents().stream().sorted(Incident.ORDER).toList();
     if (incidents.isEmpty()) {
       withoutIncident();
     } else {
@@ -90,10 +89,7 @@ public final class ExplainText {
       name(
           "earlier",
           others,
-          others.stream()
-              .limit(1)
-              .filter(each -> Incident.WORST_FIRST.compare(each, first) < 0)
-              .findFirst());
+          others.stream().filter(each -> first.follows(each) && each.worseThan(first)).findFirst());
       name(
           "latest",
           others,

@@ -47,7 +47,7 @@ public final class IncidentSummary {
       case UNKNOWN -> explanation.unknown();
       case QUIET -> quiet(explanation);
       case OPEN ->
-          undecided(Collections.min(explanation.incidents(), Incident.WORST_FIRST))
+          undecided(Collections.min(explanation.incidents(), Incident.ORDER))
                   .orElse(Quantity.count(incidents, "incident", "incidents") + ", cause unknown")
               + next(explanation.incidents());
       case EXPLAINED -> explained(explanation);
@@ -81,7 +81,7 @@ public final class IncidentSummary {
    * empty string if there is no suggestion.
    */
   private static String next(List<Incident> incidents) {
-    return incidents.stream().min(Incident.WORST_FIRST).stream()
+    return incidents.stream().min(Incident.ORDER).stream()
         .flatMap(worst -> worst.missing().stream())
         .findFirst()
         .map(missing -> "; add " + MissingText.of(missing).what())
@@ -91,7 +91,7 @@ public final class IncidentSummary {
   private static String explained(Explanation explanation) {
     List<Incident> incidents = explanation.incidents();
     Blame first = headlineBlame(explanation).orElseThrow();
-    if (incidents.stream().min(Incident.WORST_FIRST).flatMap(Incident::culprit).isEmpty()) {
+    if (incidents.stream().min(Incident.ORDER).flatMap(Incident::culprit).isEmpty()) {
       return "no cause found for the worst of %d incidents; %s caused %s: %s"
           .formatted(
               incidents.size(),
@@ -123,7 +123,7 @@ public final class IncidentSummary {
    */
   private static Optional<Blame> headlineBlame(Explanation explanation) {
     return explanation.incidents().stream()
-        .sorted(Incident.WORST_FIRST)
+        .sorted(Incident.ORDER)
         .flatMap(incident -> incident.culprit().stream())
         .flatMap(culprit ->
             explanation.blames().stream().filter(blame -> blame.member().equals(culprit.member())))
@@ -195,7 +195,7 @@ public final class IncidentSummary {
   /** Returns the advice for the cause, without the steps that only help while it lasts. */
   public static List<Step> general(Incident incident, Culprit culprit) {
     String member = culprit.member();
-    boolean over = incident.phase() == Phase.OVER || incident.phase() == Phase.JUST_ENDED;
+    boolean over = !incident.ongoing() && incident.phase() != Phase.UNKNOWN;
     if (culprit.cause() == Cause.MEMBER_DOWN
         && (over || incident.noQuorum().filter(Harm::ended).isPresent())) {
       return List.of(Step.readLog("See why it was down", WordList.of(culprits(incident, culprit))));

@@ -3,7 +3,6 @@ package io.etcdprobe.export.text.explain;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Incident;
-import io.etcdprobe.core.explain.IncidentOrder;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventText;
 import io.etcdprobe.core.explain.evidence.MemberCoverage;
@@ -30,7 +29,7 @@ record VerboseText(Explanation explanation, Page page, TimeText times) {
 
   void write() {
     List<Incident> worst =
-        IncidentOrder.of(explanation.incidents()).stream().limit(DETAILED_INCIDENTS).toList();
+        explanation.incidents().stream().sorted(Incident.ORDER).limit(DETAILED_INCIDENTS).toList();
     worst.stream().limit(1).forEach(this::timeline);
     worst.stream().skip(1).forEach(this::details);
     incidents();

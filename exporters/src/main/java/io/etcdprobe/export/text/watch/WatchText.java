@@ -24,7 +24,6 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -55,12 +54,8 @@ public final class WatchText {
     this.page = page;
     this.style = page.style();
     this.zone = zone;
-    Finding lead = Headline.of(report).finding().orElse(null);
     this.problems =
-        report.findings().stream()
-            .filter(finding -> finding.severity() != Severity.INFO)
-            .sorted(Comparator.comparing(finding -> !finding.equals(lead)))
-            .toList();
+        report.findings().stream().filter(finding -> finding.severity() != Severity.INFO).toList();
   }
 
   /**

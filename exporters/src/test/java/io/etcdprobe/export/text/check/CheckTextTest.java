@@ -346,32 +346,10 @@ class CheckTextTest {
 
     String text = render(report, SCREEN);
 
-  @Test
-  void showsWhatFillsTheDatabaseIfItsRowIsShortened() {
-    List<Evidence> sizes =
-        List.of(
-            new Evidence("db_bytes", 900e6, ""),
-            new Evidence("db_in_use_bytes", 700e6, ""),
-            new Evidence("db_live_bytes", 400e6, ""));
-    Finding finding =
-        new Finding(
-            "m1",
-            Cause.QUOTA,
-            Severity.WARNING,
-            WatchReports.NOW,
-            "word ".repeat(200),
-            sizes,
-            List.of(Step.of("Compact.")));
-
-    String text =
-        render(
-            cluster(
-                WatchReports.report("m1", List.of(WatchReports.member("m1")), List.of(finding))),
-            SCREEN);
-
-    Golden.assertFitsScreen(text);
+    assertThat(text.split("word", -1)).hasSize(301);
     assertThat(text)
-        .contains("About 400 MB of live data, 300 MB of old revisions and 200 MB free.");
+        .contains("end", "Quorum, Disk, CPU", "This node's sidecar is stuck.", "Compact.")
+        .doesNotContain("...", "10.0.0.1");
   }
 
   private static CheckReport cluster(WatchReport watch) {

@@ -4,7 +4,6 @@ import static io.etcdprobe.core.watch.history.WeekBuilder.MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.check.CheckReport;
-import io.etcdprobe.core.check.Episode;
 import io.etcdprobe.core.check.PastReport;
 import io.etcdprobe.core.check.Retrospect;
 import io.etcdprobe.core.common.json.Tool;
@@ -69,7 +68,7 @@ class RecordedPastTest {
 
   @Test
   void saysHowLongTheSidecarHasWatched() {
-    assertThat(rows(check(5))).containsExactly("OK Earlier no trouble in 5h of saved history");
+    assertThat(rows(check(5))).containsExactly("OK Earlier no incident in 5h of saved history");
   }
 
   @Test
@@ -150,7 +149,7 @@ class RecordedPastTest {
     assertThat(rows(new PastText(present.with(past)).describe(null, "m2")))
         .singleElement()
         .asString()
-        .contains("for 8s");
+        .contains("Earlier", "28s ago", "m2: CPU starved");
   }
 
   @Test
@@ -202,13 +201,13 @@ class RecordedPastTest {
             WeekBuilder.finding("m1", Cause.ALARM, 3, 0))
         .stall("m2", 3.09, 2000 * MS);
 
-    assertThat(check(3.1).earlier().episodes())
-        .extracting(Episode::harm)
+    assertThat(check(3.1).earlier().incidents())
+        .extracting(each -> each.harm().kind())
         .containsExactly(Harm.Kind.WRITES_REFUSED, Harm.Kind.SLOW_REQUESTS);
   }
 
   @Test
-  void leavesOutTheEpisodesOfOtherMembersOnRequest() {
+  void leavesOutTheIncidentsOfOtherMembersOnRequest() {
     week.stall("m2", 3, 25_000 * MS);
     Retrospect judge = new Retrospect(week.until(3.1), null, List.of(), LookbackPeriod.DEFAULT);
 
@@ -260,7 +259,7 @@ class RecordedPastTest {
   }
 
   @Test
-  void showsAPossibleCrashAfterTheLeadingEpisode() {
+  void showsAPossibleCrashAfterTheLeadingIncident() {
     week.stall("m1", 3, 25_000 * MS).incident(WeekBuilder.finding("m2", Cause.MEMBER_DOWN, 3.2, 0));
 
     CheckReport report = check(3.25);

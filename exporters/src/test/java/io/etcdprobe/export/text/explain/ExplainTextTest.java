@@ -116,16 +116,18 @@ class ExplainTextTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"JUST_ENDED, m2, earlier .*03:17.* m1", "OVER, m1, latest .*03:27.* m2"})
+  @CsvSource({"JUST_ENDED, m2, earlier .*03:17.* m1", "RECENT, m1, latest .*03:27.* m2"})
   void showsBothTheWorstAndTheLatestIncident(Incident.Phase phase, String leads, String row) {
     Explanation one = Explanations.stalledLeader();
-    Incident worst = RecordBuilder.from(one.incidents().getFirst()).with("phase", phase).build();
+    Incident worst =
+        RecordBuilder.from(one.incidents().getFirst()).with("phase", Incident.Phase.RECENT).build();
     Instant later = worst.time().to().plusSeconds(600);
     Incident latest =
         RecordBuilder.from(worst)
             .with("time", TimeRange.of(later, later))
+            .with("phase", phase)
             .with("course", List.of())
-            .with("harms", List.of())
+            .with("harms", List.of(new Harm(Harm.Kind.SLOW_REQUESTS, List.of("m2"), later, later)))
             .with(
                 "suspects",
                 List.of(new Suspect("m2", Cause.CPU_STARVED, Confidence.HIGH, List.of())))

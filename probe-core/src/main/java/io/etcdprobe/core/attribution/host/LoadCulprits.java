@@ -7,6 +7,7 @@ import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.WatchReport;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -75,7 +76,7 @@ public record LoadCulprits(String member, List<Result> results) {
   }
 
   private static Result choose(Result ours, Result theirs) {
-    if (ours.culprit.contributors().isEmpty() || theirs.culprit.rulesOutProcesses()) {
+    if (ours.culprit.contributors().isEmpty() || theirs.culprit.rulesOutLoad()) {
       return theirs;
     }
     if (theirs.culprit.contributors().isEmpty()) {

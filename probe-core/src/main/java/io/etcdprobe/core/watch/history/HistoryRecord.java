@@ -2,6 +2,8 @@ package io.etcdprobe.core.watch.history;
 
 import io.etcdprobe.core.common.json.MaybeUnknown;
 import io.etcdprobe.core.common.limit.Ranked;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.timeline.MemberPeriod;
 import io.etcdprobe.core.timeline.MemberPeriod.State;
@@ -9,9 +11,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BinaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a sidecar saw in a time in which something was wrong. It is not an incident, because long
@@ -26,6 +30,7 @@ import java.util.stream.Stream;
  * @param periods the states of the members, oldest first
  * @param findings the findings
  * @param leaderChanges the leader changes, oldest first
+ * @param open the findings that were open when it was last updated; null if that was not recorded
  */
 public record HistoryRecord(
     String id,
@@ -35,7 +40,17 @@ public record HistoryRecord(
     Map<String, String> names,
     List<MemberPeriod> periods,
     List<RecordedFinding> findings,
-    List<LeaderChange> leaderChanges) {
+    List<LeaderChange> leaderChanges,
+    @Nullable List<Open> open) {
+
+  /**
+   * A finding that has not ended.
+   *
+   * @param member the member's name, or {@code cluster}
+   * @param cause the finding's cause
+   * @param severity its latest severity, which can be milder than its worst
+   */
+  public record Open(String member, Cause cause, Severity severity) {}
 
   private static final Pattern ID = Pattern.compile("[0-9]{8}T[0-9]{6}Z");
 
@@ -74,13 +89,14 @@ public record HistoryRecord(
 
   /** Returns a copy with other periods. */
   HistoryRecord with(List<MemberPeriod> all, boolean complete) {
-    return new HistoryRecord(id, clusterId, to, complete, names, all, findings, leaderChanges);
+    return new HistoryRecord(
+        id, clusterId, to, complete, names, all, findings, leaderChanges, open);
   }
 
   /** Returns a copy whose findings have the culprits that were named for them on another node. */
   HistoryRecord withCulpritsOf(List<RecordedFinding> named) {
     List<RecordedFinding> all = findings.stream().map(each -> each.withCulpritOf(named)).toList();
-    return new HistoryRecord(id, clusterId, to, ended, names, periods, all, leaderChanges);
+    return new HistoryRecord(id, clusterId, to, ended, names, periods, all, leaderChanges, open);
   }
 
   /** Returns when its trouble began. */
@@ -103,12 +119,16 @@ public record HistoryRecord(
         .reduce(harm ? Severity.WARNING : Severity.INFO, BinaryOperator.maxBy(Ranked.order()));
   }
 
-  /** Returns whether one of its findings was over when it was last updated. */
-  public boolean sawEndOf(RecordedFinding finding) {
-    return ended
-        || finding
-            .to()
-            .plus(finding.finding().latestStall() == null ? Duration.ZERO : AFTER_STALL)
-            .isBefore(to);
+  /** Returns one of its findings with its latest severity, if it was open at the last update. */
+  public Optional<Finding> stillOpen(RecordedFinding recorded) {
+    Finding finding = recorded.finding();
+    if (ended || open == null) {
+      Duration linger = finding.latestStall() == null ? Duration.ZERO : AFTER_STALL;
+      return Optional.of(finding).filter(_ -> !ended && !recorded.to().plus(linger).isBefore(to));
+    }
+    return open.stream()
+        .filter(each -> each.member().equals(finding.member()) && each.cause() == finding.cause())
+        .findFirst()
+        .map(each -> finding.withSeverity(each.severity()));
   }
 }

@@ -2,7 +2,6 @@ package io.etcdprobe.core.watch.history;
 
 import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.stall.StallOrigin;
-import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
@@ -49,6 +48,19 @@ public final class HistoryRecorder {
 
     /** Receives the step by which the wall clock has jumped. It is negative for a step back. */
     void clockJumped(Duration step);
+
+    /** Saves nothing. */
+    Listener NONE =
+        new Listener() {
+          @Override
+          public void interval(HistoryInterval interval) {}
+
+          @Override
+          public void record(HistoryRecord record) {}
+
+          @Override
+          public void clockJumped(Duration step) {}
+        };
   }
 
   /** The most records that are kept. The least severe are dropped first. */
@@ -96,6 +108,7 @@ public final class HistoryRecorder {
   private long latestNanos;
   private String clusterId = "";
   private String leader = "";
+  private String leaderId = "";
 
   public HistoryRecorder(Listener listener) {
     this.listener = listener;
@@ -130,7 +143,7 @@ public final class HistoryRecorder {
       }
     }
     addInterval(window, report);
-    addLeader(report);
+    addLeader(window, report);
     addTransfers(window);
     addRecord(window, report);
     latest = report;
@@ -205,13 +218,15 @@ public final class HistoryRecorder {
     return new HistoryInterval(from, to, clusterId, totals, probe.totals(), transfers, tested);
   }
 
-  private void addLeader(WatchReport report) {
+  private void addLeader(ClusterWindow window, WatchReport report) {
     String now = report.cluster().leader();
-    // A member goes by its ID until the member list has been read.
-    boolean named =
-        report.members().stream()
-            .anyMatch(member -> member.name().equals(now) && member.id().equals(leader));
-    if (!now.isEmpty() && !leader.isEmpty() && !now.equals(leader) && !named) {
+    String id = window.leaderId();
+    // A member goes by its ID or its address until the member list has been read.
+    boolean renamed =
+        id.equals(leaderId)
+            && report.members().stream().noneMatch(each -> each.name().equals(leader));
+    leaderId = now.isEmpty() ? leaderId : id;
+    if (!now.isEmpty() && !leader.isEmpty() && !now.equals(leader) && !renamed) {
       leaderChanges.addLast(new LeaderChange(report.time(), leader, now, false));
       if (leaderChanges.size() > RECENT_LEADER_CHANGES) {
         leaderChanges.removeFirst();
@@ -313,14 +328,10 @@ public final class HistoryRecorder {
     open = null;
   }
 
-  /**
-   * Returns whether a finding belongs in the history. A problem with the setup is no event, and the
-   * elections are recorded one by one. A short stall needs no action, but may turn out to recur.
-   */
+  /** Returns whether a finding belongs in the history. A short stall may turn out to recur. */
   private static boolean isRecorded(Finding finding) {
-    return finding.severity() == Severity.INFO
-        ? finding.stallNanos() > 0 && finding.latestStall() != null
-        : !finding.cause().permanent() && finding.cause() != Cause.LEADER_FLAPPING;
+    return finding.severity() != Severity.INFO
+        || (finding.stallNanos() > 0 && finding.latestStall() != null);
   }
 
   private void save(HistoryRecord record) {
@@ -396,6 +407,12 @@ public final class HistoryRecorder {
   /** Returns the IDs of the records that are kept. */
   public synchronized Set<String> recordIds() {
     return Set.copyOf(records.keySet());
+  }
+
+  /** Returns the current cluster's part of the last week that ends after a time. */
+  public synchronized History snapshot(Instant now, Instant after) {
+    boolean quiet = open == null && records.values().stream().noneMatch(r -> r.to().isAfter(after));
+    return quiet ? History.empty(now) : snapshot(now).last(Duration.between(after, now));
   }
 
   /** Returns the current cluster's last week, including what has not been saved yet. */

@@ -49,9 +49,12 @@ public final class PolledPeriods {
     window = facts.window();
   }
 
-  /** Returns the periods in which a member was not serving its clients well. */
+  /**
+   * Returns the periods in which a member was not serving its clients well. Under Kubernetes, a
+   * request that is too slow to renew a lease counts as failed.
+   */
   public static List<MemberPeriod> of(Facts facts) {
-    return of(facts, Long.MAX_VALUE);
+    return of(facts, facts.servesKubernetes() ? ClientDeadlines.RENEWAL_NANOS : Long.MAX_VALUE);
   }
 
   /** Returns the same for clients that give up after a time, unless etcd fails them sooner. */

@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -61,7 +62,7 @@ final class RecordBuffer {
   /** The findings that were more than an {@linkplain WalHang#unconfirmed unconfirmed} hang. */
   private final Set<Key> confirmed = new HashSet<>();
 
-  private Set<Key> open = Set.of();
+  private Map<Key, Severity> open = Map.of();
   private List<MemberPeriod> periods = List.of();
   private String clusterId = "";
   private Instant now;
@@ -77,7 +78,8 @@ final class RecordBuffer {
 
   /** Returns whether the next report belongs into a new record. IDs have whole seconds. */
   boolean isFull(List<Finding> present, Instant time) {
-    List<Finding> fresh = present.stream().filter(each -> !open.contains(new Key(each))).toList();
+    List<Finding> fresh =
+        present.stream().filter(each -> !open.containsKey(new Key(each))).toList();
     return time.getEpochSecond() > begun.getEpochSecond()
         && (periods.size() >= MAX_PERIODS
             || leaderChanges.size() >= MAX_LEADER_CHANGES
@@ -103,12 +105,15 @@ final class RecordBuffer {
       grown = findings.containsKey(new Key(finding)) ? grown : now;
       findings.merge(new Key(finding), RecordedFinding.of(finding, now), RecordedFinding::and);
     }
-    open = present.stream().map(Key::new).collect(Collectors.toSet());
+    open = present.stream().collect(Collectors.toMap(Key::new, Finding::severity, (one, _) -> one));
     present.stream()
         .filter(each -> !WalHang.unconfirmed(each))
         .map(Key::new)
         .forEach(confirmed::add);
-    findings.keySet().removeIf(key -> !open.contains(key) && !confirmed.contains(key));
+    findings
+        .keySet()
+        .removeIf(
+            key -> !open.containsKey(key) && !(confirmed.contains(key) && key.cause().isEvent()));
     periods =
         MemberPeriod.joined(Stream.concat(periods.stream(), seen.stream()).toList(), Timeline.GAP);
     // Days of slow requests must not push the rest of the week out of the history.
@@ -180,7 +185,7 @@ final class RecordBuffer {
    * the calls show that the stalls go on.
    */
   void addFsync(String member, double seconds, Instant end) {
-    if (open.contains(new Key(member, Cause.DISK_SLOW))) {
+    if (open.containsKey(new Key(member, Cause.DISK_SLOW))) {
       findings.computeIfPresent(
           new Key(member, Cause.DISK_STALL), (_, stalls) -> stalls.andFsync(seconds, end));
     }
@@ -213,9 +218,16 @@ final class RecordBuffer {
             .map(each -> each.until(each.to(), ended || each.to().plus(Timeline.GAP).isBefore(now)))
             .toList(),
         findings.values().stream()
+            .filter(each -> !ended || each.finding().cause().isEvent())
             .sorted(RecordedFinding.BY_IMPORTANCE.reversed())
             .limit(2 * MAX_FINDINGS)
             .toList(),
-        List.copyOf(leaderChanges.values()));
+        List.copyOf(leaderChanges.values()),
+        findings.keySet().stream()
+            .filter(key -> !ended && open.containsKey(key))
+            .map(key ->
+                new HistoryRecord.Open(
+                    key.member(), key.cause(), Objects.requireNonNull(open.get(key))))
+            .toList());
   }
 }

@@ -92,7 +92,8 @@ public final class ClusterReport {
         availability,
         certificates(window.certificates()),
         null,
-        machine(window));
+        machine(window),
+        List.of());
   }
 
   /**

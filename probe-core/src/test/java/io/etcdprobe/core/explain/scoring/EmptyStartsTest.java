@@ -60,7 +60,7 @@ class EmptyStartsTest {
             .then(901, "b", EventType.BECAME_LEADER)
             .judged()
             .stream()
-            .min(Incident.WORST_FIRST)
+            .min(Incident.ORDER)
             .orElseThrow();
 
     assertThat(worst.culprit().orElseThrow().cause()).isEqualTo(Cause.DATA_LOST);

@@ -7,6 +7,7 @@ import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.quorum.Majority;
 import io.etcdprobe.core.explain.Assessment;
 import io.etcdprobe.core.explain.Incident;
+import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.member.ReadError;
@@ -155,7 +156,7 @@ class PlannedWorkTest implements HistoryRecorder.Listener {
 
   private void assertPlanned(String member, Restart.Kind kind) {
     Assessment assessment = afterward();
-    assertThat(assessment.incidents()).isEmpty();
+    assertThat(assessment.incidents()).allMatch(PlannedWorkTest::isMixedVersions);
     assertThat(assessment.planned())
         .extracting(Restart::member, Restart::kind, Restart::witnessed)
         .containsExactly(tuple(member, kind, true));
@@ -189,7 +190,15 @@ class PlannedWorkTest implements HistoryRecorder.Listener {
     down(40, m3);
     m3.byLabel(EtcdMetric.SERVER_VERSION, version("3.6.5"));
 
-    assertThat(unplanned()).singleElement().returns(true, Incident::crashOrRestart);
+    assertThat(unplanned())
+        .filteredOn(each -> !isMixedVersions(each))
+        .singleElement()
+        .returns(true, Incident::crashOrRestart);
+  }
+
+  /** The warning about different versions lasts until all members are upgraded. */
+  private static boolean isMixedVersions(Incident incident) {
+    return incident.ongoing() && incident.cause() == Cause.SETTINGS_DIFFER;
   }
 
   @Test

@@ -6,6 +6,7 @@ import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.WaitDetail;
 import io.etcdprobe.core.common.stall.WaitReason;
+import io.etcdprobe.core.explain.Assessment;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
@@ -15,6 +16,7 @@ import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.StallPeriod;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
 import java.time.Instant;
 import java.util.List;
@@ -78,7 +80,7 @@ class WatchReportTest {
                     new StallReason(
                         WaitReason.FROZEN_FILESYSTEM, WaitDetail.at("/data"), 1, Map.of())));
 
-    assertThat(Headline.of(report).finding()).map(Finding::member).contains(member);
+    assertThat(assessed(report).lead()).map(Finding::member).contains(member);
   }
 
   @Test
@@ -87,8 +89,13 @@ class WatchReportTest {
     Finding slow = finding("m2", Severity.WARNING).withReason(Cause.DISK_SLOW, limit);
     Finding stall = finding("m2", Severity.CRITICAL).withReason(Cause.DISK_STALL, limit);
 
-    assertThat(Headline.of(report(Status.CRITICAL, slow, stall), 2, Headline::title).title())
+    assertThat(
+            Headline.of(assessed(report(Status.CRITICAL, slow, stall)), 2, Headline::title).title())
         .isEqualTo(Headline.title(stall));
+  }
+
+  private static WatchReport assessed(WatchReport report) {
+    return Assessment.of(History.empty(report.time()), report).addTo(report);
   }
 
   /** Returns a report on three members, of which m3 is unreachable. */

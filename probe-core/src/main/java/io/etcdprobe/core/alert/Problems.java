@@ -1,4 +1,4 @@
-package io.etcdprobe.core.watch.alert;
+package io.etcdprobe.core.alert;
 
 import java.time.Duration;
 import java.util.List;

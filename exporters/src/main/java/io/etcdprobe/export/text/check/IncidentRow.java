@@ -1,6 +1,5 @@
 package io.etcdprobe.export.text.check;
 
-import io.etcdprobe.core.check.Episode;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.text.HostCommand;
@@ -9,11 +8,13 @@ import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.Where;
 import io.etcdprobe.core.common.text.Where.Role;
 import io.etcdprobe.core.common.text.WordList;
+import io.etcdprobe.core.explain.Confidence;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.Incident.Culprit;
 import io.etcdprobe.core.explain.Suspect;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
+import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.timeline.Harm;
@@ -29,16 +30,15 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Describes an earlier episode.
+ * Describes an incident in the result of {@code check}.
  *
  * @param now when the check ended
  */
-record EpisodeText(Episode episode, Instant now) {
+record IncidentRow(Incident incident, Instant now) {
 
   private static final Step TIMELINE =
       Step.run("See the evidence and the timeline", "sudo etcd-probe explain -v")
@@ -59,28 +59,24 @@ record EpisodeText(Episode episode, Instant now) {
     if (quorumInDoubt()) {
       return "The quorum may have been lost " + ago();
     }
-    if (episode.status() == Status.UNKNOWN) {
+    if (mayBePlanned()) {
       boolean reset =
-          Optional.ofNullable(episode.incident())
-              .map(Incident::recorded)
+          Optional.ofNullable(incident.recorded())
               .map(Incident.Measured::restart)
               .filter(restart -> restart.kind() == Restart.Kind.REBOOT)
               .isPresent();
-      return episode.member()
+      return incident.member()
           + (reset ? " rebooted without a shutdown " : " crashed or was restarted ")
           + ago();
     }
-    if (episode.counted() != null) {
-      return CounterText.of(episode.counted());
-    }
-    Harm harm = incident().harm();
+    Harm harm = incident.harm();
     if (harm == null || impliedByCause(harm)) {
       return cause().orElseGet(this::evidence) + ", " + ago();
     }
     // An incident can go on long after its election.
     String ago = harm.kind() == Harm.Kind.LEADER_LOST ? ago(harm.to()) : ago();
-    return lostContact(harm).orElseGet(() -> incident().harmText(name -> name))
-        + IncidentSummary.whileOut(incident().alreadyOut())
+    return lostContact(harm).orElseGet(() -> incident.harmText(name -> name))
+        + IncidentSummary.whileOut(incident.alreadyOut())
         + (harm.kind().outage() ? ", until " + HistoryText.time(harm.to(), now) : " " + ago)
         + cause().map(cause -> ". " + cause).orElse(", cause unknown");
   }
@@ -91,12 +87,9 @@ record EpisodeText(Episode episode, Instant now) {
    * @param leads whether the headline has the cause, so that the evidence follows instead
    */
   String row(boolean leads) {
-    if (episode.counted() != null) {
-      return leads ? CounterText.evidence(episode.counted()) : title();
-    }
-    Instant from = Objects.requireNonNull(episode.from());
-    Harm harm = incident().harm();
-    Duration length = Duration.between(from, episode.to());
+    Instant from = time().from();
+    Harm harm = incident.harm();
+    Duration length = Duration.between(from, time().to());
     String time =
         HistoryText.time(from, now)
             + (length.toSeconds() == 0 ? "" : " for " + LatencyText.span(length));
@@ -104,39 +97,49 @@ record EpisodeText(Episode episode, Instant now) {
     if (harm == null || (!leads && impliedByCause(harm))) {
       return time + ": " + cause.orElseGet(this::evidence);
     }
-    // The cause comes first, because a full screen cuts off the end of a row.
     return time
         + ": "
         + cause
-            .map(each -> each + "; " + harm(harm, length))
+            .map(each -> each + "; " + harm(harm, length) + earlierLoad())
             .orElseGet(() -> harm(harm, length) + ". " + evidence());
   }
 
+  /** Names a process that only the history knows, because its sidecar saw the load begin. */
+  private String earlierLoad() {
+    boolean named =
+        incident.main().filter(each -> !each.finding().contributors().isEmpty()).isPresent();
+    return named
+            && incident.ongoing()
+            && incident.open().stream().allMatch(each -> each.contributors().isEmpty())
+        ? ". " + evidence()
+        : "";
+  }
+
   private boolean impliedByCause(Harm harm) {
-    Cause cause = episode.cause();
+    Cause cause = incident.cause();
     // A member with a slow disk, CPU or link usually still serves its clients.
     return harm.is(Harm.Kind.MEMBER_OUT) && cause != null && !cause.affectsAllMembers();
   }
 
   /** Without an election, only the member that logged it is known to have lost the leader. */
   private Optional<String> lostContact(Harm harm) {
-    return incident().course().stream()
-        .filter(_ -> harm.kind() == Harm.Kind.LEADER_LOST && incident().elections() == 0)
+    return incident.course().stream()
+        .filter(_ -> harm.kind() == Harm.Kind.LEADER_LOST && incident.elections() == 0)
         .filter(event -> event.is(EventType.LEADER_LOST))
         .map(event -> event.member() + " lost contact with the leader")
         .findFirst();
   }
 
   /** Names the harm, with the length of an outage if its incident took much longer. */
-  private String harm(Harm harm, Duration incident) {
+  private String harm(Harm harm, Duration length) {
     // The saved history ends some seconds before the check does.
-    Instant end = episode.goesOn() && !harm.ended() ? now : harm.to();
+    Instant end = incident.ongoing() && !harm.ended() ? now : harm.to();
     boolean shorter =
         harm.kind().outage()
-            && incident().longestPossibleOutage().isEmpty()
-            && incident.minus(Duration.between(harm.from(), end)).compareTo(SIMILAR) > 0;
+            && incident.longestPossibleOutage().isEmpty()
+            && length.minus(Duration.between(harm.from(), end)).compareTo(SIMILAR) > 0;
     return harm.kind().title().toLowerCase(Locale.ROOT)
-        + (incident().longestPossibleOutage().isPresent() ? " during some or all of it" : "")
+        + (incident.longestPossibleOutage().isPresent() ? " during some or all of it" : "")
         + (shorter && harm.length().toSeconds() > 0
             ? " during " + LatencyText.span(harm.length()) + " of it"
             : "");
@@ -144,16 +147,16 @@ record EpisodeText(Episode episode, Instant now) {
 
   private Optional<String> cause() {
     return blamed()
-        .map(one -> IncidentSummary.successiveFaults(incident(), name -> name).orElse(one));
+        .map(one -> IncidentSummary.successiveFaults(incident, name -> name).orElse(one));
   }
 
   private Optional<String> blamed() {
     return culprit()
         .map(each -> {
-          List<String> missing = incident().noQuorum().map(Harm::members).orElse(List.of());
+          List<String> missing = incident.noQuorum().map(Harm::members).orElse(List.of());
           // What happens to a survivor during an outage is not its cause.
           List<String> same =
-              incident().suspects().stream()
+              incident.suspects().stream()
                   .filter(other -> other.cause() == each.cause() && other.confidence() != null)
                   .map(Suspect::member)
                   .filter(name -> !missing.contains(each.member()) || missing.contains(name))
@@ -162,26 +165,26 @@ record EpisodeText(Episode episode, Instant now) {
                   .toList();
           return (each.member().equals(Finding.CLUSTER) ? "Cluster" : String.join(", ", same))
               + ": "
-              + (same.size() > 1 ? each.why() : incident().why(each))
-              + (episode.basis() == Episode.Basis.GUESSED ? " (best guess)" : "");
+              + (same.size() > 1 ? each.why() : incident.why(each))
+              + (isGuess(each) ? " (best guess)" : "");
         });
   }
 
   /** Describes the main evidence, summed up over the incident. */
   private String evidence() {
-    RecordedFinding main = incident().main().orElse(null);
+    RecordedFinding main = incident.main().orElse(null);
     if (main != null) {
-      return HistoryText.evidence(main.finding(), incident().findings());
+      return HistoryText.evidence(main.finding(), incident.findings());
     }
-    List<Event> sums = Event.joined(incident().course());
-    return incident()
+    List<Event> sums = Event.joined(incident.course());
+    return incident
         .culprit()
         .flatMap(each -> each.evidence().stream().findFirst())
         .map(first -> sums.stream().filter(sum -> sameKind(sum, first)).findFirst().orElse(first))
         .or(() -> IncidentSummary.course(sums, 1).stream().findFirst())
         .map(event -> event.member() + " " + text(event))
         .orElse(
-            episode.harm() == Harm.Kind.NO_QUORUM
+            incident.noQuorum().isPresent()
                 ? "the members' start times and connection counters show it"
                 : "see etcd-probe explain");
   }
@@ -207,13 +210,10 @@ record EpisodeText(Episode episode, Instant now) {
   }
 
   String impact() {
-    if (episode.incident() == null) {
-      return "";
-    }
-    int elections = incident().elections();
+    int elections = incident.elections();
     String held =
         elections == 0 ? "" : " The cluster held " + Plural.of(elections, "election") + ".";
-    return (incident().impact() + held).strip();
+    return (incident.impact() + held).strip();
   }
 
   /**
@@ -225,30 +225,25 @@ record EpisodeText(Episode episode, Instant now) {
    */
   List<Step> next(String local, Predicate<String> recorded, Predicate<String> read) {
     if (quorumInDoubt()) {
-      List<String> witnesses = incident().missing().getFirst().members();
+      List<String> witnesses = incident.missing().getFirst().members();
       return List.of(
           Step.check(
               "See whether the other members had a leader",
               witnesses.isEmpty() ? Role.EACH_MEMBER : Where.of(witnesses.getFirst())));
     }
-    if (episode.status() == Status.UNKNOWN) {
-      return List.of(
-          Step.readLog("See whether it crashed", episode.member()),
-          Step.of("After a planned restart, pass --since 0s to check only the present."));
-    }
-    if (episode.counted() != null) {
-      return CounterText.next(episode.counted());
+    if (mayBePlanned()) {
+      return crashOrRestart(incident.member());
     }
     List<Step> steps = new ArrayList<>();
-    RecordedFinding main = incident().main().orElse(null);
-    Harm harm = incident().harm();
+    RecordedFinding main = incident.main().orElse(null);
+    Harm harm = incident.harm();
     if (harm != null
         && harm.kind() == Harm.Kind.NO_QUORUM
         && !harm.members().stream().allMatch(read)) {
       steps.add(Step.readLog("See why they were missing", WordList.of(harm.members())));
     } else if (main != null) {
-      steps.addAll(HistoryText.next(main.finding(), recorded.test(episode.member())));
-    } else if (episode.cause() == Cause.NETWORK_PARTITION && episode.member().equals(local)) {
+      steps.addAll(HistoryText.next(main.finding(), recorded.test(incident.member())));
+    } else if (incident.cause() == Cause.NETWORK_PARTITION && incident.member().equals(local)) {
       steps.add(
           Step.of("Check the cable and the switch port.")
               .then(Step.run("To see each change of the link", HostCommand.LINK_CHANGES)));
@@ -258,60 +253,73 @@ record EpisodeText(Episode episode, Instant now) {
           Step.run(
               "If they name this node, check its firewall and its interface",
               HostCommand.INTERFACE_ERRORS));
-    } else if (episode.member().equals(Finding.CLUSTER)
+    } else if (incident.member().equals(Finding.CLUSTER)
         && !local.isEmpty()
         && !read.test(Finding.CLUSTER)) {
       steps.add(
           Step.check("This node's log does not show the reason. Look for it", Role.OTHER_MEMBERS));
       steps.add(Step.of("If they show none either, pass the logs of all members to explain."));
-    } else if (!read.test(episode.member())) {
+    } else if (!read.test(incident.member())) {
       Where where =
-          episode.member().equals(Finding.CLUSTER)
+          incident.member().equals(Finding.CLUSTER)
               ? Role.OTHER_MEMBERS
-              : Where.of(episode.member());
+              : Where.of(incident.member());
       steps.add(Step.check("This node's log does not show the reason. Look for it", where));
     } else if (culprit().filter(Culprit::hostSilent).isPresent()) {
-      steps.addAll(IncidentSummary.general(incident(), culprit().orElseThrow()));
+      steps.addAll(IncidentSummary.general(incident, culprit().orElseThrow()));
     } else if (culprit().filter(each -> each.cause().affectsAllMembers()).isPresent()) {
       steps.add(HistoryText.WATCH);
     }
     // Selects the time, because explain would otherwise show the worst incident of the week.
     steps.add(
-        incident().recorded() == null
+        incident.recorded() == null
             ? TIMELINE
             : TIMELINE
                 .words("--from")
-                .reported(MINUTE.format(Objects.requireNonNull(episode.from()).minusSeconds(30)))
+                .reported(MINUTE.format(time().from().minusSeconds(30)))
                 .words("--to")
-                .reported(MINUTE.format(Objects.requireNonNull(episode.to()).plusSeconds(90))));
+                .reported(MINUTE.format(time().to().plusSeconds(90))));
     steps.add(CONFIRM);
     return steps;
   }
 
+  /** Returns the steps for a member that was down, if nothing shows why. */
+  static List<Step> crashOrRestart(String member) {
+    return List.of(
+        Step.readLog("See whether it crashed", member),
+        Step.of("After a planned restart, pass --since 0s to check only the present."));
+  }
+
   /** The peers send the user here in this case, so this node must not send them back. */
   private boolean mayBeOwnNetwork(String local) {
-    return incident()
+    return incident
         .culprit()
         .filter(each -> each.cause() == Cause.NETWORK_PARTITION && each.member().equals(local))
         .isPresent();
   }
 
   boolean quorumInDoubt() {
-    return episode.incident() != null
-        && incident().quorumInDoubt()
-        && episode.status() == Status.UNKNOWN;
+    return incident.quorumInDoubt() && mayBePlanned();
+  }
+
+  private boolean mayBePlanned() {
+    return !incident.ongoing() && incident.statusAfterward() == Status.UNKNOWN;
+  }
+
+  private boolean isGuess(Culprit culprit) {
+    return culprit.confidence() == Confidence.LOW || culprit.mayBePeers(incident.course());
   }
 
   private Optional<Culprit> culprit() {
-    return incident().culprit().filter(_ -> episode.cause() != null);
+    return incident.culprit();
   }
 
-  private Incident incident() {
-    return Objects.requireNonNull(episode.incident());
+  private TimeRange time() {
+    return incident.timeWithStalls();
   }
 
   private String ago() {
-    return ago(Objects.requireNonNull(episode.to()));
+    return ago(time().to());
   }
 
   private String ago(Instant then) {

@@ -1,4 +1,4 @@
-package io.etcdprobe.core.watch.alert;
+package io.etcdprobe.core.alert;
 
 import static io.etcdprobe.core.finding.Severity.CRITICAL;
 import static io.etcdprobe.core.finding.Severity.INFO;
@@ -6,6 +6,7 @@ import static io.etcdprobe.core.finding.Severity.WARNING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.timing.MemberTiming;
+import io.etcdprobe.core.explain.Assessment;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
@@ -15,8 +16,11 @@ import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.timeline.MemberPeriod;
 import io.etcdprobe.core.timeline.MemberPeriod.State;
-import io.etcdprobe.core.timeline.Timeline;
+import io.etcdprobe.core.watch.history.History;
+import io.etcdprobe.core.watch.history.HistoryRecord;
+import io.etcdprobe.core.watch.history.RecordedFinding;
 import io.etcdprobe.testing.RecordBuilder;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -30,7 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Scripts what m1's sidecar sees, one report each second. Times are seconds. */
-class ProblemTrackerTest {
+class AlertDelaysTest {
 
   private static final List<String> MEMBERS = List.of("m1", "m2", "m3");
 
@@ -66,13 +70,29 @@ class ProblemTrackerTest {
     found(member, Cause.MEMBER_DOWN, CRITICAL, from, to);
   }
 
-  private Moment moment(int second) {
+  /** Returns the problems at a second, from the history that a sidecar would have by then. */
+  private List<Problem> due(AlertDelays delays, int second) {
     Instant now = at(second);
-    List<MemberPeriod> seen =
-        periods.stream()
-            .filter(each -> each.overlaps(now.minusSeconds(20), now))
-            .map(each -> each.until(Collections.min(List.of(each.to(), now)), true))
-            .toList();
+    List<MemberPeriod> seen = new ArrayList<>();
+    members.forEach(
+        name -> seen.add(new MemberPeriod(name, State.VOTER, at(0), now, MemberPeriod.POLLED)));
+    periods.stream()
+        .filter(each -> !each.from().isAfter(now))
+        .map(each ->
+            each.until(
+                Collections.min(List.of(each.to(), now)), each.to().plusSeconds(5).isBefore(now)))
+        .forEach(seen::add);
+    List<HistoryRecord> records = new ArrayList<>();
+    records.add(record(now, false, seen, List.of()));
+    for (Open each : findings) {
+      if (each.from <= second
+          && each.finding.severity() != INFO
+          && (each.finding.cause().isEvent() || second <= each.to)) {
+        RecordedFinding found =
+            new RecordedFinding(each.finding, at(each.from), at(Math.min(each.to, second)));
+        records.add(record(now, each.to < second, List.of(), List.of(found)));
+      }
+    }
     WatchReport report =
         RecordBuilder.from(WatchReport.unknown(now))
             .with("cluster", new WatchReport.Cluster("a", 1, "m1", members.size(), 0, 0, 0))
@@ -83,7 +103,15 @@ class ProblemTrackerTest {
                     .filter(each -> each.from <= second && second <= each.to)
                     .map(Open::finding)
                     .toList());
-    return new Moment(now, report, "m1", Timeline.of(seen, MEMBERS.size()));
+    Assessment assessment = Assessment.of(new History(now, List.of(), records), report);
+    Duration sinceCommit = Duration.ofSeconds(second - withoutCommit.previousClearBit(second));
+    return delays.due(assessment, assessment.addTo(report), "m1", rejected ? null : sinceCommit);
+  }
+
+  private static HistoryRecord record(
+      Instant now, boolean ended, List<MemberPeriod> seen, List<RecordedFinding> found) {
+    return new HistoryRecord(
+        "19700101T000000Z", "a", now, ended, Map.of(), seen, found, List.of(), null);
   }
 
   private MemberReport member(String name, Instant now) {
@@ -100,12 +128,10 @@ class ProblemTrackerTest {
 
   /** Returns each time in which a problem was open, such as "degraded m2 140-200". */
   private List<String> problems() {
-    ProblemTracker tracker = new ProblemTracker();
+    AlertDelays delays = new AlertDelays();
     Map<Problem.Id, BitSet> open = new LinkedHashMap<>();
     for (int second = 0; second < 2000; second++) {
-      for (Problem each :
-          tracker.update(
-              moment(second), rejected ? null : at(withoutCommit.previousClearBit(second)))) {
+      for (Problem each : due(delays, second)) {
         open.computeIfAbsent(each.id(), _ -> new BitSet()).set(second);
       }
     }
@@ -145,12 +171,8 @@ class ProblemTrackerTest {
   void doesNotDateFailuresFromABriefOneBeforeThem() {
     polled("m1", State.FAILING, 50, 53);
     polled("m1", State.FAILING, 100, 160);
-    ProblemTracker tracker = new ProblemTracker();
-    for (int second = 0; second < 130; second++) {
-      tracker.update(moment(second), at(second));
-    }
 
-    assertThat(tracker.update(moment(130), at(130)))
+    assertThat(due(new AlertDelays(), 130))
         .extracting(each -> each.length().toSeconds())
         .containsExactly(30L);
   }
@@ -243,7 +265,7 @@ class ProblemTrackerTest {
 
     assertThat(problems())
         .containsExactly(
-            "degraded m2 140-1999", "degraded m3 700-1999", "degraded cluster 1629-1999");
+            "degraded m2 140-1999", "degraded m3 700-1999", "degraded cluster 1630-1999");
   }
 
   @Test
@@ -254,7 +276,7 @@ class ProblemTrackerTest {
     found("m2", Cause.DISK_STALL, CRITICAL, 100, 128);
     found(Finding.CLUSTER, Cause.WRITES_STALLED, CRITICAL, 101, 109);
 
-    assertThat(problems()).containsExactly("at-risk m2 188-247");
+    assertThat(problems()).containsExactly("at-risk m2 164-223");
   }
 
   @ParameterizedTest
@@ -341,7 +363,7 @@ class ProblemTrackerTest {
     polled("m3", State.FAILING, 100, 200);
 
     assertThat(problems(Problem.Kind.REQUESTS_FAILING))
-        .containsExactly("requests-failing m3 115-503");
+        .containsExactly("requests-failing m3 115-499");
   }
 
   @Test
@@ -404,7 +426,7 @@ class ProblemTrackerTest {
     found("m2", Cause.DISK_STALL, CRITICAL, 200, 400);
 
     assertThat(problems(Problem.Kind.REQUESTS_FAILING))
-        .containsExactly("requests-failing m1 115-404", "requests-failing m2 215-404");
+        .containsExactly("requests-failing m1 115-404", "requests-failing m2 215-400");
   }
 
   @Test
@@ -454,7 +476,7 @@ class ProblemTrackerTest {
       down("m2", from, from + 10);
     }
 
-    assertThat(problems()).hasSize(5).endsWith("member-down m2 340-1309");
+    assertThat(problems()).hasSize(6).endsWith("member-down m2 340-350", "member-down m2 356-1309");
   }
 
   @Test

@@ -1,32 +1,27 @@
-package io.etcdprobe.core.watch.alert;
+package io.etcdprobe.core.alert;
 
-import io.etcdprobe.core.common.timing.ClientDeadlines;
+import io.etcdprobe.core.explain.Assessment;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.ReadResult;
-import io.etcdprobe.core.timeline.MemberPeriod;
-import io.etcdprobe.core.timeline.Timeline;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.fact.RequestWait;
-import io.etcdprobe.core.watch.history.PolledPeriods;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import io.etcdprobe.core.watch.window.NodeReading;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows a sidecar's reports, and returns the open {@link Problems}. Lost writes come from the
- * {@link Timeline}, whatever their cause. All other problems come from findings. Not thread-safe.
+ * Returns a sidecar's {@link Problems}. It follows the cluster's ID and its last commit, and asks
+ * {@link AlertDelays} which incidents are due. Not thread-safe.
  */
 public final class ProblemTracker {
 
-  private final LostWrites lost = new LostWrites();
-  private final FoundProblems found = new FoundProblems();
+  private final AlertDelays delays = new AlertDelays();
   private String clusterId = "";
   private @Nullable Instant committed;
 
@@ -34,9 +29,10 @@ public final class ProblemTracker {
    * Adds a report.
    *
    * @param facts the facts that the report was made from
+   * @param assessment the conclusion that the report has its incidents from
    * @param local the name of this node's member; empty if there is none
    */
-  public Problems update(Facts facts, WatchReport report, String local) {
+  public Problems update(Facts facts, WatchReport report, Assessment assessment, String local) {
     ClusterWindow window = facts.window();
     rememberCluster(window, report);
     if (report.respondingCount() > 0) {
@@ -45,18 +41,12 @@ public final class ProblemTracker {
               .max(Instant::compareTo)
               .orElse(null);
     }
-    Instant now = monotonic(window.nowNanos());
-    Moment moment = new Moment(now, report, local, timeline(facts));
+    Duration sinceCommit =
+        committed == null ? null : Duration.between(committed, monotonic(window.nowNanos()));
     return new Problems(
         clusterId,
-        committed == null ? null : Duration.between(committed, now),
-        update(moment, rejected(window) ? null : committed));
-  }
-
-  List<Problem> update(Moment moment, @Nullable Instant lastCommit) {
-    List<Problem> open = new ArrayList<>(lost.update(moment, lastCommit));
-    open.addAll(found.update(moment, List.copyOf(open)));
-    return open;
+        sinceCommit,
+        delays.due(assessment, report, local, rejected(window) ? null : sinceCommit));
   }
 
   private void rememberCluster(ClusterWindow window, WatchReport report) {
@@ -93,26 +83,6 @@ public final class ProblemTracker {
 
   private static boolean canWrite(List<ReadResult<Long>> puts) {
     return !puts.isEmpty() && (puts.getLast().ok() || RequestWait.waited(puts.getLast()));
-  }
-
-  /**
-   * Returns the latest harm on the monotonic clock, so that a clock step cannot page. A request
-   * that is too slow to renew a Kubernetes lease counts as failed.
-   */
-  private static Timeline timeline(Facts facts) {
-    ClusterWindow window = facts.window();
-    long timeout = facts.servesKubernetes() ? ClientDeadlines.RENEWAL_NANOS : Long.MAX_VALUE;
-    return Timeline.of(
-        PolledPeriods.withVoters(PolledPeriods.of(facts, timeout), window, window.now()).stream()
-            .map(each ->
-                new MemberPeriod(
-                    each.member(),
-                    each.state(),
-                    monotonic(window.nanosAt(each.from())),
-                    monotonic(window.nanosAt(each.to())),
-                    each.seenBy()))
-            .toList(),
-        window.voters());
   }
 
   private static Instant monotonic(long nanos) {

@@ -1,5 +1,5 @@
 /** Decides what a sidecar asks Prometheus to alert on (decision 0081). */
 @NullMarked
-package io.etcdprobe.core.watch.alert;
+package io.etcdprobe.core.alert;
 
 import org.jspecify.annotations.NullMarked;

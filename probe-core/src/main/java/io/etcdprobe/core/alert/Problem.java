@@ -1,4 +1,4 @@
-package io.etcdprobe.core.watch.alert;
+package io.etcdprobe.core.alert;
 
 import io.etcdprobe.core.common.json.Keyed;
 import io.etcdprobe.core.finding.Cause;
@@ -8,13 +8,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that a person should be told about, as one sidecar sees it.
+ * An incident that has lasted long enough for an alert, as one sidecar sees it.
  *
  * @param id what stays the same while the problem lasts
  * @param length how long it has lasted
  * @param episodes how often it has happened in that time
- * @param report the report that describes it best, with only the findings that belong to it. It has
- *     none if no cause is known
+ * @param report the report with only the incident's findings, its cause first
  * @param loss what the timeline shows of it; null if only findings show it
  */
 public record Problem(

@@ -1,4 +1,4 @@
-package io.etcdprobe.core.watch.alert;
+package io.etcdprobe.core.alert;
 
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Contributor;
