@@ -21,16 +21,23 @@ def claims(document):
     """Returns the member and the cause of each warning in the JSON of check, of explain, or of a sidecar."""
     found = [(each["member"], each["cause"]) for each in (document.get("watch") or document).get("findings", []) if each["severity"] != "info"]
     found += [(each["member"], each["cause"]) for each in document.get("blames", [])]
-    for episode in episodes(document):
-        if episode["cause"]:
-            found.append((episode["member"], episode["cause"]))
-        if episode["harm"] == "no-quorum":
+    for each in earlier(document):
+        if each["cause"]:
+            found.append((each["member"], each["cause"]))
+        if harm(each) == "no-quorum":
             found.append(("cluster", "no-quorum"))
     return found
 
 
-def episodes(document):
-    return [each for each in (document.get("earlier") or {}).get("episodes", []) if each["status"] == "warning"]
+def earlier(document):
+    """Returns the incidents and counts that check warns of beside its findings."""
+    past = document.get("earlier") or {}
+    ended = [each for each in past.get("incidents", []) if each["status_afterward"] == "warning"]
+    return past.get("ongoing", []) + ended + [each for each in past.get("counts", []) if each["status"] == "warning"]
+
+
+def harm(each):
+    return (each.get("harm") or each).get("kind")
 
 
 def status(answer):
@@ -98,7 +105,7 @@ class Score:
             if wrong := judge(answer):
                 named = ", ".join(dict.fromkeys(" ".join(claim) for claim in claims(answer["json"] or {})))
                 self.flaws.append((", ".join(wrong), answer["name"], headline(answer) + (f" [{named}]" if named else "")))
-            if not self.failed and any(episode["harm"] == "failed-requests" for episode in episodes(answer["json"] or {})):
+            if not self.failed and any(harm(each) == "failed-requests" for each in earlier(answer["json"] or {})):
                 self.flaws.append(("overstated", answer["name"], "reports failed requests, but no write failed"))
             if answer["source"] != "explain" and self.replay_differs(answer):
                 self.flaws.append(("replay", answer["name"], "the replay fails, or has another status"))

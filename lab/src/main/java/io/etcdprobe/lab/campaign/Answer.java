@@ -5,6 +5,7 @@ import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What a command said.
@@ -46,12 +47,26 @@ public record Answer(
         claims.add(claim(finding, severity.equals("critical"), true));
       }
     }
-    for (JsonNode episode : json.at("/earlier/episodes")) {
-      if (episode.path("status").asText().equals("warning") && episode.hasNonNull("cause")) {
-        claims.add(claim(episode, false, false));
-      }
-    }
+    earlier(json).stream()
+        .filter(each -> each.hasNonNull("cause"))
+        .forEach(each -> claims.add(claim(each, false, false)));
     return claims;
+  }
+
+  /**
+   * Returns the incidents and counts that the JSON of {@code check} warns of beside its findings.
+   */
+  public static List<JsonNode> earlier(JsonNode json) {
+    return Stream.of(
+            json.at("/earlier/ongoing").valueStream(),
+            json.at("/earlier/incidents")
+                .valueStream()
+                .filter(each -> each.path("status_afterward").asText().equals("warning")),
+            json.at("/earlier/counts")
+                .valueStream()
+                .filter(each -> each.path("status").asText().equals("warning")))
+        .flatMap(each -> each)
+        .toList();
   }
 
   private static Claim claim(JsonNode json, boolean critical, boolean present) {

@@ -144,10 +144,7 @@ record LoggedCase(
 
   /** Returns the suspects of the incident that the screen shows. */
   static List<Suspect> suspects(Explanation said) {
-    return said.incidents().stream()
-        .min(Incident.WORST_FIRST)
-        .map(Incident::suspects)
-        .orElse(List.of());
+    return said.incidents().stream().min(Incident.ORDER).map(Incident::suspects).orElse(List.of());
   }
 
   private boolean fits(Suspect suspect, List<MemberCoverage> members) {

@@ -115,10 +115,10 @@ class OracleTest {
         {"watch": {"findings": [{"member": "m1", "cause": "disk-slow", "severity": "info"},
                                 {"member": "m2", "cause": "member-down", "severity": "critical"}]},
          "earlier": {
-           "episodes": [{"status": "warning", "member": "m1", "cause": "crashed"},
-                        {"status": "warning", "member": "cluster", "cause": null},
-                        {"status": "warning", "member": "m3", "cause": "disk-stall"},
-                        {"status": "ok", "member": "m3", "cause": "disk-slow"}]}}
+           "incidents": [{"status_afterward": "warning", "member": "m1", "cause": "crashed"},
+                         {"status_afterward": "warning", "member": "cluster", "cause": null}],
+           "counts": [{"status": "warning", "member": "m3", "cause": "disk-stall"},
+                      {"status": "ok", "member": "m3", "cause": "disk-slow"}]}}
         """;
 
     assertThat(Answer.claims(new ObjectMapper().readTree(json)))

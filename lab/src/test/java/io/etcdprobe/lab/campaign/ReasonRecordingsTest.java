@@ -85,9 +85,8 @@ class ReasonRecordingsTest {
     JsonNode result = new ObjectMapper().readTree(replay(overlaps, name, "json"));
 
     Generated.assertFile(overlaps.resolve(name + ".out"), replay(overlaps, name, "text"));
-    assertThat(result.at("/earlier/episodes").valueStream())
-        .filteredOn(
-            each -> each.path("status").asText().equals("warning") && each.hasNonNull("cause"))
+    assertThat(Answer.earlier(result))
+        .filteredOn(each -> each.hasNonNull("cause"))
         .extracting(each -> each.path("member").asText())
         .containsOnly(members.split(" "));
     assertThat(result.at("/earlier/risks")).isEmpty();
@@ -103,8 +102,9 @@ class ReasonRecordingsTest {
     assertThat(result.path("items").valueStream())
         .extracting(each -> each.path("topic").asText(), each -> each.path("status").textValue())
         .contains(tuple("ongoing", "critical"), tuple("disk", null));
-    assertThat(result.at("/earlier/episodes/0/harm").asText()).isEqualTo("no-quorum");
-    assertThat(result.at("/earlier/episodes/0/from").asText()).startsWith("2027-01-03T15:23:58");
+    assertThat(result.at("/earlier/ongoing/0/harm/kind").asText()).isEqualTo("no-quorum");
+    assertThat(result.at("/earlier/ongoing/0/time/from").asText())
+        .startsWith("2027-01-03T15:23:58");
   }
 
   @ParameterizedTest
@@ -211,6 +211,8 @@ class ReasonRecordingsTest {
   void ratesRequestsThatKeepFailingAsCriticalBeforeTheCauseIsKnown() throws IOException {
     assertThat(sidecarFindings("black-hole-receiver"))
         .filteredOn(each -> each.cause() == Cause.REQUESTS_FAIL)
+        // A finding without evidence only states an incident's harm, and no rule has rated it.
+        .filteredOn(each -> !each.evidence().isEmpty())
         .extracting(Finding::member, Finding::severity)
         .containsOnly(tuple("node3", Severity.CRITICAL));
   }

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.etcdprobe.core.alert.ProblemTracker;
+import io.etcdprobe.core.alert.Problems;
 import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.watch.alert.ProblemTracker;
-import io.etcdprobe.core.watch.alert.Problems;
 import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
 import io.etcdprobe.core.watch.sidecar.SelfReading;
 import io.etcdprobe.core.watch.sidecar.SidecarReport;
@@ -161,7 +161,8 @@ class AlertsOnTracesIT {
       states.put(
           second(step),
           new State(
-              step.report(), tracker.update(step.evaluation().facts(), step.report(), member)));
+              step.report(),
+              tracker.update(step.evaluation().facts(), step.report(), step.assessment(), member)));
     }
     State last = states.lastEntry().getValue();
     states.put(

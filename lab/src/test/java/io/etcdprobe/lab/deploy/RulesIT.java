@@ -3,7 +3,7 @@ package io.etcdprobe.lab.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.etcdprobe.core.watch.alert.Problem;
+import io.etcdprobe.core.alert.Problem;
 import io.etcdprobe.testing.AllVersions;
 import io.etcdprobe.testing.Concurrent;
 import io.etcdprobe.testing.MemoryDirectory;

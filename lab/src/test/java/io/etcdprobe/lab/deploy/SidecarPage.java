@@ -131,7 +131,8 @@ final class SidecarPage implements AutoCloseable {
                 new CertificateExpiry(
                     "m1", "peer", Instant.now(), Instant.now().plusSeconds(3600))),
             protection(scrape),
-            null);
+            null,
+            List.of());
     DiskProbeReport probe =
         new DiskProbeReport(
             ProbeState.BACKING_OFF,

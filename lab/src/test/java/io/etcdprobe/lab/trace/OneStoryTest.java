@@ -2,7 +2,6 @@ package io.etcdprobe.lab.trace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.core.check.Episode;
 import io.etcdprobe.core.check.PastReport;
 import io.etcdprobe.core.check.Retrospect;
 import io.etcdprobe.core.explain.Assessment;
@@ -11,13 +10,9 @@ import io.etcdprobe.core.explain.LookbackPeriod;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.core.watch.history.History;
-import io.etcdprobe.core.watch.history.HistoryInterval;
-import io.etcdprobe.core.watch.history.HistoryRecord;
-import io.etcdprobe.core.watch.history.HistoryRecorder;
 import io.etcdprobe.watch.trace.Replay;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -31,19 +26,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Follows each recorded incident from the live report to everything that tells of it later. */
-class OneStoryTest implements HistoryRecorder.Listener {
+class OneStoryTest {
 
   @ParameterizedTest
   @MethodSource("io.etcdprobe.lab.trace.WithoutCausesTest#damaged")
   void laterAnswersAgreeAndAreNoMilderThanTheWatch(Path trace) throws IOException {
-    HistoryRecorder recorder = new HistoryRecorder(this);
+    History history;
     List<Harm.Kind> live = new ArrayList<>();
     Set<String> leaders = new HashSet<>();
     boolean elected = false;
     Instant end = Instant.EPOCH;
     try (Replay replay = new Replay(trace)) {
       for (Replay.Step step = replay.next(); step != null; step = replay.next()) {
-        recorder.add(step.evaluation().facts().window(), step.report());
         step.report().findings().forEach(each -> each.harm().ifPresent(live::add));
         WatchReport.Cluster cluster = step.report().cluster();
         leaders.add(cluster.leader());
@@ -51,12 +45,12 @@ class OneStoryTest implements HistoryRecorder.Listener {
         elected = leaders.size() > 1 && cluster.leaderChanges() > cluster.leaderMoves();
         end = step.report().time();
       }
+      history = replay.history(end.plusSeconds(60));
     }
     if (elected) {
       // watch shows a new leader beside its findings.
       live.add(Harm.Kind.LEADER_LOST);
     }
-    History history = recorder.snapshot(end.plusSeconds(60));
 
     // The page and explain show the assessment as it is.
     List<Incident> incidents = Assessment.of(history).incidents();
@@ -77,7 +71,11 @@ class OneStoryTest implements HistoryRecorder.Listener {
     if (seen != null && !seen.outage()) {
       assertThat(harms).as("%s", trace).anyMatch(each -> each.kind().compareTo(seen) >= 0);
     }
-    assertThat(worst(check.episodes().stream().map(Episode::harm)))
+    assertThat(
+            worst(
+                Stream.concat(check.incidents().stream(), check.notes().stream())
+                    .flatMap(each -> Stream.ofNullable(each.harm()))
+                    .map(Harm::kind)))
         .as("%s", trace)
         .isEqualTo(
             worst(
@@ -89,13 +87,4 @@ class OneStoryTest implements HistoryRecorder.Listener {
   private static Optional<Harm.Kind> worst(Stream<Harm.Kind> all) {
     return all.filter(Objects::nonNull).max(Comparator.naturalOrder());
   }
-
-  @Override
-  public void interval(HistoryInterval interval) {}
-
-  @Override
-  public void record(HistoryRecord incident) {}
-
-  @Override
-  public void clockJumped(Duration step) {}
 }

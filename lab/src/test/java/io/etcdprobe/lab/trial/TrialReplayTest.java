@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.etcdprobe.cli.Main;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.lab.campaign.Answer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -125,14 +126,12 @@ class TrialReplayTest {
         claims.add(new Claim(finding.path("member").asText(), finding.path("cause").asText()));
       }
     }
-    for (JsonNode episode : result.at("/earlier/episodes")) {
-      if (episode.path("status").asText().equals("warning")) {
-        if (episode.hasNonNull("cause")) {
-          claims.add(new Claim(episode.path("member").asText(), episode.path("cause").asText()));
-        }
-        if (episode.path("harm").asText().equals("no-quorum")) {
-          claims.add(new Claim(Finding.CLUSTER, "no-quorum"));
-        }
+    for (JsonNode each : Answer.earlier(result)) {
+      if (each.hasNonNull("cause")) {
+        claims.add(new Claim(each.path("member").asText(), each.path("cause").asText()));
+      }
+      if (each.at("/harm/kind").asText().equals("no-quorum")) {
+        claims.add(new Claim(Finding.CLUSTER, "no-quorum"));
       }
     }
     return claims;

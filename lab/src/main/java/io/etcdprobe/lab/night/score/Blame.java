@@ -27,12 +27,11 @@ record Blame(String member, String cause, Span span) {
     Answer.claims(json).stream()
         .filter(Claim::present)
         .forEach(claim -> blames.add(new Blame(claim.member(), claim.cause().key(), asked)));
-    for (JsonNode episode : json.at("/earlier/episodes")) {
-      if (List.of("warning", "critical").contains(episode.path("status").asText())) {
-        // Counters have no dates.
-        boolean dated = episode.hasNonNull("from") && episode.hasNonNull("to");
-        blames.add(new Blame(episode, dated ? night.span(episode) : new Span(0, asked.to())));
-      }
+    for (JsonNode each : Answer.earlier(json)) {
+      // Counters have no dates.
+      blames.add(
+          new Blame(
+              each, each.has("time") ? night.span(each.path("time")) : new Span(0, asked.to())));
     }
     for (JsonNode incident : json.path("incidents")) {
       if (incident.hasNonNull("culprit")) {

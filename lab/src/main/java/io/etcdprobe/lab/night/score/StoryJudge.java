@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.timeline.Harm;
+import io.etcdprobe.lab.campaign.Answer;
 import io.etcdprobe.lab.night.Entry;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,6 +12,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Compares what each node's last page, {@code check} and {@code explain} tell of each trouble. */
 final class StoryJudge {
@@ -40,8 +43,8 @@ final class StoryJudge {
           IncidentJudge.shown(night, node).stream()
               .map(each -> onPage(night, node, each))
               .toList());
-      sources.add(told(night, node, "check", "/earlier/episodes"));
-      sources.add(told(night, node, "explain", "/incidents"));
+      sources.add(told(night, node, "check", json -> Answer.earlier(json).stream()));
+      sources.add(told(night, node, "explain", json -> json.path("incidents").valueStream()));
     }
     List<Flaw> flaws = new ArrayList<>();
     for (Entry.Happened trouble : truth.troubles()) {
@@ -110,25 +113,28 @@ final class StoryJudge {
   }
 
   /** Returns the warnings with a time in a command's last answer. */
-  private static List<Story> told(SavedNight night, String node, String command, String list) {
+  private static List<Story> told(
+      SavedNight night,
+      String node,
+      String command,
+      Function<JsonNode, Stream<JsonNode>> incidents) {
     return night.all(Entry.Asked.class).reversed().stream()
         .filter(each ->
             each.node().equals(node) && each.command().equals(command) && !each.json().isEmpty())
         .limit(1)
-        .flatMap(each -> each.json().at(list).valueStream())
+        .flatMap(each -> incidents.apply(each.json()))
         .filter(each -> List.of("warning", "critical").contains(each.path("status").asText()))
-        .filter(each -> each.has("time") || each.hasNonNull("from"))
+        .filter(each -> each.has("time"))
         .map(each -> story(night, node, command, each))
         .toList();
   }
 
   private static Story story(SavedNight night, String node, String command, JsonNode json) {
-    boolean explain = json.has("time");
     return new Story(
         node,
         command,
-        night.span(explain ? json.path("time") : json),
-        json.at(explain ? "/harm/kind" : "/harm").asText("none"),
-        json.at(explain ? "/culprit/member" : "/member").asText(Finding.CLUSTER));
+        night.span(json.path("time")),
+        json.at("/harm/kind").asText("none"),
+        json.at("/culprit/member").asText(Finding.CLUSTER));
   }
 }

@@ -110,20 +110,20 @@ class NightScoreTest {
 
   @Test
   void countsACommandThatTellsOfAnotherHarmThanThePage() {
-    Map<String, ?> episode =
+    Map<String, ?> incident =
         Map.of(
             "status",
             "warning",
-            "from",
-            time(110),
-            "to",
-            time(200),
+            "status_afterward",
+            "warning",
+            "time",
+            Map.of("from", time(110), "to", time(200)),
             "harm",
-            "no-leader",
-            "member",
-            "m2");
+            Map.of("kind", "no-leader"),
+            "culprit",
+            Map.of("member", "m2"));
     JsonNode answer =
-        json(Map.of("status", "warning", "earlier", Map.of("episodes", List.of(episode))));
+        json(Map.of("status", "warning", "earlier", Map.of("incidents", List.of(incident))));
     entries.add(new Entry.Asked("m1", "after", "check", 390, 395, 1, "WARNING  m2", answer));
     assertCounts(Map.of(Kind.STORIES_DIFFER, 1));
   }
@@ -141,7 +141,7 @@ class NightScoreTest {
   @Test
   void countsWrongMemberOncePerSource() {
     says(120, 140, status("critical", "m2", "m3"));
-    Map<String, ?> episode =
+    Map<String, ?> incident =
         Map.of(
             "status",
             "warning",
@@ -149,10 +149,10 @@ class NightScoreTest {
             "m3",
             "cause",
             "disk-slow",
-            "from",
-            time(120),
-            "to",
-            time(130));
+            "status_afterward",
+            "warning",
+            "time",
+            Map.of("from", time(120), "to", time(130)));
     entries.add(
         new Entry.Asked(
             "m1",
@@ -162,7 +162,7 @@ class NightScoreTest {
             251,
             1,
             "",
-            json(Map.of("earlier", Map.of("episodes", List.of(episode))))));
+            json(Map.of("earlier", Map.of("incidents", List.of(incident))))));
     entries.add(
         new Entry.Asked(
             "m1",
@@ -172,7 +172,10 @@ class NightScoreTest {
             251,
             1,
             "",
-            json(Map.of("incidents", List.of(Map.of("culprit", episode, "time", episode))))));
+            json(
+                Map.of(
+                    "incidents",
+                    List.of(Map.of("culprit", incident, "time", incident.get("time")))))));
     assertCounts(Map.of(Kind.WRONG_MEMBER, 3, Kind.STORIES_DIFFER, 1));
   }
 

@@ -2,10 +2,9 @@ package io.etcdprobe.lab.night.score;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.etcdprobe.core.explain.LiveAssessment;
 import io.etcdprobe.core.finding.FindingsSummary;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.watch.history.HistoryInterval;
-import io.etcdprobe.core.watch.history.HistoryRecord;
 import io.etcdprobe.core.watch.history.HistoryRecorder;
 import io.etcdprobe.core.watch.judge.ClusterJudge;
 import io.etcdprobe.core.watch.judge.ClusterReport;
@@ -16,7 +15,6 @@ import io.etcdprobe.lab.night.Entry;
 import io.etcdprobe.watch.trace.TraceReader;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -26,7 +24,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /** Runs one node's traces through the current rules and the current history. */
-final class ReplayedSidecar implements HistoryRecorder.Listener {
+final class ReplayedSidecar {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -34,7 +32,8 @@ final class ReplayedSidecar implements HistoryRecorder.Listener {
 
   /** Returns what the sidecar would say now at the times of its samples, and its last page. */
   static List<Entry> replay(SavedNight night, Path directory, String node) throws IOException {
-    HistoryRecorder history = new HistoryRecorder(new ReplayedSidecar());
+    HistoryRecorder history = new HistoryRecorder(HistoryRecorder.Listener.NONE);
+    LiveAssessment incidents = new LiveAssessment(history);
     NavigableMap<Double, String> findings = new TreeMap<>();
     Instant end = Instant.EPOCH;
     for (List<Path> process : tracesByProcess(directory, node)) {
@@ -45,6 +44,7 @@ final class ReplayedSidecar implements HistoryRecorder.Listener {
             Evaluation evaluation = judge.evaluate(next.window());
             WatchReport report = ClusterReport.of(next, evaluation, evaluation.findings(), null);
             history.add(next.window(), report);
+            report = incidents.of(report).addTo(report);
             end = report.time();
             findings.put(
                 night.seconds(end), DocumentType.FINDINGS.line(FindingsSummary.of(report)));
@@ -82,13 +82,4 @@ final class ReplayedSidecar implements HistoryRecorder.Listener {
     }
     return processes.values();
   }
-
-  @Override
-  public void interval(HistoryInterval interval) {}
-
-  @Override
-  public void record(HistoryRecord incident) {}
-
-  @Override
-  public void clockJumped(Duration step) {}
 }
