@@ -93,6 +93,12 @@ final class AlertDelays {
   /** When an outage last paged. All delays count from then, so that it sends one notification. */
   private Instant pagedAt = Instant.MIN;
 
+  /** The first report's time. Nothing says whether a member was away during earlier failures. */
+  private Instant started = Instant.MAX;
+
+  /** When all members were first out since the last commit. */
+  private Optional<Harm> allOut = Optional.empty();
+
   private Assessment assessment = Assessment.of(History.empty(Instant.EPOCH));
   private WatchReport report = WatchReport.unknown(Instant.EPOCH);
   private String local = "";
@@ -110,6 +116,7 @@ final class AlertDelays {
     assessment = concluded;
     report = latest;
     local = own;
+    started = min(started, now());
     Duration outage = outage(sinceCommit);
     boolean unavailable = outage.compareTo(OUTAGE) >= 0;
     pagedAt = unavailable ? now() : min(pagedAt, now());
@@ -139,7 +146,13 @@ final class AlertDelays {
   /** Returns the length of the present outage, or zero. Only a commit ends one. */
   private Duration outage(@Nullable Duration sinceCommit) {
     Instant last = now().minus(sinceCommit == null ? Timeline.GAP : sinceCommit);
-    return Stream.concat(outages(), allOut().stream())
+    // Polls have gaps, so the members can seem to be back for a moment without any commit.
+    allOut =
+        allOut
+            .filter(
+                each -> sinceCommit != null && each.to().isAfter(last) && !each.to().isAfter(now()))
+            .or(this::allOut);
+    return Stream.concat(outages(), allOut.stream())
         .filter(each -> each.to().isAfter(last))
         .map(each -> age((sinceCommit == null ? each : each.since(last)).from()))
         .reduce(Duration.ZERO, BinaryOperator.maxBy(Duration::compareTo));
@@ -288,7 +301,7 @@ final class AlertDelays {
   /** Returns a member's failures since the last outage that paged, and since it was last away. */
   private Stream<Harm> unexcused(String member) {
     // The clients of a single member have no other to use while it restarts.
-    Instant first = report.cluster().size() == 1 ? pagedAt : excusedUntil(member);
+    Instant first = max(started, report.cluster().size() == 1 ? pagedAt : excusedUntil(member));
     return failures(member).filter(each -> each.to().isAfter(first)).map(each -> each.since(first));
   }
 
@@ -430,7 +443,9 @@ final class AlertDelays {
         incident.findings().stream()
             .map(RecordedFinding::finding)
             .filter(each -> each.severity() != Severity.INFO)
-            .map(each -> max(each.since(), incident.time().from()))
+            // The clock may have been set back since a finding began.
+            .map(each -> each.since().isAfter(now()) ? Instant.MIN : each.since())
+            .map(since -> max(since, incident.time().from()))
             .min(Instant::compareTo)
             .orElse(incident.time().from());
     String member = memberOf(incident);

@@ -135,8 +135,8 @@ public record Retrospect(
             coverage,
             0,
             true,
-            listed.stream().filter(Incident::ongoing).toList(),
-            listed.stream().filter(each -> !each.ongoing() && current.contains(each)).toList(),
+            listed.stream().filter(this::goesOn).toList(),
+            listed.stream().filter(each -> !goesOn(each) && current.contains(each)).toList(),
             listed.stream().filter(each -> !current.contains(each)).toList(),
             remaining(counted, assessment.planned(), warnings).stream()
                 .filter(each -> shown.test(each.member()) && !isPresent(each))
@@ -151,6 +151,11 @@ public record Retrospect(
         .judged(now(), blind);
   }
 
+  /** If the check itself has found nothing, what the history has as ongoing has only just ended. */
+  private boolean goesOn(Incident incident) {
+    return incident.ongoing() && Finding.worst(present) != Status.OK;
+  }
+
   /** Returns whether a member caused it, or had harm that nobody is known to have caused. */
   private static boolean concerns(Incident incident, Predicate<String> members) {
     Harm harm = incident.cause() == null ? incident.harm() : null;
@@ -161,7 +166,7 @@ public record Retrospect(
   /** Returns whether the findings of the present say all that is known about an incident. */
   private boolean addsNothing(Incident incident) {
     Harm harm = incident.harm();
-    if (!incident.ongoing()) {
+    if (!goesOn(incident)) {
       // m2 logs that it has no leader until it has received its snapshot.
       return incident.recorded() == null
           && incident.cause() == null

@@ -144,7 +144,8 @@ final class Grouping {
   /** A few slow or failed requests are normal, and a rule would have reported more. */
   private static boolean standsAlone(Harm harm) {
     return harm.kind().outage()
-        || (harm.is(Harm.Kind.FAILED_REQUESTS) && harm.length().compareTo(Timeline.GAP) >= 0);
+        || (harm.is(Harm.Kind.FAILED_REQUESTS)
+            && Harm.total(Stream.of(harm)).compareTo(Timeline.GAP) >= 0);
   }
 
   /**

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LiveAssessment {
 
-  /** Five rounds of a crash loop take this long, because the kubelet waits up to five minutes. */
-  private static final Duration RECENT = Duration.ofMinutes(30);
+  /** A crash loop has five rounds, which can be 15 minutes apart. */
+  private static final Duration RECENT = Duration.ofMinutes(75);
 
   private final HistoryRecorder recorder;
 

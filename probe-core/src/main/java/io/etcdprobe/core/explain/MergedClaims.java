@@ -274,10 +274,17 @@ record MergedClaims(List<Claim> claims, List<Harm> harms, TimeRange extent, End 
   /** Returns whether test requests have kept failing until now, with or without a finding. */
   private boolean requestsStillFail() {
     Instant now = end.now();
+    // After an alarm or an exit has ended, it must not seem to go on.
+    boolean otherCause =
+        claims.stream()
+            .limit(1)
+            .flatMap(each -> each.culprit().stream())
+            .anyMatch(each -> !each.cause().delays());
     return now != null
+        && !otherCause
         && harms.stream()
             .filter(each -> each.is(Harm.Kind.FAILED_REQUESTS, Harm.Kind.WRITES_STALLED))
-            .filter(each -> each.length().compareTo(Timeline.GAP) >= 0)
+            .filter(each -> Harm.total(Stream.of(each)).compareTo(Timeline.GAP) >= 0)
             .anyMatch(each -> !each.ended() && each.to().plus(Timeline.GAP).isAfter(now));
   }
 

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -334,8 +335,11 @@ final class Trouble {
     boolean acute =
         when.fromNanos() - time.fromNanos() < LASTING_NANOS
             || claims.stream()
-                .map(Claim::finding)
-                .anyMatch(each -> each == null || each.finding().severity() == Severity.CRITICAL);
+                .map(each ->
+                    each.open()
+                        .or(() ->
+                            Optional.ofNullable(each.finding()).map(RecordedFinding::finding)))
+                .anyMatch(each -> each.isEmpty() || each.get().severity() == Severity.CRITICAL);
     return switch (family()) {
       case UNKNOWN -> !onlyTransfers() || empty();
       case DELAY, EXIT -> acute;
@@ -497,16 +501,20 @@ final class Trouble {
    * cause while the open findings show only symptoms. For example, m1's disk is so slow that m1
    * stops serving its metrics, and only "not serving clients" is left.
    */
-  private boolean isCurrent(Claim claim) {
-    List<Claim> open = claims.stream().filter(Claim::lasts).toList();
+  private boolean isCurrent(Claim claim, List<Claim> open) {
     return open.isEmpty()
         || claim.lasts()
         || (claim.finding() != null
             && support(claim).atLeast(Support.RULE)
-            && cause(claim) != Cause.NETWORK_PARTITION
+            && slowsDown(cause(claim))
             && open.stream().allMatch(this::hidesCause)
             && open.stream()
                 .anyMatch(each -> each.time().gapNanos(claim.time()) <= Grouping.NEAR_NANOS));
+  }
+
+  /** The end of a cut, an exit or an alarm is seen directly, so no symptom can hide that. */
+  private static boolean slowsDown(@Nullable Cause cause) {
+    return cause != null && cause.delays() && cause != Cause.NETWORK_PARTITION;
   }
 
   private boolean hidesCause(Claim claim) {
@@ -551,12 +559,13 @@ final class Trouble {
             .flatMap(each -> each.members().stream())
             .toList();
     Predicate<Claim> secondary = each -> !missing.isEmpty() && isMinorBesideExit(each);
+    List<Claim> open = claims.stream().filter(Claim::lasts).toList();
     List<Claim> ranked =
         claims.stream()
             .filter(
                 each -> each.lasts() || !secondary.test(each) || support(each) != Support.SYMPTOM)
             .sorted(
-                Comparator.comparing(this::isCurrent)
+                Comparator.comparing((Claim each) -> isCurrent(each, open))
                     .thenComparing(each ->
                         each.culprit()
                             .filter(blamed -> missing.contains(blamed.member()))

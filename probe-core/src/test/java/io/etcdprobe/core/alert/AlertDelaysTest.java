@@ -172,9 +172,10 @@ class AlertDelaysTest {
     polled("m1", State.FAILING, 50, 53);
     polled("m1", State.FAILING, 100, 160);
 
-    assertThat(due(new AlertDelays(), 130))
-        .extracting(each -> each.length().toSeconds())
-        .containsExactly(30L);
+    AlertDelays delays = new AlertDelays();
+    due(delays, 0);
+
+    assertThat(due(delays, 130)).extracting(each -> each.length().toSeconds()).containsExactly(30L);
   }
 
   @Test
@@ -200,6 +201,43 @@ class AlertDelaysTest {
     withoutCommit.set(101, 120);
 
     assertThat(problems()).containsExactly("unavailable cluster 110-119");
+  }
+
+  @Test
+  void keepsAnOutageOpenUntilACommitAlthoughItsSignsEnd() {
+    MEMBERS.forEach(member -> polled(member, State.FAILING, 100, 106));
+    found("m2", Cause.DISK_STALL, CRITICAL, 100, 130);
+    withoutCommit.set(101, 130);
+
+    assertThat(problems(Problem.Kind.UNAVAILABLE)).containsExactly("unavailable cluster 110-129");
+  }
+
+  @Test
+  void doesNotPageForFailuresFromBeforeTheSidecarStarted() {
+    polled("m1", State.NOT_SERVING, 100, 160);
+    found("m1", Cause.DISK_SLOW, CRITICAL, 162, 200);
+
+    assertThat(due(new AlertDelays(), 165))
+        .noneMatch(each -> each.id().kind() == Problem.Kind.REQUESTS_FAILING);
+  }
+
+  @Test
+  void endsThePageForAnAlarmWithTheAlarm() {
+    found("m1", Cause.ALARM, CRITICAL, 100, 200);
+    found("m2", Cause.REQUESTS_FAIL, WARNING, 150, 300);
+    polled("m2", State.FAILING, 150, 320);
+
+    assertThat(problems(Problem.Kind.WRITES_REFUSED))
+        .containsExactly("writes-refused cluster alarm 100-200");
+  }
+
+  @Test
+  void pagesForAMemberWhoseRequestsStillFailAfterItsHostIsBack() {
+    found("m2", Cause.MEMBER_DOWN, WARNING, 100, 200, new Evidence(Measure.HOST_SILENT, 1, ""));
+    found("m2", Cause.REQUESTS_FAIL, WARNING, 201, 300);
+    polled("m2", State.FAILING, 201, 300);
+
+    assertThat(problems(Problem.Kind.REQUESTS_FAILING)).first().asString().contains("m2 216-");
   }
 
   @Test

@@ -194,6 +194,7 @@ class AssessmentTest {
 
     assertThat(report(120).status()).isEqualTo(Status.CRITICAL);
     assertThat(report(120).lead()).map(Finding::member).contains("m2");
+    assertThat(checked(122)).as("a check that finds nothing itself").containsExactly("m2");
   }
 
   @Test

@@ -110,6 +110,9 @@ public final class HistoryRecorder {
   private String leader = "";
   private String leaderId = "";
 
+  /** The IDs of the records from before the clock was last set back. */
+  private Set<String> beforeStep = Set.of();
+
   public HistoryRecorder(Listener listener) {
     this.listener = listener;
   }
@@ -134,6 +137,7 @@ public final class HistoryRecorder {
       }
       if (step.abs().compareTo(GAP) > 0) {
         interrupt();
+        beforeStep = step.isNegative() ? recordIds() : beforeStep;
         listener.clockJumped(step);
       } else if (elapsed.compareTo(GAP) > 0) {
         endInterval(before.time());
@@ -409,10 +413,20 @@ public final class HistoryRecorder {
     return Set.copyOf(records.keySet());
   }
 
-  /** Returns the current cluster's part of the last week that ends after a time. */
+  /**
+   * Returns the current cluster's part of the last week that ends after a time. It lacks the
+   * records from before the clock was set back, which would seem to happen again.
+   */
   public synchronized History snapshot(Instant now, Instant after) {
     boolean quiet = open == null && records.values().stream().noneMatch(r -> r.to().isAfter(after));
-    return quiet ? History.empty(now) : snapshot(now).last(Duration.between(after, now));
+    if (quiet) {
+      return History.empty(now);
+    }
+    History recent = snapshot(now).last(Duration.between(after, now));
+    return new History(
+        now,
+        recent.intervals(),
+        recent.records().stream().filter(each -> !beforeStep.contains(each.id())).toList());
   }
 
   /** Returns the current cluster's last week, including what has not been saved yet. */
