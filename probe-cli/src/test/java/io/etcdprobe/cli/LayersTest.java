@@ -68,7 +68,7 @@ class LayersTest {
   private static final Set<String> STATUS_CHANGES =
       Set.of(
           "CheckReport.with",
-          "Verdict.of",
+          "Verdict.ofPast",
           "WatchReport.<init>",
           "WatchReport.judgedAgain",
           "WatchReport.withFindings",

@@ -105,7 +105,8 @@ public final class CulpritText {
       case STALLED_FIRST -> "The stalls began before any process used more " + used + storage;
       case UNACCOUNTED -> rose;
       case PARTLY_VISIBLE -> rose + " (etcd-probe cannot read all processes)";
-      case NOT_VISIBLE -> "Naming the process that uses " + used + " needs root on the host";
+      case NOT_VISIBLE ->
+          "Only root can name the process that uses " + used + ", and only while the load lasts";
       case UNKNOWN -> "";
     };
   }

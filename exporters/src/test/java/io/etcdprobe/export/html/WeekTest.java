@@ -1,5 +1,9 @@
 package io.etcdprobe.export.html;
 
+import io.etcdprobe.core.explain.LookbackPeriod;
+import io.etcdprobe.core.explain.Incident;
+import io.etcdprobe.core.check.Retrospect;
+import io.etcdprobe.core.check.PastReport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.finding.Cause;
@@ -48,6 +52,21 @@ class WeekTest {
         .doesNotContain("m1's longest stall");
     assertThat(banner(SidecarReports.healthy(), Weeks.quiet()))
         .doesNotContain("Earlier", "At risk");
+  }
+
+  @Test
+  void leadsWithTheSameEarlierIncidentAsCheck() {
+    History history =
+        Weeks.of(
+            Weeks.incident(EARLIER, true, STALL),
+            Weeks.incident(NOW.minusSeconds(90), true, Weeks.stall("m3", Severity.WARNING, 1.5)));
+    PastReport checked =
+        new Retrospect(history, null, List.of(), LookbackPeriod.DEFAULT)
+            .report(List.of(), 3, List.of(), _ -> true);
+
+    assertThat(checked.first()).map(Incident::member).contains("m3");
+    assertThat(new Week(history, SidecarReports.healthy(), Map.of(), "").last().incident())
+        .isEqualTo(checked.first().orElseThrow());
   }
 
   @Test

@@ -188,30 +188,25 @@ final class MachineCheck {
 
   /** Returns the problems that a sidecar on this machine is recording, or null if it has none. */
   static @Nullable CheckReport recorded(History history, Tool tool) {
-    List<RecordedFinding> open =
+    List<Incident> open =
         Assessment.of(history.last(History.CONTINUED)).incidents().stream()
             .filter(each -> each.recorded() != null && !each.recorded().ended())
+            .filter(each -> each.main().isPresent())
             .sorted(Incident.ORDER)
-            .flatMap(each -> each.main().stream())
             .toList();
     if (open.isEmpty() || history.records().getLast().clusterId().isEmpty()) {
       return null;
     }
-    Finding main = open.getFirst().finding();
+    RecordedFinding first = open.getFirst().main().orElseThrow();
+    Finding main = first.finding();
     return new CheckReport(
         tool,
         history.time(),
-        main.severity().status(),
+        open.getFirst().status(),
         Headline.title(main) + ", according to the sidecar's history",
         "Found no etcd on this machine, but its sidecar recorded a problem %s ago"
-            .formatted(LatencyText.span(Duration.between(open.getFirst().to(), history.time()))),
-        open.stream()
-            .map(each ->
-                new CheckReport.Item(
-                    Topic.of(each.finding().cause()),
-                    each.finding().severity().status(),
-                    each.finding().member() + ": " + HistoryText.facts(each, history.time())))
-            .toList(),
+            .formatted(LatencyText.span(Duration.between(first.to(), history.time()))),
+        open.stream().map(each -> row(each, history.time())).toList(),
         FindingImpactText.of(main),
         List.of(
             Step.run("See the evidence and the timeline", "sudo etcd-probe explain -v"),
@@ -220,6 +215,14 @@ final class MachineCheck {
                     + " machine as a future member, pass --history off.")),
         null,
         null);
+  }
+
+  private static CheckReport.Item row(Incident incident, Instant now) {
+    RecordedFinding main = incident.main().orElseThrow();
+    return new CheckReport.Item(
+        Topic.of(main.finding().cause()),
+        incident.status(),
+        incident.member() + ": " + HistoryText.facts(main, now));
   }
 
   /** Reads the free space, because a full volume is a common reason for etcd to exit. */

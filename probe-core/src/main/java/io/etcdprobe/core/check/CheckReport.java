@@ -6,9 +6,8 @@ import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.explain.MemberLog;
+import io.etcdprobe.core.explain.Verdict;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.timeline.Harm;
-import io.etcdprobe.core.watch.history.Risk;
 import io.etcdprobe.core.watch.pod.PodReadings;
 import java.time.Instant;
 import java.util.List;
@@ -104,7 +103,7 @@ public record CheckReport(
 
   /** Returns a copy whose status includes the incidents and the risks of the past. */
   public CheckReport with(PastReport past) {
-    Status risk = past.risks().isEmpty() ? status : Risk.STATUS;
+    Status risk = past.risks().isEmpty() ? status : Verdict.AT_RISK;
     return with(
         risk.worse(Objects.requireNonNullElse(past.status(), status)), items, past.beside(status));
   }
@@ -119,7 +118,7 @@ public record CheckReport(
    */
   public CheckReport with(Supervision node, MemberLog log) {
     boolean down = node.knowsExit(log) || log.exit().isPresent();
-    return with(down ? Harm.Kind.MEMBER_OUT.least() : status, items, earlier);
+    return with(down ? Verdict.AT_RISK : status, items, earlier);
   }
 
   private CheckReport with(Status least, List<Item> rows, @Nullable PastReport past) {

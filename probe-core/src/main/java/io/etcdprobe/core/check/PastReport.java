@@ -7,6 +7,7 @@ import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.explain.CountedProblem;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.MemberLog;
+import io.etcdprobe.core.explain.Verdict;
 import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.timeline.Restart;
 import io.etcdprobe.core.watch.history.Risk;
@@ -50,8 +51,8 @@ public record PastReport(
     @JsonSetter(nulls = Nulls.AS_EMPTY) List<Restart> planned,
     List<Risk> risks) {
 
-  /** A possible outage or crash that ended within this time rules out OK. */
-  private static final Duration JUST_NOW = Duration.ofMinutes(5);
+  /** Incidents that begin within this time of each other may have one cause. */
+  private static final Duration RELATED = Duration.ofMinutes(5);
 
   /** Trouble is over after this many times its longest gap, and never before {@link #QUIET}. */
   private static final int GAPS = 3;
@@ -108,7 +109,7 @@ public record PastReport(
                 .filter(each ->
                     Duration.between(lead.time().from(), each.time().from())
                             .abs()
-                            .compareTo(JUST_NOW)
+                            .compareTo(RELATED)
                         <= 0)
                 .findFirst());
   }
@@ -125,32 +126,20 @@ public record PastReport(
    * @param blind whether the sources could not have shown trouble in the period
    */
   PastReport judged(Instant now, boolean blind) {
-    Status worst =
-        Stream.concat(
-                incidents.stream().map(Incident::statusAfterward),
-                counts.stream().map(CountedProblem::status))
-            .reduce(Status.OK, Status::worse);
-    boolean justNow =
-        Stream.concat(
-                incidents.stream().map(each -> each.timeWithStalls().to()),
-                counts.stream()
-                    .filter(CountedProblem::recent)
-                    .flatMap(each -> each.end(now).stream()))
-            .anyMatch(now.minus(JUST_NOW)::isBefore);
-    boolean untold = worst == Status.UNKNOWN ? !justNow : worst == Status.OK && blind;
+    Status judged = Verdict.ofPast(incidents, counts, blind, now);
     Incident lead = first().orElse(null);
     List<Incident> series =
         Stream.concat(incidents.stream(), notes.stream())
             .filter(each -> lead != null && each.repeats(lead))
             .toList();
     return new PastReport(
-        untold ? null : worst,
+        judged,
         present,
         from,
         coverage,
         series.size(),
         // A count has no date, so the quiet time is unknown.
-        lead == null ? worst != Status.WARNING : isOver(series, now),
+        lead == null ? judged != Status.WARNING : isOver(series, now),
         ongoing,
         incidents,
         notes,

@@ -14,6 +14,7 @@ import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.LookbackPeriod;
 import io.etcdprobe.core.explain.MemberLog;
 import io.etcdprobe.core.explain.Observations;
+import io.etcdprobe.core.explain.Verdict;
 import io.etcdprobe.core.explain.evidence.ProcessTotals;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
@@ -30,7 +31,6 @@ import io.etcdprobe.core.watch.history.Risk;
 import io.etcdprobe.core.watch.history.RiskFinder;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -114,7 +114,8 @@ public record Retrospect(
             .filter(each -> each.ongoing() || each.timeWithStalls().to().isAfter(from()))
             .sorted(Incident.ORDER)
             .toList();
-    List<Incident> current = all.stream().filter(each -> stillCounts(each, all)).toList();
+    List<Incident> current =
+        all.stream().filter(each -> Verdict.counts(each, all, period, now())).toList();
     List<Incident> warnings =
         current.stream()
             .filter(each -> each.ongoing() || each.statusAfterward() == Status.WARNING)
@@ -223,21 +224,6 @@ public record Retrospect(
   /** Returns the members at risk. If the user chose the period, older stalls don't count. */
   public List<Risk> risks(List<String> members, ElectionTiming timing) {
     return new RiskFinder(period.chosen() ? history.since(from()) : history, timing).judge(members);
-  }
-
-  /** Returns whether an incident goes on, or may need action and is recent or recurring. */
-  private boolean stillCounts(Incident incident, List<Incident> all) {
-    Status status = incident.statusAfterward();
-    long hours =
-        all.stream()
-            .filter(each -> each.repeats(incident) && each.statusAfterward() == status)
-            .map(each -> each.timeWithStalls().to().truncatedTo(ChronoUnit.HOURS))
-            .distinct()
-            .count();
-    return incident.ongoing()
-        || (status != Status.OK
-            && (incident.timeWithStalls().to().isAfter(now().minus(period.recent()))
-                || hours >= LookbackPeriod.RECURRING));
   }
 
   private boolean isPlannedStart(CountedProblem problem, List<Restart> planned) {

@@ -137,23 +137,36 @@ public record Assessment(
   }
 
   /**
-   * Returns an incident in its final phase. If one has just ended and an equally severe one has
-   * followed, the user probably asks about the later one, so that takes over the phase.
+   * Returns an incident in its final phase. People ask about a long outage for longer than about
+   * other incidents. But if an equally severe incident has followed it, they probably ask about
+   * that one, until the next has just ended.
    */
   private static Incident aged(Incident incident, List<Incident> all) {
     if (all.stream().anyMatch(later -> supersedes(later, incident))) {
       return incident.in(Incident.Phase.RECENT);
     }
-    return all.stream().anyMatch(earlier -> supersedes(incident, earlier))
-        ? incident.in(Incident.Phase.JUST_ENDED)
-        : incident;
+    boolean latest =
+        takesOver(incident, all)
+            && all.stream()
+                .filter(later -> isAfter(later, incident))
+                .noneMatch(
+                    later -> later.phase() == Incident.Phase.JUST_ENDED || takesOver(later, all));
+    return latest ? incident.in(Incident.Phase.JUST_ENDED) : incident;
+  }
+
+  private static boolean takesOver(Incident incident, List<Incident> all) {
+    return all.stream().anyMatch(earlier -> supersedes(incident, earlier));
+  }
+
+  private static boolean isAfter(Incident later, Incident earlier) {
+    return later.time().from().isAfter(earlier.time().to().plus(AFTEREFFECTS));
   }
 
   /** Lost data is never superseded, because it still needs its repair. */
   private static boolean supersedes(Incident later, Incident earlier) {
     return earlier.phase() == Incident.Phase.JUST_ENDED
         && !later.ongoing()
-        && later.time().from().isAfter(earlier.time().to().plus(AFTEREFFECTS))
+        && isAfter(later, earlier)
         && later.status() == earlier.status()
         && !earlier.dataLost();
   }
@@ -176,7 +189,8 @@ public record Assessment(
     List<Incident> ongoing = ongoing();
     List<Finding> findings = new ArrayList<>();
     Stream.of(
-            ongoing.stream().map(Assessment::rated),
+            ongoing.stream()
+                .map(each -> Verdict.rated(shown(each).findFirst().orElseThrow(), each)),
             ongoing.stream().flatMap(each -> each.open().stream()),
             report.findings().stream())
         .flatMap(each -> each)
@@ -191,11 +205,6 @@ public record Assessment(
                 new OngoingIncident(each.status(), each.member(), each.cause(), each.time().from()))
             .toList(),
         findings);
-  }
-
-  private static Finding rated(Incident incident) {
-    Finding cause = shown(incident).findFirst().orElseThrow();
-    return incident.status() == Status.CRITICAL ? cause.withSeverity(Severity.CRITICAL) : cause;
   }
 
   /**

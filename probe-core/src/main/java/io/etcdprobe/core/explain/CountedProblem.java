@@ -34,7 +34,7 @@ public record CountedProblem(
   /** Returns the status that it gives a check. A late start may have been a crash or planned. */
   @JsonProperty(access = READ_ONLY)
   public Status status() {
-    return !recent ? Status.OK : kind == Kind.LATE_START ? Status.UNKNOWN : Status.WARNING;
+    return Verdict.of(this);
   }
 
   /** Returns the cause that the count suggests, or null if it suggests none. */

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import io.etcdprobe.core.common.json.Keyed;
 import io.etcdprobe.core.common.json.Tool;
-import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.text.Step;
@@ -25,8 +24,6 @@ import io.etcdprobe.core.explain.evidence.SourceFacts;
 import io.etcdprobe.core.explain.evidence.UnreadMember;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.timeline.Restart;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -162,10 +159,10 @@ public record Explanation(
    * A member that caused incidents.
    *
    * @param member the member's name
-   * @param cause the most frequent cause
+   * @param cause the cause of its leading incident
    * @param alternative a second cause that fits about as well; null if there is none
    * @param reason what etcd waited for; null unless a sidecar measured it
-   * @param confidence the highest confidence in this cause across the incidents
+   * @param confidence the confidence in this cause
    * @param incidents the number of incidents that the member caused
    * @param elections the number of elections in these incidents
    * @param why the cause in the words of its incident
@@ -181,51 +178,31 @@ public record Explanation(
       @JsonIgnore String why) {
 
     private static Blame of(String member, List<Incident> caused) {
-      // Of two causes with the same weight, that of the worse incident wins.
-      List<Incident> worstFirst = caused.stream().sorted(Incident.ORDER).toList();
-      Map<Cause, Integer> weights = new LinkedHashMap<>();
-      worstFirst.forEach(
-          each -> weights.merge(culprit(each).cause(), 1 + each.elections(), Integer::sum));
-      Cause cause = Collections.max(weights.entrySet(), Map.Entry.comparingByValue()).getKey();
-      Incident clearest =
-          worstFirst.stream()
-              .filter(each -> culprit(each).cause() == cause)
-              .max(Ranked.by(each -> culprit(each).confidence()))
-              .orElseThrow();
-      Culprit surest = culprit(clearest);
+      Incident leading = caused.getFirst();
+      Culprit culprit = leading.culprit().orElseThrow();
       return new Blame(
           member,
-          cause,
-          surest.alternative(),
-          surest.reason(),
-          surest.confidence(),
+          culprit.cause(),
+          culprit.alternative(),
+          culprit.reason(),
+          culprit.confidence(),
           caused.size(),
           caused.stream().mapToInt(Incident::elections).sum(),
-          clearest.why(surest));
-    }
-
-    private static Culprit culprit(Incident incident) {
-      return incident.culprit().orElseThrow();
+          leading.why(culprit));
     }
   }
 
-  /**
-   * Returns the members that caused incidents, ordered by most elections and then most incidents.
-   */
+  /** Returns the members that caused incidents, in the order of their leading incidents. */
   @JsonProperty(access = READ_ONLY)
   public List<Blame> blames() {
     Map<String, List<Incident>> caused =
         incidents.stream()
             .filter(incident -> incident.culprit().isPresent())
+            .sorted(Incident.ORDER)
             .collect(
-                Collectors.groupingBy(
-                    incident -> incident.culprit().orElseThrow().member(),
-                    LinkedHashMap::new,
-                    Collectors.toList()));
+                Collectors.groupingBy(Incident::member, LinkedHashMap::new, Collectors.toList()));
     return caused.entrySet().stream()
         .map(each -> Blame.of(each.getKey(), each.getValue()))
-        .sorted(
-            Comparator.comparingInt(Blame::elections).thenComparingInt(Blame::incidents).reversed())
         .toList();
   }
 
@@ -260,11 +237,7 @@ public record Explanation(
   /** Returns the status that the output begins with, and that sets the exit status. */
   @JsonProperty(access = READ_ONLY)
   public Status verdict() {
-    Status undated =
-        counted().isPresent()
-            ? Status.WARNING
-            : status() == Conclusion.QUIET ? Status.OK : Status.UNKNOWN;
-    return incidents.stream().map(Incident::status).reduce(undated, Status::worse);
+    return Verdict.of(this);
   }
 
   /**

@@ -7,6 +7,7 @@ import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.core.timeline.Outage;
 import io.etcdprobe.core.timeline.Timeline;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -127,8 +128,13 @@ final class Grouping {
         own = failing.or(() -> closest(time, earlier)).or(() -> closest(time, possible.stream()));
       }
       if (own.isEmpty() && standsAlone(harm)) {
-        own = Optional.of(new Trouble(time));
-        troubles.add(own.get());
+        own = Optional.of(begin(time));
+      }
+      Instant end = own.flatMap(trouble -> trouble.endBefore(harm)).orElse(null);
+      if (end != null) {
+        own.orElseThrow().add(harm.until(end));
+        addRest(harm.since(end), own.orElseThrow());
+        continue;
       }
       own.ifPresent(trouble -> {
         trouble.add(harm);
@@ -139,6 +145,21 @@ final class Grouping {
         }
       });
     }
+  }
+
+  /** Adds failures that have outlasted their first cause to the next one, or else to none. */
+  private void addRest(Harm rest, Trouble first) {
+    TimeRange time = TimeRange.of(rest.from(), rest.to());
+    Stream<Trouble> possible =
+        troubles.stream()
+            .filter(each -> !each.equals(first) && each.endBefore(rest).isEmpty())
+            .filter(each -> each.time().gapNanos(time) == 0 && each.canCause(rest));
+    closest(time, possible).orElseGet(() -> begin(time)).add(rest);
+  }
+
+  private Trouble begin(TimeRange time) {
+    troubles.add(new Trouble(time));
+    return troubles.getLast();
   }
 
   /** A few slow or failed requests are normal, and a rule would have reported more. */
@@ -158,10 +179,7 @@ final class Grouping {
         closest(
                 time,
                 troubles.stream().filter(each -> each.critical() || each.isolatedDuring(time)))
-            .orElseGet(() -> {
-              troubles.add(new Trouble(time));
-              return troubles.getLast();
-            });
+            .orElseGet(() -> begin(time));
     own.add(doubt);
   }
 }

@@ -31,11 +31,9 @@ import io.etcdprobe.core.watch.history.RecordedFinding;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -93,7 +91,7 @@ public record Incident(
       Comparator.comparing(Incident::ongoing)
           .thenComparing(each -> each.ongoing() || each.statusAfterward() == Status.WARNING)
           .thenComparing(Ranked.by(Incident::recency))
-          .thenComparing(Incident::critical)
+          .thenComparing(Verdict::critical)
           .thenComparing(Incident::dataLost)
           .thenComparing(each -> each.lasting().anyMatch(Finding::isolated))
           .thenComparing(each -> each.ongoing() ? each.endangersWrites() : each.hadOutage())
@@ -138,10 +136,6 @@ public record Incident(
       "The usual causes are the leader's disk, then its CPU, then the network. The sources do not"
           + " confirm any of them.";
 
-  /** The causes that planned work has too. */
-  private static final Set<Cause> MAY_BE_PLANNED =
-      EnumSet.of(Cause.STOPPED, Cause.MEMBER_REMOVED, Cause.NOT_STARTED, Cause.CHANGE_REFUSED);
-
   /** How recent an incident is, from the oldest to the present. */
   public enum Phase implements Keyed, Ranked<Phase> {
     /** The sources were saved at an unknown time. */
@@ -152,7 +146,9 @@ public record Incident(
     /** It ended in the last hour. */
     RECENT(2),
 
-    /** It ended in the last minutes, or it is the latest after an equally severe one that did. */
+    /**
+     * It ended in the last minutes, or it is the latest since an equally severe outage that did.
+     */
     JUST_ENDED(3),
 
     /** It goes on at the end of the sources. */
@@ -225,21 +221,7 @@ public record Incident(
    */
   @JsonProperty(access = READ_ONLY)
   public Status status() {
-    if (!open().isEmpty()) {
-      return critical() ? Status.CRITICAL : Status.WARNING;
-    }
-    if (!decided()) {
-      return Status.UNKNOWN;
-    }
-    if (critical()) {
-      return Status.CRITICAL;
-    }
-    boolean note =
-        !findings().isEmpty()
-            && !ongoing()
-            && course.stream().allMatch(event -> event.is(EventType.WARNED_OF))
-            && findings().stream().allMatch(each -> each.finding().severity() == Severity.INFO);
-    return note ? Status.OK : Status.WARNING;
+    return Verdict.of(this);
   }
 
   /**
@@ -248,19 +230,7 @@ public record Incident(
    */
   @JsonProperty(access = READ_ONLY)
   public Status statusAfterward() {
-    if (crashOrRestart() || (quorumInDoubt() && !decided())) {
-      return Status.UNKNOWN;
-    }
-    if (critical()) {
-      return Status.WARNING;
-    }
-    RecordedFinding main = main().orElse(null);
-    boolean harmless =
-        main == null
-            ? culprit().filter(this::mayBePlanned).isPresent()
-            : !main.disrupted()
-                && (harms.isEmpty() || main.finding().cause() == Cause.DEFRAGMENTATION);
-    return harmless ? Status.OK : Status.WARNING;
+    return Verdict.afterward(this);
   }
 
   /** Returns whether it has not ended. */
@@ -277,7 +247,7 @@ public record Incident(
    * Returns the open findings as the history has them, with their latest severities. A reader of
    * the history knows no more, so only these may decide the order.
    */
-  private Stream<Finding> lasting() {
+  Stream<Finding> lasting() {
     return open().stream()
         .flatMap(now ->
             findings().stream()
@@ -331,24 +301,6 @@ public record Incident(
         recorded,
         harms,
         alreadyOut);
-  }
-
-  /** A member that is stopped closes its connections in an orderly way, and logs the signal. */
-  private boolean mayBePlanned(Culprit culprit) {
-    List<Event> closed =
-        course.stream()
-            .filter(event ->
-                event.is(EventType.CONNECTION_CLOSED) && event.peer().equals(culprit.member()))
-            .toList();
-    return culprit.cause() == Cause.MEMBER_DOWN
-        ? course.stream()
-                .noneMatch(event ->
-                    event.is(EventType.STARTED)
-                        && event.member().equals(culprit.member())
-                        && event.time().nanos() > 0)
-            && !closed.isEmpty()
-            && closed.stream().allMatch(Event::closedCleanly)
-        : MAY_BE_PLANNED.contains(culprit.cause());
   }
 
   /**
@@ -597,7 +549,7 @@ public record Incident(
   }
 
   /** Returns whether the incident has a cause, or harm that planned work does not account for. */
-  private boolean decided() {
+  boolean decided() {
     return !crashOrRestart()
         && (culprit().isPresent()
             || findings().stream().anyMatch(RecordedFinding::disrupted)
@@ -644,56 +596,6 @@ public record Incident(
         .map(event -> new TimeRange(event.begunNanos(), event.toNanos()))
         .filter(stall -> culprit.isPresent() || stall.overlaps(time.fromNanos(), time.toNanos()))
         .reduce(time, TimeRange::and);
-  }
-
-  /**
-   * Returns whether the incident is critical. While it goes on, it stays as severe as it has been,
-   * unless it is {@linkplain #CHRONIC chronic}, or only a state such as a full database is left.
-   */
-  private boolean critical() {
-    if (open().stream().anyMatch(each -> each.severity() == Severity.CRITICAL) || keepsFailing()) {
-      return true;
-    }
-    boolean chronic = time.nanos() > CHRONIC.toNanos();
-    boolean acute =
-        Stream.concat(lasting(), main().map(RecordedFinding::finding).stream())
-            .anyMatch(each -> each.harm().isPresent() || each.cause().delays());
-    return (open().isEmpty() || (acute && !chronic)) && wasCritical();
-  }
-
-  /**
-   * Returns whether requests through a running member failed for much of the last minute. Those
-   * through a member that is down are expected to, and clients use the others.
-   */
-  private boolean keepsFailing() {
-    Instant first = time.to().minusSeconds(60);
-    Duration failed =
-        Harm.total(
-            all(Harm.Kind.FAILED_REQUESTS)
-                .filter(each -> each.to().isAfter(first))
-                .map(each -> each.since(first)));
-    return (recorded != null || course.isEmpty())
-        && failed.compareTo(FAILING) >= 0
-        && !crashOrRestart()
-        && cause() != Cause.MEMBER_DOWN
-        && cause() != Cause.DEFRAGMENTATION;
-  }
-
-  /**
-   * Returns whether writes stopped, the leadership was at risk, a controller lost its lease, a
-   * restore lowered etcd's revision, or a sidecar recorded a critical disruption. It also holds if
-   * the member that caused the incident lost its data or exited with a fatal error.
-   */
-  private boolean wasCritical() {
-    return kind == Kind.LEADERSHIP
-        || stoppedWrites()
-        || course.stream().anyMatch(event -> event.is(EventType.LEASE_LOST))
-        || findings().stream()
-            .anyMatch(each -> each.finding().severity() == Severity.CRITICAL && each.disrupted())
-        || revisionWentBack()
-        || dataLost()
-        || culprit().map(Culprit::evidence).orElse(List.of()).stream()
-            .anyMatch(event -> event.is(EventType.DIED));
   }
 
   /** Returns whether the leader changed without a known cause or effect, as in a transfer. */

@@ -274,7 +274,7 @@ record MergedClaims(List<Claim> claims, List<Harm> harms, TimeRange extent, End 
   /** Returns whether test requests have kept failing until now, with or without a finding. */
   private boolean requestsStillFail() {
     Instant now = end.now();
-    // After an alarm or an exit has ended, it must not seem to go on.
+    // An alarm or an exit must not seem to go on. Failures that outlast it begin another incident.
     boolean otherCause =
         claims.stream()
             .limit(1)

@@ -13,10 +13,12 @@ import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.core.timeline.Outage;
 import io.etcdprobe.core.timeline.Restart;
 import io.etcdprobe.core.timeline.Timeline;
+import io.etcdprobe.core.watch.fact.WalHang;
 import io.etcdprobe.core.watch.history.RecordedFinding;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -440,6 +442,21 @@ final class Trouble {
         && time.to().isAfter(outage.to().plus(MergedClaims.LINGER));
   }
 
+  /**
+   * Returns when this ended, if requests clearly failed for longer than it can explain. A sidecar
+   * sees the end of an alarm or an exit directly. For example, m1 is back after a crash, and its
+   * requests keep timing out.
+   */
+  Optional<Instant> endBefore(Harm harm) {
+    Cause cause = cause();
+    Instant end = Collections.max(List.of(time.to(), harm.from()));
+    return Optional.of(end)
+        .filter(_ -> harm.is(Harm.Kind.FAILED_REQUESTS, Harm.Kind.WRITES_STALLED))
+        .filter(_ -> cause != null && !cause.delays() && polled())
+        .filter(_ -> claims.stream().noneMatch(Claim::lasts))
+        .filter(_ -> !harm.to().isBefore(end.plus(Timeline.GAP)));
+  }
+
   /** Takes over the claims and the harm of other trouble. */
   void add(Trouble other) {
     claims.addAll(other.claims);
@@ -491,7 +508,7 @@ final class Trouble {
   private boolean isRefuted(Claim claim) {
     RecordedFinding found = claim.finding();
     return found != null
-        && found.inferred()
+        && WalHang.inferred(found.finding())
         && found(each -> each.finding().cause() == Cause.NETWORK_LOSS).stream()
             .anyMatch(each -> each.time().gapNanos(claim.time()) <= Grouping.NEAR_NANOS);
   }

@@ -103,15 +103,13 @@ public record WatchReport(
     }
   }
 
-  /** Raises the status to the {@link Verdict} on the findings and doubts. */
+  /** Raises the status to that of the worst incident or finding. A doubt rules out OK. */
   public WatchReport {
     status =
-        Verdict.of(
-            findings.stream().flatMap(each -> each.harm().stream()),
-            incidents.stream()
-                .map(OngoingIncident::status)
-                .reduce(status.worse(Finding.worst(findings)), Status::worse),
-            doubts.isEmpty());
+        incidents.stream()
+            .map(OngoingIncident::status)
+            .reduce(status.worse(Finding.worst(findings)), Status::worse)
+            .worse(doubts.isEmpty() ? Status.OK : Status.UNKNOWN);
     members = List.copyOf(members);
     unwatched = List.copyOf(unwatched);
     findings = List.copyOf(findings);

@@ -4,7 +4,6 @@ import io.etcdprobe.core.common.json.Keyed;
 import io.etcdprobe.core.common.json.MaybeUnknown;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.limit.Ranked;
-import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.text.WordList;
 import java.time.Duration;
 import java.time.Instant;
@@ -82,11 +81,6 @@ public record Harm(
         case SLOW_REQUESTS, FAILED_REQUESTS, MEMBER_OUT, LEADER_LOST -> false;
       };
     }
-
-    /** Returns the mildest status that a result with this harm can have. */
-    public Status least() {
-      return outage() ? Status.CRITICAL : Status.WARNING;
-    }
   }
 
   /** Copies and sorts the members. */
@@ -115,6 +109,12 @@ public record Harm(
     }
     long gaps = Math.round((1 - share()) * nanos(Duration.between(start, to)));
     return new Harm(kind, members, start, to, ended, gaps);
+  }
+
+  /** Returns the part before a time, which must not be before its start. */
+  public Harm until(Instant end) {
+    long gaps = Math.round((1 - share()) * nanos(Duration.between(from, end)));
+    return new Harm(kind, members, from, end, true, gaps);
   }
 
   /** Returns the fraction of its length that had harm. */

@@ -500,6 +500,15 @@ class AlertDelaysTest {
   }
 
   @Test
+  void pagesForRequestsThatKeepFailingAfterAnAlarm() {
+    found("m2", Cause.ALARM, CRITICAL, 100, 130);
+    polled("m2", State.FAILING, 125, 200);
+
+    assertThat(problems(Problem.Kind.REQUESTS_FAILING))
+        .containsExactly("requests-failing m2 140-204");
+  }
+
+  @Test
   void keepsAWarningOpenOnceItHasRecurred() {
     for (int from = 100; from <= 900; from += 200) {
       found("m2", Cause.DISK_SLOW, WARNING, from, from + 20);

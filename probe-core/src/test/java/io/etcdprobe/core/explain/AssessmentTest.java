@@ -197,6 +197,28 @@ class AssessmentTest {
     assertThat(checked(122)).as("a check that finds nothing itself").containsExactly("m2");
   }
 
+  @ParameterizedTest
+  @CsvSource({"ALARM", "MEMBER_DOWN"})
+  void beginsAnotherIncidentForFailuresThatOutlastAnAlarmOrAnExit(Cause cause) {
+    found("m2", cause, 100, 130);
+    periods.add(new MemberPeriod("m2", FAILING, at(105), at(160), MemberPeriod.POLLED, false));
+
+    assertThat(report(160).incidents())
+        .containsExactly(new OngoingIncident(Status.CRITICAL, "m2", null, at(130)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"560, m3", "700, m2"})
+  void leadsWithWhatHasJustEndedAndNotWithTheSuccessorOfAnOutage(int now, String member) {
+    found("m3", Cause.NETWORK_SLOW, 480, 530);
+    allAreWarnings();
+    polled("m3", SLOW, 480, 530);
+    stalledWrites("m1", 100, 170);
+    stalledWrites("m2", 300, 305);
+
+    assertThat(leadingMember(now)).isEqualTo(member);
+  }
+
   @Test
   void countsAllHarmOfALongIncident() {
     for (int i = 0; i < 80; i++) {

@@ -13,6 +13,7 @@ import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.explain.CountedProblem;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.MemberLog;
+import io.etcdprobe.core.explain.Verdict;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.history.Risk;
@@ -210,7 +211,7 @@ public record PastText(CheckReport present) {
       rows.add(
           new Item(
               Topic.RISK,
-              Risk.STATUS,
+              Verdict.AT_RISK,
               (leads ? risk.member() : HistoryText.title(risk)) + ": " + facts));
     }
     return rows;

@@ -90,7 +90,7 @@ public final class IncidentSummary {
 
   private static String explained(Explanation explanation) {
     List<Incident> incidents = explanation.incidents();
-    Blame first = headlineBlame(explanation).orElseThrow();
+    Blame first = explanation.blames().getFirst();
     if (incidents.stream().min(Incident.ORDER).flatMap(Incident::culprit).isEmpty()) {
       return "no cause found for the worst of %d incidents; %s caused %s: %s"
           .formatted(
@@ -115,19 +115,6 @@ public final class IncidentSummary {
   /** Returns a phrase such as {@code no quorum without m1 and m2}. */
   public static String withoutQuorum(Harm outage) {
     return "no quorum without " + WordList.of(outage.members());
-  }
-
-  /**
-   * Returns the summary of all incidents that one member caused. That member is the culprit of the
-   * worst incident. Incidents without a known culprit are skipped.
-   */
-  private static Optional<Blame> headlineBlame(Explanation explanation) {
-    return explanation.incidents().stream()
-        .sorted(Incident.ORDER)
-        .flatMap(incident -> incident.culprit().stream())
-        .flatMap(culprit ->
-            explanation.blames().stream().filter(blame -> blame.member().equals(culprit.member())))
-        .findFirst();
   }
 
   /**

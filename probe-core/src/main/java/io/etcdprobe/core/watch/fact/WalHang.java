@@ -57,8 +57,13 @@ public final class WalHang {
    * was the disk, the hang goes on or the histogram shows it.
    */
   public static boolean unconfirmed(Finding finding) {
+    return inferred(finding) && finding.stallNanos() < READ_STATE_NANOS;
+  }
+
+  /** Returns whether a finding is a hang that no fsync and no thread has confirmed. */
+  public static boolean inferred(Finding finding) {
     return Measure.HANGING_SECONDS.isIn(finding.evidence())
-        && finding.stallNanos() < READ_STATE_NANOS
+        && !Measure.LONGEST_FSYNC_SECONDS.isIn(finding.evidence())
         && finding.reason() == null;
   }
 

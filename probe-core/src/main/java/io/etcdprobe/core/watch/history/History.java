@@ -250,8 +250,20 @@ public record History(
    */
   public boolean lasts(HistoryRecord record) {
     return !record.ended()
-        && resumed(record).isEmpty()
+        && !interruptedAfter(record.to())
         && intervals.stream().noneMatch(each -> each.to().isAfter(record.to().plus(CONTINUED)));
+  }
+
+  /** Returns whether a sidecar began to watch again after a time. Its intervals then have a gap. */
+  private boolean interruptedAfter(Instant time) {
+    Instant watchedUntil = time;
+    for (HistoryInterval interval : intervals) {
+      if (interval.from().isAfter(watchedUntil)) {
+        return true;
+      }
+      watchedUntil = Collections.max(List.of(watchedUntil, interval.to()));
+    }
+    return false;
   }
 
   /** Returns when a sidecar next began to watch after an incomplete record. */

@@ -66,6 +66,9 @@ public final class HistoryRecorder {
   /** The most records that are kept. The least severe are dropped first. */
   public static final int MAX_RECORDS = 200;
 
+  /** This many of the latest records are always kept, because the alerts count repetitions. */
+  private static final int LATEST_RECORDS = 20;
+
   /** A week of intervals, and some more for restarts, which split an interval. */
   private static final int MAX_INTERVALS = 2200;
 
@@ -364,9 +367,13 @@ public final class HistoryRecorder {
             .thenComparing(each -> each.to().isAfter(now.minus(HistoryInterval.LENGTH)))
             .thenComparing(Ranked.by(HistoryRecord::severity))
             .thenComparing(HistoryRecord::id);
-    while (records.size() > MAX_RECORDS) {
-      records.remove(Collections.min(records.values(), byValue).id());
-    }
+    records.values().stream()
+        .sorted(Comparator.comparing(HistoryRecord::id).reversed())
+        .skip(LATEST_RECORDS)
+        .sorted(byValue)
+        .limit(Math.max(0, records.size() - MAX_RECORDS))
+        .toList()
+        .forEach(record -> records.remove(record.id()));
   }
 
   /** Saves what is open, because the watch stops. Whatever is added later follows a gap. */

@@ -304,13 +304,6 @@ public record RecordedFinding(Finding finding, Instant from, Instant to) {
         && (SYMPTOMS.contains(cause) || cause.ofOutage() || cause == Cause.NOT_SERVING);
   }
 
-  /** Returns whether this is a hang that no fsync and no thread has confirmed. */
-  public boolean inferred() {
-    return !measured()
-        && Measure.HANGING_SECONDS.isIn(finding.evidence())
-        && !Measure.LONGEST_FSYNC_SECONDS.isIn(finding.evidence());
-  }
-
   /** Returns whether this is steal or CPU pressure, which can go on beside anything else. */
   public boolean background() {
     return finding.cause() == Cause.CPU_STARVED && !stalled() && finding.reason() == null;

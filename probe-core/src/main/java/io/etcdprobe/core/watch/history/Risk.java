@@ -1,6 +1,5 @@
 package io.etcdprobe.core.watch.history;
 
-import io.etcdprobe.core.common.limit.Status;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -18,9 +17,6 @@ public record Risk(
     @Nullable NearMiss nearMiss,
     @Nullable Recurrence recurrence,
     @Nullable Decline decline) {
-
-  /** The status of a member at risk. */
-  public static final Status STATUS = Status.WARNING;
 
   /**
    * A stall of at least half the election timeout.

@@ -188,7 +188,7 @@ public final class ClusterJudge {
    * needs a higher severity.
    */
   static List<Suspicion> remaining(List<Fired> fired, Facts facts) {
-    return Suppressor.shown(fired, facts).stream()
+    return ImpactJudge.shown(fired, facts).stream()
         .map(cause -> awaitingLink(cause, facts))
         .map(cause -> unprovable(cause, facts) ? cause.after(Long.MAX_VALUE) : cause)
         .toList();

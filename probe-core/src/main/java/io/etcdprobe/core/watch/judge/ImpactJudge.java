@@ -14,11 +14,17 @@ import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.fact.MemberFacts;
 import io.etcdprobe.core.watch.fact.RequestWait;
+import io.etcdprobe.core.watch.judge.Evaluation.Fired;
+import io.etcdprobe.core.watch.judge.Evaluation.Suppressed;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,10 +57,44 @@ final class ImpactJudge {
   }
 
   /**
+   * Returns the suspicions that are not hidden, with their final severities. A warning that hides
+   * something critical becomes critical.
+   */
+  static List<Suspicion> shown(List<Fired> fired, Facts facts) {
+    Set<Suspicion> critical =
+        fired.stream()
+            .map(Fired::suspicion)
+            .filter(each -> severity(each, facts) == Severity.CRITICAL)
+            .collect(Collectors.toCollection(HashSet::new));
+    for (boolean grew = true; grew; ) {
+      grew =
+          critical.addAll(
+              fired.stream()
+                  .filter(each -> critical.contains(each.suspicion()))
+                  .flatMap(each -> Stream.ofNullable(each.suppressed()))
+                  .map(Suppressed::by)
+                  .toList());
+    }
+    return fired.stream()
+        .filter(each -> each.suppressed() == null)
+        .map(Fired::suspicion)
+        .map(each ->
+            critical.contains(each) && severity(each, facts) != Severity.INFO
+                ? each.withSeverity(Severity.CRITICAL)
+                : rate(each, facts))
+        .toList();
+  }
+
+  /** Returns the severity that a suspicion has by itself, with its effect on clients. */
+  static Severity severity(Suspicion suspicion, Facts facts) {
+    return escalate(suspicion, facts).severity();
+  }
+
+  /**
    * Returns the suspected problem, with a higher severity if the observed impact on the member's
    * clients is more severe than the problem itself.
    */
-  static Suspicion escalate(Suspicion suspicion, Facts facts) {
+  private static Suspicion escalate(Suspicion suspicion, Facts facts) {
     // Don't raise the severity of an INFO problem. Its evidence is too weak to prove that it caused
     // the impact on clients. A defragmentation is an exception, because etcd itself reports it.
     if (suspicion.severity() == Severity.INFO && suspicion.cause() != Cause.DEFRAGMENTATION) {

@@ -5,16 +5,12 @@ import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.fact.HarmedRequests;
-import io.etcdprobe.core.watch.judge.Evaluation.Fired;
 import io.etcdprobe.core.watch.judge.Evaluation.Suppressed;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -97,7 +93,7 @@ final class Suppressor {
   private boolean takesOver(Suppressed match, Suspicion effect, List<Suspicion> path) {
     Suspicion cause = match.by();
     if (match.recent()) {
-      return isOpen(cause, severity(effect, facts));
+      return isOpen(cause, ImpactJudge.severity(effect, facts));
     }
     if (path.contains(cause)) {
       return false;
@@ -110,7 +106,7 @@ final class Suppressor {
     boolean confirmed =
         isOpen(cause, Severity.INFO)
             || (cause.afterNanos() == 0 && !ClusterJudge.unprovable(cause, facts));
-    return severity(cause, facts) != Severity.INFO
+    return ImpactJudge.severity(cause, facts) != Severity.INFO
         && (confirmed || !isOpen(effect, Severity.WARNING));
   }
 
@@ -120,38 +116,5 @@ final class Suppressor {
             found.member().equals(suspicion.member())
                 && found.cause() == suspicion.cause()
                 && found.severity().atLeast(least));
-  }
-
-  private static Severity severity(Suspicion suspicion, Facts facts) {
-    return ImpactJudge.escalate(suspicion, facts).severity();
-  }
-
-  /**
-   * Returns the suspicions that are not hidden. A warning that hides something critical becomes
-   * critical.
-   */
-  static List<Suspicion> shown(List<Fired> fired, Facts facts) {
-    Set<Suspicion> critical =
-        fired.stream()
-            .map(Fired::suspicion)
-            .filter(each -> severity(each, facts) == Severity.CRITICAL)
-            .collect(Collectors.toCollection(HashSet::new));
-    for (boolean grew = true; grew; ) {
-      grew =
-          critical.addAll(
-              fired.stream()
-                  .filter(each -> critical.contains(each.suspicion()))
-                  .flatMap(each -> Stream.ofNullable(each.suppressed()))
-                  .map(Suppressed::by)
-                  .toList());
-    }
-    return fired.stream()
-        .filter(each -> each.suppressed() == null)
-        .map(Fired::suspicion)
-        .map(each ->
-            critical.contains(each) && severity(each, facts) != Severity.INFO
-                ? each.withSeverity(Severity.CRITICAL)
-                : ImpactJudge.rate(each, facts))
-        .toList();
   }
 }

@@ -342,6 +342,49 @@ class HistoryRecorderTest implements HistoryRecorder.Listener {
   }
 
   @Test
+  void keepsTheLatestRecordsBesideManyWorseOnes() {
+    WeekBuilder noisy = new WeekBuilder().watched(0, 168).stall("m1", 167.5, 300 * MS);
+    for (int hour = 1; hour < 167; hour++) {
+      noisy.stall("m2", hour, 5000 * MS).stall("m3", hour + 0.5, 5000 * MS);
+    }
+    recorder.restore(noisy.until(168));
+
+    assertThat(recorder.snapshot(WeekBuilder.at(168)).records())
+        .hasSize(HistoryRecorder.MAX_RECORDS)
+        .last()
+        .returns(Severity.INFO, HistoryRecord::severity);
+  }
+
+  @Test
+  void doesNotAssessRecordsAgainAfterTheClockWasSetBack() {
+    cluster.healthy(100).stall(1.5).setClock(Duration.ofSeconds(-80));
+    cluster.healthy(90);
+
+    assertThat(history().records()).hasSize(1);
+    assertThat(recorder.snapshot(cluster.now(), WeekBuilder.START).records()).isEmpty();
+  }
+
+  @Test
+  void endsTheRecordOfAKilledSidecarWhenTheNextOneWatches() {
+    cluster.healthy(20).follower.fsync(1.5);
+    cluster.healthy(2);
+    HistoryRecord unfinished = saved.getLast();
+    // The killed sidecar saved an interval after it had last saved the record.
+    cluster.healthy(3);
+    History left = new History(cluster.now(), history().intervals(), List.of(unfinished));
+    Instant now = cluster.now().plusSeconds(20);
+    HistoryInterval next =
+        RecordBuilder.from(left.intervals().getLast())
+            .with("from", now.minusSeconds(10))
+            .with("to", now)
+            .build();
+
+    assertThat(Assessment.of(left).ongoing()).hasSize(1);
+    assertThat(Assessment.of(left.at(now).updatedBy(new History(now, List.of(next), List.of()))))
+        .returns(List.of(), Assessment::ongoing);
+  }
+
+  @Test
   void drawsTheHeatMapFromTheProbeOrElseFromTheMembers() {
     cluster.healthy(20).stall(1.5);
     for (StallOrigin origin : StallOrigin.values()) {

@@ -5,18 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.member.EtcdMetric;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Follows a pause of m2's Raft loop from the rule to the history and the chart. */
-class InferredHangTest implements HistoryRecorder.Listener {
+class InferredHangTest {
 
   private static final long MS = WeekBuilder.MS;
 
-  private final HistoryRecorder recorder = new HistoryRecorder(this);
+  private final HistoryRecorder recorder = new HistoryRecorder(HistoryRecorder.Listener.NONE);
   private final ClusterHistory chart = new ClusterHistory();
   private final List<Cause> live = new ArrayList<>();
   private final WatchedCluster cluster =
@@ -111,13 +110,4 @@ class InferredHangTest implements HistoryRecorder.Listener {
     assertThat(recorded()).contains(Cause.DISK_STALL);
     assertThat(slowestFsyncNanos()).isGreaterThan(0.9e9);
   }
-
-  @Override
-  public void interval(HistoryInterval interval) {}
-
-  @Override
-  public void record(HistoryRecord record) {}
-
-  @Override
-  public void clockJumped(Duration step) {}
 }

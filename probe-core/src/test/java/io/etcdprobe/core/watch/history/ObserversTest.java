@@ -104,12 +104,12 @@ class ObserversTest {
   }
 
   /** What one sidecar sees of the leader m1 and its two followers. */
-  private static final class Sidecar implements HistoryRecorder.Listener {
+  private static final class Sidecar {
     final Samples m1 = Samples.leader();
     final Samples m2 = Samples.follower("m2");
     final Samples m3 = Samples.follower("m3");
     private final ClusterJudge judge = new ClusterJudge(() -> {});
-    private final HistoryRecorder recorder = new HistoryRecorder(this);
+    private final HistoryRecorder recorder = new HistoryRecorder(HistoryRecorder.Listener.NONE);
 
     Sidecar(Function<Sidecar, Samples> local) {
       local.apply(this).machine(PlannedWorkTest.host());
@@ -136,14 +136,5 @@ class ObserversTest {
     History history() {
       return recorder.snapshot(Samples.cluster(m1, m2, m3).now());
     }
-
-    @Override
-    public void interval(HistoryInterval interval) {}
-
-    @Override
-    public void record(HistoryRecord record) {}
-
-    @Override
-    public void clockJumped(Duration step) {}
   }
 }

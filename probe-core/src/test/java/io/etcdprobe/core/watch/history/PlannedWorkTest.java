@@ -22,7 +22,6 @@ import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Membership;
 import io.etcdprobe.core.watch.window.WatchReadings;
 import io.etcdprobe.testing.RecordBuilder;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -33,23 +32,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The real rules and recorder watch the leader m1, m2 and m3 from m2's node. */
-class PlannedWorkTest implements HistoryRecorder.Listener {
+class PlannedWorkTest {
 
   private final Samples m1 = Samples.leader();
   private final Samples m2 = Samples.follower("m2").machine(host());
   private final Samples m3 = Samples.follower("m3");
   private ClusterJudge judge = new ClusterJudge(() -> {});
-  private HistoryRecorder recorder = new HistoryRecorder(this);
+  private HistoryRecorder recorder = new HistoryRecorder(HistoryRecorder.Listener.NONE);
   private List<String> listed = List.of("m1", "m2", "m3");
-
-  @Override
-  public void interval(HistoryInterval interval) {}
-
-  @Override
-  public void record(HistoryRecord record) {}
-
-  @Override
-  public void clockJumped(Duration step) {}
 
   static HostReading host() {
     return new HostReading(
@@ -144,7 +134,7 @@ class PlannedWorkTest implements HistoryRecorder.Listener {
     // A new sidecar has no earlier CPU time to compare with.
     Stream.of(members).forEach(member -> member.value(EtcdMetric.PROCESS_START, member.seconds()));
     judge = new ClusterJudge(() -> {});
-    recorder = new HistoryRecorder(this);
+    recorder = new HistoryRecorder(HistoryRecorder.Listener.NONE);
     recorder.restore(earlier);
     recorder.booted(orderly ? earlier.time() : null);
   }
