@@ -51,7 +51,7 @@ public record HistoryFiles(Path directory) {
 
   /** Matches the names of an incident's files. The groups are the ID and the extension. */
   static final Pattern INCIDENT =
-      Pattern.compile("incident-([0-9]{8}T[0-9]{6}Z)\\.(json|json\\.new|trace\\.gz)");
+      Pattern.compile("incident-(" + HistoryRecord.ID + ")\\.(json|json\\.new|trace\\.gz)");
 
   /**
    * The content of a directory.
@@ -124,7 +124,7 @@ public record HistoryFiles(Path directory) {
     int damaged = 0;
     boolean older = false;
     for (Path file :
-        Stream.concat(newest(".json", 2 * HistoryRecorder.MAX_RECORDS), newest(".jsonl", MAX_DAYS))
+        Stream.concat(newest(".json", 3 * HistoryRecorder.MAX_RECORDS), newest(".jsonl", MAX_DAYS))
             .toList()) {
       byte[] bytes;
       try {

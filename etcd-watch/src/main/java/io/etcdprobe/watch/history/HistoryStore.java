@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.history;
 
+import io.etcdprobe.core.watch.history.PeerView;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.text.Plural;
 import io.etcdprobe.core.explain.Assessment;
@@ -155,6 +156,21 @@ public final class HistoryStore implements AutoCloseable {
     }
   }
 
+  /** Records a peer's view. See {@link HistoryRecorder#add(String, PeerView)}. */
+  public synchronized void add(String memberId, PeerView view) {
+    recorder.add(memberId, view);
+  }
+
+  /** Notes that a member's sidecar no longer responds. What it has said is kept. */
+  public synchronized void lost(String memberId) {
+    recorder.lost(memberId);
+  }
+
+  /** Returns this sidecar's view for its peers. See {@link HistoryRecorder#view}. */
+  public @Nullable PeerView view(Instant after) {
+    return recorder.view(after);
+  }
+
   /** Concludes from the history and its latest report. */
   public synchronized Assessment assess(WatchReport report) {
     return incidents.of(report);
@@ -179,10 +195,10 @@ public final class HistoryStore implements AutoCloseable {
     return recorder.writeTimes();
   }
 
-  /** Returns the longest stalls of the last day. */
+  /** Returns the longest stalls of the last day. No peer has a say, because they move the leader. */
   public synchronized LongestStalls longestStalls() {
     if (stalls == null) {
-      stalls = LongestStalls.of(snapshot());
+      stalls = LongestStalls.of(snapshot().own());
       stallsNanos = nowNanos;
     }
     return stalls;
@@ -242,7 +258,8 @@ public final class HistoryStore implements AutoCloseable {
       records.put(record.id(), record);
       records.keySet().retainAll(kept);
       everTraced.retainAll(kept);
-      if (record.findings().stream().anyMatch(each -> each.finding().severity() != Severity.INFO)
+      if (!record.ofPeer()
+          && record.findings().stream().anyMatch(each -> each.finding().severity() != Severity.INFO)
           && everTraced.add(record.id())) {
         tracing = record.id();
         traceEndNanos = nowNanos + LONGEST_TRACE.toNanos();

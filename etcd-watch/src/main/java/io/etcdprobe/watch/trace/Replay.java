@@ -107,6 +107,11 @@ public final class Replay implements AutoCloseable {
     return history.snapshot(now);
   }
 
+  /** Returns the recorder of the history, through which replays can exchange their views. */
+  public HistoryRecorder recorder() {
+    return history;
+  }
+
   @Override
   public void close() throws IOException {
     trace.close();

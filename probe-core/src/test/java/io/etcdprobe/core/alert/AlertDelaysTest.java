@@ -111,7 +111,7 @@ class AlertDelaysTest {
   private static HistoryRecord record(
       Instant now, boolean ended, List<MemberPeriod> seen, List<RecordedFinding> found) {
     return new HistoryRecord(
-        "19700101T000000Z", "a", now, ended, Map.of(), seen, found, List.of(), null);
+        "19700101T000000Z", "a", "", now, ended, Map.of(), seen, found, List.of(), null);
   }
 
   private MemberReport member(String name, Instant now) {

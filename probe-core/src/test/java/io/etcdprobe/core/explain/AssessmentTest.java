@@ -100,7 +100,7 @@ class AssessmentTest {
         name -> all.add(new MemberPeriod(name, VOTER, at(0), at(now), MemberPeriod.POLLED)));
     HistoryRecord record =
         new HistoryRecord(
-            "20261201T000000Z", "", at(now), false, Map.of(), all, findings, changes, null);
+            "20261201T000000Z", "", "", at(now), false, Map.of(), all, findings, changes, null);
     return new History(at(now), List.of(), List.of(record));
   }
 
@@ -869,7 +869,7 @@ class AssessmentTest {
     HistoryRecord both =
         new HistoryRecord(
             "19700101T000000Z",
-            "",
+            "", "",
             healed,
             true,
             Map.of(),
@@ -1024,7 +1024,7 @@ class AssessmentTest {
     HistoryRecord other =
         new HistoryRecord(
             "20261201T000200Z",
-            "",
+            "", "",
             at(400),
             false,
             Map.of(),

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  *
  * @param time the end of the week, in UTC
  * @param intervals the periods in which the sidecar watched, oldest first
- * @param records what it saw while something was wrong, oldest first
+ * @param records what it and its peers saw while something was wrong, oldest first
  */
 public record History(
     Instant time,
@@ -64,10 +64,11 @@ public record History(
    * records, because only a member's own sidecar knows the reasons. Each sidecar counts the fsyncs
    * of all members, so the intervals of each five minutes come from only one of them.
    */
-  public static Optional<History> merge(List<History> all) {
-    if (all.size() < 2) {
-      return all.stream().findFirst();
+  public static Optional<History> merge(List<History> histories) {
+    if (histories.size() < 2) {
+      return histories.stream().findFirst();
     }
+    List<History> all = histories.stream().map(History::own).toList();
     Map<Long, List<HistoryInterval>> longest = new HashMap<>();
     List<HistoryRecord> records = new ArrayList<>();
     List<RecordedFinding> named =
@@ -95,7 +96,25 @@ public record History(
         new History(
             all.stream().map(History::time).max(Comparator.naturalOrder()).orElseThrow(),
             longest.values().stream().flatMap(List::stream).toList(),
-            records));
+            Stream.concat(records.stream(), copies(histories, records)).toList()));
+  }
+
+  /** Returns the latest copy of each peer's record whose original is not at hand. */
+  private static Stream<HistoryRecord> copies(List<History> all, List<HistoryRecord> originals) {
+    Map<String, HistoryRecord> latest = new HashMap<>();
+    all.stream()
+        .flatMap(one -> one.records.stream())
+        .filter(HistoryRecord::ofPeer)
+        .forEach(each ->
+            latest.merge(
+                each.origin(), each, BinaryOperator.maxBy(Comparator.comparing(HistoryRecord::to))));
+    originals.forEach(each -> latest.remove(each.origin()));
+    return latest.values().stream();
+  }
+
+  /** Returns what this sidecar has seen itself, without the records of its peers. */
+  public History own() {
+    return new History(time, intervals, records.stream().filter(each -> !each.ofPeer()).toList());
   }
 
   /**
@@ -177,7 +196,7 @@ public record History(
     List<Map.Entry<Instant, Instant>> known =
         Stream.concat(
                 intervals.stream().map(each -> Map.entry(each.from(), each.to())),
-                records.stream().map(each -> Map.entry(each.from(), each.to())))
+                own().records.stream().map(each -> Map.entry(each.from(), each.to())))
             .sorted(Map.Entry.comparingByKey())
             .toList();
     List<Gap> gaps = new ArrayList<>();
@@ -283,7 +302,7 @@ public record History(
    * in a reboot, the member did not serve it until then.
    */
   public List<MemberPeriod> periods(HistoryRecord record) {
-    Instant back = record.ended() ? null : resumed(record).orElse(null);
+    Instant back = record.ended() || record.ofPeer() ? null : resumed(record).orElse(null);
     if (back == null || back.isAfter(record.to().plus(Restart.LONGEST))) {
       return record.periods();
     }

@@ -22,8 +22,9 @@ import org.jspecify.annotations.Nullable;
  * trouble fills several records, and one record can hold unrelated trouble.
  *
  * @param id the time at which it was begun, such as 20261229T031502Z. It is part of the names of
- *     its files
+ *     its files. In the copy of a peer's record, a hyphen and that member's ID follow
  * @param clusterId the cluster ID in lowercase hexadecimal
+ * @param observer the name of the sidecar's member; empty if it is unknown
  * @param to when it was last updated, in UTC
  * @param ended whether it is complete. If not, it goes on, or the sidecar stopped first
  * @param names the names of the members, by ID
@@ -35,6 +36,7 @@ import org.jspecify.annotations.Nullable;
 public record HistoryRecord(
     String id,
     @MaybeUnknown String clusterId,
+    @MaybeUnknown String observer,
     Instant to,
     boolean ended,
     Map<String, String> names,
@@ -52,7 +54,8 @@ public record HistoryRecord(
    */
   public record Open(String member, Cause cause, Severity severity) {}
 
-  private static final Pattern ID = Pattern.compile("[0-9]{8}T[0-9]{6}Z");
+  /** Matches an ID. */
+  public static final Pattern ID = Pattern.compile("[0-9]{8}T[0-9]{6}Z(?:-[0-9a-f]{1,16})?");
 
   /** Times up to the year 2200 fit into a long as nanoseconds. */
   private static final long MAX_SECONDS = 7_258_118_400L;
@@ -90,13 +93,29 @@ public record HistoryRecord(
   /** Returns a copy with other periods. */
   HistoryRecord with(List<MemberPeriod> all, boolean complete) {
     return new HistoryRecord(
-        id, clusterId, to, complete, names, all, findings, leaderChanges, open);
+        id, clusterId, observer, to, complete, names, all, findings, leaderChanges, open);
   }
 
   /** Returns a copy whose findings have the culprits that were named for them on another node. */
   HistoryRecord withCulpritsOf(List<RecordedFinding> named) {
     List<RecordedFinding> all = findings.stream().map(each -> each.withCulpritOf(named)).toList();
-    return new HistoryRecord(id, clusterId, to, ended, names, periods, all, leaderChanges, open);
+    return new HistoryRecord(id, clusterId, observer, to, ended, names, periods, all, leaderChanges, open);
+  }
+
+  /** Returns whether it is the copy of another sidecar's record. */
+  public boolean ofPeer() {
+    return id.contains("-");
+  }
+
+  /** Returns what a record has in common with its copies on other nodes. */
+  String origin() {
+    return id.replaceFirst("-.*", "") + " " + observer;
+  }
+
+  /** Returns a copy without open findings, because its sidecar no longer says that they go on. */
+  HistoryRecord cut() {
+    return new HistoryRecord(
+        id, clusterId, observer, to, ended, names, periods, findings, leaderChanges, List.of());
   }
 
   /** Returns when its trouble began. */

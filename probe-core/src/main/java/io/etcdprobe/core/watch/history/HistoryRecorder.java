@@ -1,5 +1,8 @@
 package io.etcdprobe.core.watch.history;
 
+import io.etcdprobe.core.finding.UnwatchedMember;
+import io.etcdprobe.core.finding.MemberReport;
+import java.util.Objects;
 import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.stall.StallOrigin;
 import io.etcdprobe.core.finding.Finding;
@@ -32,8 +35,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns the reports of a running watch into a {@link History}, and keeps a week of it in about 2 MB
- * of memory. Thread-safe.
+ * Turns the reports of a running watch and the views of its peers into a {@link History}, and keeps a
+ * week of it in about 4 MB of memory. Thread-safe.
  */
 public final class HistoryRecorder {
 
@@ -78,6 +81,7 @@ public final class HistoryRecorder {
   private static final Duration GAP = Duration.ofSeconds(30);
 
   private final Listener listener;
+  private final PeerRecords peers;
   private final List<HistoryInterval> intervals = new ArrayList<>();
   private final Map<String, HistoryRecord> records = new HashMap<>();
   private final List<LeaderChange> leaderChanges = new ArrayList<>();
@@ -110,6 +114,7 @@ public final class HistoryRecorder {
   private @Nullable WatchReport latest;
   private long latestNanos;
   private String clusterId = "";
+  private String observer = MemberPeriod.POLLED;
   private String leader = "";
   private String leaderId = "";
 
@@ -118,6 +123,7 @@ public final class HistoryRecorder {
 
   public HistoryRecorder(Listener listener) {
     this.listener = listener;
+    peers = new PeerRecords(listener::record);
   }
 
   /** Counts a test write, unless a pause of this process or the host inflated its latency. */
@@ -149,6 +155,7 @@ public final class HistoryRecorder {
         writes.tested(elapsed);
       }
     }
+    observer = window.localMember().map(MemberWindow::name).orElse(MemberPeriod.POLLED);
     addInterval(window, report);
     addLeader(window, report);
     addTransfers(window);
@@ -156,6 +163,71 @@ public final class HistoryRecorder {
     latest = report;
     pages = NodeFreeze.pages(window);
     latestNanos = window.nowNanos();
+  }
+
+  /**
+   * Records what another member's sidecar has seen. A view of another cluster is ignored.
+   *
+   * @param memberId that member's ID in lowercase hexadecimal
+   * @param view its view, with the member's name from our member list and with times on our clock
+   */
+  public synchronized void add(String memberId, PeerView view) {
+    WatchReport last = latest;
+    if (last != null && view.clusterId().equals(clusterId) && !view.member().equals(observer)) {
+      Set<String> names =
+          Stream.concat(
+                  last.members().stream().map(MemberReport::name),
+                  last.unwatched().stream()
+                      .filter(UnwatchedMember::isMember)
+                      .map(UnwatchedMember::name))
+              .collect(Collectors.toSet());
+      peers.add(memberId, view, names);
+    }
+  }
+
+  /** Notes that a member's sidecar no longer responds. What it has said is kept. */
+  public synchronized void lost(String memberId) {
+    peers.cut(memberId, List.of());
+  }
+
+  /**
+   * Returns what this sidecar has seen itself, for its peers. It is null until the cluster and the
+   * local member are known.
+   *
+   * @param after leaves out the records that had ended before this time
+   */
+  public synchronized @Nullable PeerView view(Instant after) {
+    WatchReport last = latest;
+    if (last == null || clusterId.isEmpty() || observer.isEmpty()) {
+      return null;
+    }
+    List<HistoryRecord> own =
+        Stream.concat(
+                records.values().stream().filter(each -> !isOpen(each)),
+                Stream.ofNullable(open).map(each -> each.record(false)))
+            .filter(each -> !each.to().isBefore(after) || isOpen(each))
+            .filter(each -> each.clusterId().isEmpty() || each.clusterId().equals(clusterId))
+            .filter(each -> !beforeStep.contains(each.id()))
+            .sorted(Comparator.comparing(HistoryRecord::to))
+            .toList();
+    boolean more = own.size() > PeerView.MAX_RECORDS;
+    List<HistoryRecord> sent = own.stream().limit(PeerView.MAX_RECORDS).toList();
+    return new PeerView(
+        clusterId,
+        observer,
+        more ? sent.getLast().to().plusNanos(1) : last.time(),
+        sent.stream().map(each -> each.ended() || isOpen(each) ? each : unfinished(each)).toList(),
+        more);
+  }
+
+  private boolean isOpen(HistoryRecord record) {
+    return open != null && open.isSavedAs(record);
+  }
+
+  /** Only our own intervals show when we watched again after an earlier process had stopped. */
+  private HistoryRecord unfinished(HistoryRecord record) {
+    History own = snapshot(Objects.requireNonNull(latest).time());
+    return record.with(own.periods(record), false).cut();
   }
 
   private void addInterval(ClusterWindow window, WatchReport report) {
@@ -297,14 +369,13 @@ public final class HistoryRecorder {
     RecordBuffer buffer = open == null ? new RecordBuffer(now) : open;
     open = buffer;
     Instant since = latest == null ? now : latest.time();
-    String observer = window.localMember().map(MemberWindow::name).orElse(MemberPeriod.POLLED);
     List<MemberPeriod> seen =
         Stream.concat(
                 PolledPeriods.withVoters(periods, window, since).stream(),
                 PolledPeriods.commits(window).stream())
             .map(each -> each.polledBy(observer))
             .toList();
-    buffer.add(report, findings, seen, changes);
+    buffer.add(observer, report, findings, seen, changes);
     if (buffer.due()) {
       save(buffer.record(false));
     }
@@ -394,7 +465,13 @@ public final class HistoryRecorder {
     Set<Instant> known = intervals.stream().map(HistoryInterval::from).collect(Collectors.toSet());
     intervals.addAll(
         0, earlier.intervals().stream().filter(each -> !known.contains(each.from())).toList());
-    earlier.records().forEach(record -> records.putIfAbsent(record.id(), record));
+    for (HistoryRecord record : earlier.records()) {
+      if (record.ofPeer()) {
+        peers.restore(record);
+      } else {
+        records.putIfAbsent(record.id(), record);
+      }
+    }
     trim(earlier.time());
   }
 
@@ -415,9 +492,13 @@ public final class HistoryRecorder {
     return writes.times();
   }
 
+  private Stream<HistoryRecord> allRecords() {
+    return Stream.concat(records.values().stream(), peers.all().stream());
+  }
+
   /** Returns the IDs of the records that are kept. */
   public synchronized Set<String> recordIds() {
-    return Set.copyOf(records.keySet());
+    return allRecords().map(HistoryRecord::id).collect(Collectors.toUnmodifiableSet());
   }
 
   /**
@@ -425,11 +506,11 @@ public final class HistoryRecorder {
    * records from before the clock was set back, which would seem to happen again.
    */
   public synchronized History snapshot(Instant now, Instant after) {
-    boolean quiet = open == null && records.values().stream().noneMatch(r -> r.to().isAfter(after));
+    boolean quiet = open == null && allRecords().noneMatch(each -> each.to().isAfter(after));
     if (quiet) {
       return History.empty(now);
     }
-    History recent = snapshot(now).last(Duration.between(after, now));
+    History recent = snapshot(now, Duration.between(after, now));
     return new History(
         now,
         recent.intervals(),
@@ -447,7 +528,8 @@ public final class HistoryRecorder {
     List<HistoryInterval> all = new ArrayList<>(intervals);
     all.removeIf(each -> !each.to().isAfter(start));
     Optional.ofNullable(latest == null ? null : current(latest.time())).ifPresent(all::add);
-    Map<String, HistoryRecord> known = new HashMap<>(records);
+    Map<String, HistoryRecord> known = new HashMap<>();
+    allRecords().forEach(each -> known.put(each.id(), each));
     Optional.ofNullable(open)
         .map(each -> each.record(false))
         .ifPresent(each -> known.put(each.id(), each));

@@ -34,7 +34,12 @@ final class RecordBuffer {
 
   private static final int MAX_PERIODS = 80;
   private static final int MAX_PROOFS = 15;
-  private static final int MAX_LEADER_CHANGES = 20;
+  static final int MAX_LEADER_CHANGES = 20;
+
+  /** One report can add several findings and periods to a record that is almost full. */
+  static final int MOST_FINDINGS = 2 * MAX_FINDINGS;
+
+  static final int MOST_PERIODS = 2 * MAX_PERIODS;
 
   /** A warning that begins later than this after the last one gets its own record and trace. */
   private static final Duration TRACED = Duration.ofMinutes(1);
@@ -55,6 +60,7 @@ final class RecordBuffer {
   }
 
   private final Instant begun;
+  private final String id;
   private final Map<Key, RecordedFinding> findings = new LinkedHashMap<>();
   private final Map<Instant, LeaderChange> leaderChanges = new TreeMap<>();
   private final Map<String, String> names = new HashMap<>();
@@ -65,6 +71,7 @@ final class RecordBuffer {
   private Map<Key, Severity> open = Map.of();
   private List<MemberPeriod> periods = List.of();
   private String clusterId = "";
+  private String observer = "";
   private Instant now;
   private Instant grown;
   private Instant savedAt = Instant.MIN;
@@ -72,6 +79,7 @@ final class RecordBuffer {
 
   RecordBuffer(Instant now) {
     begun = now;
+    id = ID.format(now);
     grown = now;
     this.now = now;
   }
@@ -92,11 +100,13 @@ final class RecordBuffer {
 
   /** Adds a report's findings, and the periods and leader changes that are not saved yet. */
   void add(
+      String local,
       WatchReport report,
       List<Finding> present,
       List<MemberPeriod> seen,
       List<LeaderChange> changes) {
     now = report.time();
+    observer = local.isEmpty() ? observer : local;
     clusterId = clusterId.isEmpty() ? report.cluster().id() : clusterId;
     report.members().stream()
         .filter(each -> !each.id().isEmpty())
@@ -207,10 +217,16 @@ final class RecordBuffer {
     return due;
   }
 
+  /** Returns whether a record is a copy of this one. */
+  boolean isSavedAs(HistoryRecord record) {
+    return record.id().equals(id);
+  }
+
   HistoryRecord record(boolean ended) {
     return new HistoryRecord(
-        ID.format(begun),
+        id,
         clusterId,
+        observer,
         now,
         ended,
         names,
@@ -220,7 +236,7 @@ final class RecordBuffer {
         findings.values().stream()
             .filter(each -> !ended || each.finding().cause().isEvent())
             .sorted(RecordedFinding.BY_IMPORTANCE.reversed())
-            .limit(2 * MAX_FINDINGS)
+            .limit(MOST_FINDINGS)
             .toList(),
         List.copyOf(leaderChanges.values()),
         findings.keySet().stream()

@@ -1,0 +1,207 @@
+package io.etcdprobe.core.watch.history;
+
+import io.etcdprobe.core.timeline.Restart;
+import io.etcdprobe.core.common.limit.Ranked;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.timeline.MemberPeriod;
+import io.etcdprobe.core.timeline.MemberPeriod.State;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * The records of the other sidecars (decision 0096). A peer may add harm and explain its own node,
+ * so everything else is left out of its records. Not thread-safe.
+ */
+final class PeerRecords {
+
+  /** The most records of all peers together. Each peer has an equal share. */
+  static final int MAX_RECORDS = HistoryRecorder.MAX_RECORDS;
+
+  /** This many of a peer's latest records are kept, however mild they are. */
+  private static final int LATEST = 10;
+
+  /** How often a record is saved while only its times change. */
+  private static final Duration SAVE = Duration.ofSeconds(30);
+
+  /** How far the times in a record may be after its last update. */
+  private static final Duration AHEAD = Duration.ofSeconds(10);
+
+  private final Consumer<HistoryRecord> saver;
+  private final Map<String, HistoryRecord> records = new HashMap<>();
+
+  /** The saved copies of the records that go on. */
+  private final Map<String, HistoryRecord> saved = new HashMap<>();
+
+  PeerRecords(Consumer<HistoryRecord> saver) {
+    this.saver = saver;
+  }
+
+  Collection<HistoryRecord> all() {
+    return records.values();
+  }
+
+  /**
+   * Adds a view.
+   *
+   * @param members the names of the cluster's members
+   */
+  void add(String memberId, PeerView view, Set<String> members) {
+    List<HistoryRecord> told =
+        view.records().stream()
+            .limit(PeerView.MAX_RECORDS)
+            .filter(each -> !each.ofPeer() && !each.to().isAfter(view.time()))
+            .map(each -> credible(each, memberId, view, members))
+            .toList();
+    // A record that goes on is in every view, so one that is missing was cut short by a restart.
+    if (!view.more()) {
+      cut(memberId, told.stream().map(HistoryRecord::id).toList());
+    }
+    told.forEach(this::put);
+    trim(memberId, MAX_RECORDS / Math.max(1, members.size() - 1));
+  }
+
+  /** Adds a record that an earlier process saved. Only a new view can show that it goes on. */
+  void restore(HistoryRecord record) {
+    records.putIfAbsent(record.id(), record.cut());
+  }
+
+  /** Marks a peer's records as no longer going on, apart from the given ones. */
+  void cut(String memberId, List<String> except) {
+    of(memberId)
+        .filter(each -> !except.contains(each.id()) && !each.equals(each.cut()))
+        .toList()
+        .forEach(each -> put(each.cut()));
+  }
+
+  private Stream<HistoryRecord> of(String memberId) {
+    return records.values().stream().filter(each -> each.id().endsWith("-" + memberId));
+  }
+
+  private void put(HistoryRecord record) {
+    HistoryRecord known = records.put(record.id(), record);
+    HistoryRecord last = saved.get(record.id());
+    if (!record.equals(known)
+        && (last == null
+            || !conclusions(record).equals(conclusions(last))
+            || !last.to().plus(SAVE).isAfter(record.to()))) {
+      saved.put(record.id(), record);
+      saver.accept(record);
+    }
+    if (record.equals(record.cut())) {
+      saved.remove(record.id());
+    }
+  }
+
+  private static List<?> conclusions(HistoryRecord record) {
+    return List.of(
+        record.ended(),
+        Stream.ofNullable(record.open()).toList(),
+        record.leaderChanges(),
+        record.findings().stream()
+            .map(each ->
+                List.of(
+                    each.finding().cause(),
+                    each.from(),
+                    each.measured(),
+                    each.finding().contributors().size()))
+            .toList());
+  }
+
+  /** Drops a peer's mildest records, and then the oldest of all, such as a removed member's. */
+  private void trim(String memberId, int share) {
+    Comparator<HistoryRecord> newestFirst = Comparator.comparing(HistoryRecord::id).reversed();
+    of(memberId)
+        .sorted(newestFirst)
+        .skip(LATEST)
+        .sorted(Ranked.by(HistoryRecord::severity).reversed().thenComparing(newestFirst))
+        .skip(Math.max(0, share - LATEST))
+        .toList()
+        .forEach(each -> records.remove(each.id()));
+    records.values().stream()
+        .sorted(newestFirst)
+        .skip(MAX_RECORDS)
+        .toList()
+        .forEach(each -> records.remove(each.id()));
+    saved.keySet().retainAll(records.keySet());
+  }
+
+  private static HistoryRecord credible(
+      HistoryRecord record, String memberId, PeerView view, Set<String> members) {
+    String peer = view.member();
+    Instant last = record.to().plus(AHEAD);
+    return new HistoryRecord(
+        record.id() + "-" + memberId,
+        view.clusterId(),
+        peer,
+        record.to(),
+        record.ended(),
+        members.containsAll(record.names().values()) ? record.names() : Map.of(),
+        record.periods().stream()
+            .filter(each -> members.contains(each.member()) && !excusesOther(each, peer))
+            // A sidecar that rebooted with its node has a period up to its next start.
+            .filter(each -> each.to().isBefore(last.plus(Restart.LONGEST)))
+            .limit(RecordBuffer.MOST_PERIODS)
+            .map(each -> each.polledBy(peer))
+            .toList(),
+        record.findings().stream()
+            .filter(each -> each.to().isBefore(last))
+            .filter(each ->
+                each.finding().member().equals(peer) || isHarmToOthers(each, members))
+            .limit(RecordBuffer.MOST_FINDINGS)
+            .map(each -> withoutClaims(each, peer))
+            .toList(),
+        record.leaderChanges().stream()
+            .filter(each -> members.contains(each.from()) && members.contains(each.to()))
+            .filter(each -> each.time().isBefore(last))
+            .limit(RecordBuffer.MAX_LEADER_CHANGES)
+            .toList(),
+        Stream.ofNullable(record.open())
+            .flatMap(List::stream)
+            .limit(RecordBuffer.MOST_FINDINGS)
+            .toList());
+  }
+
+  /** Only m1's own node can say that m1 was shut down cleanly or rebooted. */
+  private static boolean excusesOther(MemberPeriod period, String peer) {
+    return !period.member().equals(peer) && period.is(State.STOPPED, State.BOOTED, State.REPLACED);
+  }
+
+  /** Each sidecar reads the state of the others itself. A blocked client port is the peer's own. */
+  private static boolean isHarmToOthers(RecordedFinding recorded, Set<String> members) {
+    Finding finding = recorded.finding();
+    return (members.contains(finding.member()) || finding.member().equals(Finding.CLUSTER))
+        && finding.cause() != Cause.NOT_REACHABLE
+        && finding.cause().isEvent()
+        && (recorded.disrupted() || recorded.absent() || finding.cause() == Cause.DEFRAGMENTATION);
+  }
+
+  /** Removes the steps, and what only another member's own node could have measured. */
+  private static RecordedFinding withoutClaims(RecordedFinding recorded, String peer) {
+    Finding told = recorded.finding();
+    boolean own = told.member().equals(peer);
+    return new RecordedFinding(
+        new Finding(
+            told.member(),
+            told.cause(),
+            told.severity(),
+            told.since(),
+            told.text(),
+            told.impact(),
+            told.evidence(),
+            List.of(),
+            told.latestStall(),
+            own ? told.reason() : null,
+            own ? told.culprit() : null),
+        recorded.from(),
+        recorded.to());
+  }
+}
