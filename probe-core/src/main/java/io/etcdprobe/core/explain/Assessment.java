@@ -1,5 +1,6 @@
 package io.etcdprobe.core.explain;
 
+import java.util.function.Predicate;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
@@ -93,7 +94,7 @@ public record Assessment(
     Transfers transfers = Transfers.in(seen.claims());
     Timeline timeline = Timeline.of(transfers.withoutGaps(seen), seen.voters());
     List<Claim> claims = new ArrayList<>();
-    seen.claims().forEach(each -> transfers.removeFrom(each).ifPresent(claims::add));
+    Witnesses.weigh(seen.claims()).forEach(each -> transfers.removeFrom(each).ifPresent(claims::add));
     List<Harm> harms = new ArrayList<>(timeline.harms());
     claims.removeAll(claims.stream().filter(each -> isAftermath(each, claims, timeline)).toList());
     List<Restart> planned = new ArrayList<>();
@@ -184,6 +185,7 @@ public record Assessment(
   /**
    * Returns the report that this was concluded from, with the ongoing incidents and their status.
    * Its first findings are the causes of the incidents, in their order and with their severities.
+   * Their other findings and the report's notes follow.
    */
   public WatchReport addTo(WatchReport report) {
     List<Incident> ongoing = ongoing();
@@ -191,8 +193,13 @@ public record Assessment(
     Stream.of(
             ongoing.stream()
                 .map(each -> Verdict.rated(shown(each).findFirst().orElseThrow(), each)),
-            ongoing.stream().flatMap(each -> each.open().stream()),
-            report.findings().stream())
+            ongoing.stream().flatMap(Assessment::shown),
+            // A delay that no incident shows has been overruled by a better witness.
+            report.findings().stream()
+                .filter(each ->
+                    each.severity() == Severity.INFO
+                        || !each.cause().delays()
+                        || ongoing.isEmpty()))
         .flatMap(each -> each)
         .forEach(next -> {
           if (findings.stream().noneMatch(next::isSameAs)) {
@@ -226,8 +233,17 @@ public record Assessment(
         open.stream()
             .filter(main::isSameAs)
             .findFirst()
-            .orElseGet(() -> main.withSeverity(Severity.WARNING).withAdvice(Remedies.usual(main)));
-    return Stream.concat(Stream.of(first), open.stream().filter(each -> !each.isSameAs(first)));
+            .orElseGet(() -> main.withSeverity(Severity.WARNING));
+    // If m1's node has measured a CPU limit, it adds nothing that m1 responds slowly.
+    Predicate<Finding> implied =
+        each ->
+            each.isSameAs(first)
+                || (each.cause() == Cause.UNRESPONSIVE
+                    && each.reason() == null
+                    && each.member().equals(first.member())
+                    && first.cause().delays());
+    return Stream.concat(Stream.of(first), open.stream().filter(implied.negate()))
+        .map(each -> each.advice().isEmpty() ? each.withAdvice(Remedies.usual(each)) : each);
   }
 
   private static Finding harmOnly(Incident incident) {

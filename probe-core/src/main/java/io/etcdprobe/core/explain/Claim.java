@@ -1,5 +1,6 @@
 package io.etcdprobe.core.explain;
 
+import io.etcdprobe.core.watch.history.HistoryRecord;
 import io.etcdprobe.core.explain.Incident.Culprit;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
@@ -44,12 +45,23 @@ public record Claim(
    * The origin of a measured claim.
    *
    * @param record the ID of the history's record; empty if it is not from a history
+   * @param observer the member whose sidecar recorded it; empty if that is unknown
    * @param finding the finding; null if the claim is a leader change
    * @param ended whether its end was seen
    * @param open the finding as it is now; null unless it is open
    */
   public record Polled(
-      String record, @Nullable RecordedFinding finding, boolean ended, @Nullable Finding open) {}
+      String record,
+      String observer,
+      @Nullable RecordedFinding finding,
+      boolean ended,
+      @Nullable Finding open) {
+
+    /** Returns whether another sidecar has sent it. */
+    boolean ofPeer() {
+      return HistoryRecord.ofPeer(record);
+    }
+  }
 
   /** Creates a claim from logs and metrics that names no clients. */
   public Claim(
@@ -150,6 +162,13 @@ public record Claim(
         .filter(each -> each.severity() != Severity.INFO);
   }
 
+  /** Returns whether the sidecar of the member that it is about has recorded it. */
+  boolean firstHand() {
+    return polled != null
+        && polled.finding != null
+        && polled.finding.finding().member().equals(polled.observer);
+  }
+
   boolean lasts() {
     return open().isPresent();
   }
@@ -169,7 +188,7 @@ public record Claim(
             leftOut,
             clients,
             reported,
-            new Polled(polled.record, polled.finding, polled.ended, now));
+            new Polled(polled.record, polled.observer, polled.finding, polled.ended, now));
   }
 
   Optional<Culprit> culprit() {

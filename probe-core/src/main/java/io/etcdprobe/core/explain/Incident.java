@@ -682,14 +682,15 @@ public record Incident(
       }
       // If the best cause is only a guess, another one for the same member may fit as well.
       Cause alternative =
-          suspects.stream()
-              .skip(1)
-              .filter(other -> other.member().equals(first.member()))
-              .filter(other ->
-                  first.confidence() == Confidence.LOW && other.confidence() == Confidence.LOW)
-              .map(Suspect::cause)
-              .findFirst()
-              .orElse(null);
+          first.confidence() != Confidence.LOW
+              ? null
+              : suspects.stream()
+                  .skip(1)
+                  .filter(other -> other.member().equals(first.member()))
+                  .filter(other -> other.confidence() == Confidence.LOW)
+                  .map(Suspect::cause)
+                  .findFirst()
+                  .orElse(null);
       return Optional.of(
           new Culprit(
               first.member(),

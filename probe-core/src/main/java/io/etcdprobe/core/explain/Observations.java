@@ -107,14 +107,14 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
   }
 
   /**
-   * Returns a copy in which exactly the given findings are open. A history can be some seconds old,
+   * Returns a copy in which exactly the given findings of ours are open. A history can be some seconds old,
    * so they replace what it says about the present.
    */
   public Observations with(List<Finding> present, Instant now) {
     List<Finding> unrecorded = new ArrayList<>(present);
     List<Claim> all = new ArrayList<>();
     for (Claim claim : claims) {
-      Finding was = claim.polled() == null ? null : claim.polled().open();
+      Finding was = claim.polled() == null || claim.polled().ofPeer() ? null : claim.polled().open();
       Finding is =
           unrecorded.stream()
               .filter(each -> was != null && each.isSameAs(was))
@@ -128,7 +128,7 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
     unrecorded.stream()
         .filter(each -> each.severity() != Severity.INFO)
         .forEach(each ->
-            all.add(claim(new Claim.Polled("", RecordedFinding.of(each, now), false, each))));
+            all.add(claim(new Claim.Polled("", "", RecordedFinding.of(each, now), false, each))));
     return new Observations(periods, all, voters);
   }
 
@@ -148,7 +148,7 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
         }
         Finding open = record.stillOpen(finding).orElse(null);
         claims.add(
-            claim(new Claim.Polled(record.id(), finding, open == null, lasts ? open : null)));
+            claim(new Claim.Polled(record.id(), record.observer(), finding, open == null, lasts ? open : null)));
       }
       record.leaderChanges().forEach(change -> changes.put(change, record.id()));
     }
@@ -220,7 +220,7 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
     return kind.outage() && kind != Harm.Kind.WRITES_REFUSED ? Harm.Kind.SLOW_REQUESTS : kind;
   }
 
-  private static Claim claim(Claim.Polled polled) {
+  static Claim claim(Claim.Polled polled) {
     Event.Origin origin = origin(polled.record());
     RecordedFinding recorded = Objects.requireNonNull(polled.finding());
     Finding finding = recorded.finding();
@@ -284,7 +284,7 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
         0,
         List.of(),
         List.of(new Harm(Harm.Kind.MEMBER_OUT, List.of(round.member()), round.from(), round.to())),
-        new Claim.Polled("", null, true, null));
+        new Claim.Polled("", "", null, true, null));
   }
 
   private static Claim claim(LeaderChange change, String record) {
@@ -305,7 +305,7 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
         0,
         List.of(),
         List.of(),
-        new Claim.Polled(record, null, true, null));
+        new Claim.Polled(record, "", null, true, null));
   }
 
   private static Event.Origin origin(String record) {

@@ -80,6 +80,7 @@ final class Trouble {
           .thenComparing(Ranked.by(Trouble::support))
           .thenComparing(each -> cause(each) != Cause.MEMBER_DOWN)
           .thenComparing(Claim::lasts)
+          .thenComparing(Claim::firstHand)
           .thenComparing(Claim::finding, Comparator.nullsFirst(RecordedFinding.BY_IMPORTANCE))
           .thenComparing(Ranked.by(Claim::kind))
           .thenComparingInt(Claim::elections)

@@ -19,6 +19,8 @@ record Flaw(Kind kind, String node, double at, int amount, String text) {
     PLANNED("incidents for planned work"),
     SPLIT("extra incidents of a split trouble"),
     WRONG_MEMBER("wrong members"),
+    OTHER_CAUSE("seconds with different members or causes on the nodes"),
+    OTHER_LIST("incidents that another node does not list"),
     FALSE_OK("false OKs of check or explain"),
     MILDER("check milder than its sidecar"),
     WRONG_LEAD("headlines during harm without its member"),

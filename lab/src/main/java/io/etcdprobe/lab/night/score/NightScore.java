@@ -20,6 +20,7 @@ public final class NightScore {
   private final SavedNight night;
   private final Truth truth;
   private final List<Notified> alerts;
+  private final NodesJudge nodes;
   private final List<Flaw> flaws = new ArrayList<>();
 
   /** Scores a night. */
@@ -30,6 +31,8 @@ public final class NightScore {
     flaws.addAll(StatusJudge.judge(night, truth));
     flaws.addAll(AnswerJudge.judge(night, truth));
     flaws.addAll(StoryJudge.judge(night, truth));
+    nodes = new NodesJudge(night);
+    flaws.addAll(nodes.flaws());
     for (String node : night.nodes()) {
       flaws.addAll(IncidentJudge.judge(night, truth, node));
       flaws.addAll(Blame.wrongMembers(night, truth, node));
@@ -75,7 +78,11 @@ public final class NightScore {
               .mapToInt(Flaw::amount)
               .sum());
     }
-    return table.text();
+    return table.text() + compared();
+  }
+
+  String compared() {
+    return line("the nodes' members and causes were compared in %d seconds", nodes.compared());
   }
 
   private String resources() {

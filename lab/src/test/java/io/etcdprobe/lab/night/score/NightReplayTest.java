@@ -18,7 +18,7 @@ class NightReplayTest {
 
   /** The rows of the score that depend only on the rules and the history. */
   private static final Set<Flaw.Kind> REPLAYED =
-      EnumSet.range(Flaw.Kind.OK_BEFORE_DETECTION, Flaw.Kind.WRONG_MEMBER);
+      EnumSet.range(Flaw.Kind.OK_BEFORE_DETECTION, Flaw.Kind.OTHER_LIST);
 
   static List<Path> nights() throws IOException {
     try (Stream<Path> directories = Files.list(Path.of("nights"))) {
@@ -32,11 +32,10 @@ class NightReplayTest {
     SavedNight live = SavedNight.read(directory);
     List<Entry> entries = new ArrayList<>(live.entries());
     entries.removeIf(Entry.Sample.class::isInstance);
-    for (String node : live.nodes()) {
-      entries.addAll(ReplayedSidecar.replay(live, directory, node));
-    }
+    entries.addAll(ReplayedSidecar.replay(live, directory));
 
-    String score = new NightScore(new SavedNight(entries)).details(REPLAYED);
+    NightScore replayed = new NightScore(new SavedNight(entries));
+    String score = replayed.details(REPLAYED) + replayed.compared();
 
     Generated.assertFile(directory.resolve("score.txt"), score);
   }

@@ -1,5 +1,13 @@
 package io.etcdprobe.lab.night.score;
 
+import io.etcdprobe.core.watch.history.PeerView;
+import io.etcdprobe.core.finding.Finding;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Deque;
+import java.util.ArrayDeque;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.etcdprobe.core.explain.LiveAssessment;
@@ -23,36 +31,109 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** Runs one node's traces through the current rules and the current history. */
+/** Runs a node's traces through the current rules and the current history, beside its peers. */
 final class ReplayedSidecar {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  private ReplayedSidecar() {}
+  private final String node;
+  private final HistoryRecorder history = new HistoryRecorder(HistoryRecorder.Listener.NONE);
+  private final LiveAssessment incidents = new LiveAssessment(history);
+  private final NavigableMap<Double, String> findings = new TreeMap<>();
+  private final Map<String, Instant> fetched = new HashMap<>();
+  private final Deque<Path> traces;
 
-  /** Returns what the sidecar would say now at the times of its samples, and its last page. */
-  static List<Entry> replay(SavedNight night, Path directory, String node) throws IOException {
-    HistoryRecorder history = new HistoryRecorder(HistoryRecorder.Listener.NONE);
-    LiveAssessment incidents = new LiveAssessment(history);
-    NavigableMap<Double, String> findings = new TreeMap<>();
-    Instant end = Instant.EPOCH;
-    for (List<Path> process : tracesByProcess(directory, node)) {
-      ClusterJudge judge = new ClusterJudge(() -> {});
-      for (Path trace : process) {
-        try (TraceReader reader = TraceReader.open(trace)) {
-          for (WatchReadings next = reader.next(); next != null; next = reader.next()) {
-            Evaluation evaluation = judge.evaluate(next.window());
-            WatchReport report = ClusterReport.of(next, evaluation, evaluation.findings(), null);
-            history.add(next.window(), report);
-            report = incidents.of(report).addTo(report);
-            end = report.time();
-            findings.put(
-                night.seconds(end), DocumentType.FINDINGS.line(FindingsSummary.of(report)));
-          }
-        }
-      }
-      history.interrupt();
+  private ClusterJudge judge = new ClusterJudge(() -> {});
+  private String process = "";
+  private @Nullable TraceReader reader;
+  private @Nullable WatchReadings next;
+  private WatchReport report = WatchReport.unknown(Instant.EPOCH);
+
+  private ReplayedSidecar(Path directory, String node) throws IOException {
+    this.node = node;
+    traces = new ArrayDeque<>(SavedNight.traces(directory));
+    traces.removeIf(trace -> !part(trace, 0).equals(node));
+    read();
+  }
+
+  /** Returns what the sidecars would say now at the times of their samples, and their last pages. */
+  static List<Entry> replay(SavedNight night, Path directory) throws IOException {
+    List<ReplayedSidecar> all = new ArrayList<>();
+    for (String node : night.nodes()) {
+      all.add(new ReplayedSidecar(directory, node));
     }
+    while (all.stream().anyMatch(each -> each.next != null)) {
+      all.stream()
+          .filter(each -> each.next != null)
+          .min(Comparator.comparing(each -> Objects.requireNonNull(each.next).window().now()))
+          .orElseThrow()
+          .evaluate(night, all);
+    }
+    List<Entry> entries = new ArrayList<>();
+    for (ReplayedSidecar each : all) {
+      entries.addAll(each.entries(night));
+    }
+    return entries;
+  }
+
+  /** Returns the node (0) or the number of the process (1) in a trace's name. */
+  private static String part(Path trace, int index) {
+    return trace.getFileName().toString().split("-", -1)[index];
+  }
+
+  private void read() throws IOException {
+    next = reader == null ? null : reader.next();
+    while (next == null) {
+      if (reader != null) {
+        reader.close();
+      }
+      Path trace = traces.poll();
+      if (trace == null || !part(trace, 1).equals(process)) {
+        history.interrupt();
+        judge = new ClusterJudge(() -> {});
+      }
+      if (trace == null) {
+        return;
+      }
+      process = part(trace, 1);
+      reader = TraceReader.open(trace);
+      next = reader.next();
+    }
+  }
+
+  private void evaluate(SavedNight night, List<ReplayedSidecar> all) throws IOException {
+    WatchReadings readings = Objects.requireNonNull(next);
+    Evaluation evaluation = judge.evaluate(readings.window());
+    report = ClusterReport.of(readings, evaluation, evaluation.findings(), null);
+    history.add(readings.window(), report);
+    all.stream().filter(peer -> !peer.node.equals(node)).forEach(this::fetch);
+    findings.put(
+        night.seconds(report.time()),
+        DocumentType.FINDINGS.line(FindingsSummary.of(incidents.of(report).addTo(report))));
+    read();
+  }
+
+  /** Fetches a view as often as a sidecar does in trouble, unless one of the two is cut off. */
+  private void fetch(ReplayedSidecar peer) {
+    Instant after = fetched.getOrDefault(peer.node, Instant.EPOCH);
+    if (after.plusSeconds(2).isAfter(report.time())) {
+      return;
+    }
+    String id = peer.node.substring(1);
+    PeerView view = cutOff() || peer.cutOff() ? null : peer.history.view(after);
+    if (view != null) {
+      history.add(id, view);
+      fetched.put(peer.node, view.time());
+    } else if (after.plusSeconds(6).isBefore(report.time())) {
+      history.lost(id);
+    }
+  }
+
+  private boolean cutOff() {
+    return report.findings().stream().anyMatch(Finding::isolated);
+  }
+
+  private List<Entry> entries(SavedNight night) throws IOException {
     List<Entry> entries = new ArrayList<>();
     for (Entry.Sample live : night.samples(node)) {
       // The sample names the evaluation that it shows, unless the sidecar did not respond.
@@ -66,20 +147,8 @@ final class ReplayedSidecar {
               ? live
               : new Entry.Sample(node, live.at(), 0, JSON.readTree(same.getValue())));
     }
-    JsonNode page = JSON.readTree(DocumentType.HISTORY.line(history.snapshot(end)));
+    JsonNode page = JSON.readTree(DocumentType.HISTORY.line(history.snapshot(report.time())));
     entries.add(new Entry.Page(node, "morning", night.ended().at(), true, page));
     return entries;
-  }
-
-  private static Collection<List<Path>> tracesByProcess(Path directory, String node)
-      throws IOException {
-    Map<String, List<Path>> processes = new TreeMap<>();
-    for (Path trace : SavedNight.traces(directory)) {
-      String[] name = trace.getFileName().toString().split("-", -1);
-      if (name[0].equals(node)) {
-        processes.computeIfAbsent(name[1], _ -> new ArrayList<>()).add(trace);
-      }
-    }
-    return processes.values();
   }
 }

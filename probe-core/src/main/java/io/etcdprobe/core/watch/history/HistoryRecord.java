@@ -104,6 +104,11 @@ public record HistoryRecord(
 
   /** Returns whether it is the copy of another sidecar's record. */
   public boolean ofPeer() {
+    return ofPeer(id);
+  }
+
+  /** Returns whether an ID is that of the copy of another sidecar's record. */
+  public static boolean ofPeer(String id) {
     return id.contains("-");
   }
 

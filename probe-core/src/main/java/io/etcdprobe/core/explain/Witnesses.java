@@ -1,0 +1,139 @@
+package io.etcdprobe.core.explain;
+
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.history.RecordedFinding;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Weighs what several sidecars say about the same time (decision 0096). No rule asks which of them
+ * is the local one, so all nodes conclude the same from the same records.
+ *
+ * <p>A finding that is overruled keeps its time and its severity, and becomes a symptom. So no harm
+ * is lost.
+ */
+final class Witnesses {
+
+  /** The warnings that sidecars have recorded. */
+  private final List<Claim> warnings;
+
+  private Witnesses(List<Claim> claims) {
+    warnings =
+        claims.stream()
+            .filter(each -> each.finding() != null && !observer(each).isEmpty())
+            .filter(each -> finding(each).severity() != Severity.INFO)
+            .toList();
+  }
+
+  /** Returns the claims, with each guess that a better witness contradicts as a symptom. */
+  static List<Claim> weigh(List<Claim> claims) {
+    Witnesses witnesses = new Witnesses(claims);
+    return witnesses.warnings.stream().map(Witnesses::observer).distinct().count() < 2
+        ? claims
+        : claims.stream().map(witnesses::weigh).toList();
+  }
+
+  private Claim weigh(Claim claim) {
+    if (!isGuess(claim)) {
+      return claim;
+    }
+    String member = finding(claim).member();
+    String observer = observer(claim);
+    // m2 sees m1 respond late and suspects its link, while m1's node measures a CPU limit.
+    List<Claim> firstHand =
+        about(member, claim)
+            .filter(each -> observer(each).equals(member) && recorded(each).explains())
+            .toList();
+    if (!firstHand.isEmpty()) {
+      return firstHand.stream().anyMatch(each -> agree(each, claim))
+          ? claim
+          : symptom(claim, member);
+    }
+    // m1's own link loses packets, as m2 and m3 see too. Only m1 thinks that m3's does.
+    return witnesses(member, claim).size() == 1
+            && witnesses(observer, claim).size() > 1
+            && (finding(claim).cause().ofLink() || recorded(claim).onlySymptom())
+        ? symptom(claim, observer)
+        : claim;
+  }
+
+  /** Returns whether a sidecar says why another member is slow. */
+  private static boolean isGuess(Claim claim) {
+    if (claim.finding() == null || observer(claim).isEmpty()) {
+      return false;
+    }
+    Finding finding = finding(claim);
+    return finding.severity() != Severity.INFO
+        && finding.cause().delays()
+        && !finding.member().equals(observer(claim))
+        && !finding.member().equals(Finding.CLUSTER);
+  }
+
+  /** A measured reason can give a stall another cause, so only a sidecar without one can agree. */
+  private static boolean agree(Claim firstHand, Claim guess) {
+    return finding(firstHand).cause() == finding(guess).cause() && !recorded(firstHand).measured();
+  }
+
+  /** Returns the delays of a member at about the time of a claim. */
+  private Stream<Claim> about(String member, Claim when) {
+    return warnings.stream()
+        .filter(each -> each.time().gapNanos(when.time()) <= Grouping.NEAR_NANOS)
+        .filter(each -> finding(each).member().equals(member) && finding(each).cause().delays());
+  }
+
+  private Set<String> witnesses(String member, Claim when) {
+    return about(member, when).map(Witnesses::observer).collect(Collectors.toSet());
+  }
+
+  private static Claim symptom(Claim claim, String member) {
+    Claim.Polled polled = Objects.requireNonNull(claim.polled());
+    RecordedFinding recorded = recorded(claim);
+    return Observations.claim(
+        new Claim.Polled(
+            polled.record(),
+            polled.observer(),
+            new RecordedFinding(
+                symptom(recorded.finding(), member, polled.observer()),
+                recorded.from(),
+                recorded.to()),
+            polled.ended(),
+            Optional.ofNullable(polled.open())
+                .map(open -> symptom(open, member, polled.observer()))
+                .orElse(null)));
+  }
+
+  private static Finding symptom(Finding guess, String member, String observer) {
+    return new Finding(
+        member,
+        Cause.UNRESPONSIVE,
+        guess.severity(),
+        guess.since(),
+        member.equals(guess.member())
+            ? "as seen from %s, %s".formatted(observer, guess.text())
+            : "its node has trouble reaching " + guess.member(),
+        guess.impact(),
+        List.of(),
+        List.of(),
+        guess.latestStall(),
+        null,
+        null);
+  }
+
+  private static String observer(Claim claim) {
+    return Objects.requireNonNull(claim.polled()).observer();
+  }
+
+  private static RecordedFinding recorded(Claim claim) {
+    return Objects.requireNonNull(claim.finding());
+  }
+
+  private static Finding finding(Claim claim) {
+    return recorded(claim).finding();
+  }
+}
