@@ -13,7 +13,6 @@ import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.core.timeline.Outage;
 import io.etcdprobe.core.timeline.Restart;
 import io.etcdprobe.core.timeline.Timeline;
-import io.etcdprobe.core.watch.fact.WalHang;
 import io.etcdprobe.core.watch.history.RecordedFinding;
 import java.time.Duration;
 import java.time.Instant;
@@ -508,7 +507,7 @@ final class Trouble {
   private boolean isRefuted(Claim claim) {
     RecordedFinding found = claim.finding();
     return found != null
-        && WalHang.inferred(found.finding())
+        && found.finding().inferredHang()
         && found(each -> each.finding().cause() == Cause.NETWORK_LOSS).stream()
             .anyMatch(each -> each.time().gapNanos(claim.time()) <= Grouping.NEAR_NANOS);
   }

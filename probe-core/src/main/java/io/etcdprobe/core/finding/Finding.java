@@ -135,6 +135,13 @@ public record Finding(
     return Measure.QUORUM_UNSEEN.isIn(evidence);
   }
 
+  /** Returns whether it is a hung write that no fsync and no thread has confirmed. */
+  public boolean inferredHang() {
+    return reason == null
+        && Measure.HANGING_SECONDS.isIn(evidence)
+        && !Measure.LONGEST_FSYNC_SECONDS.isIn(evidence);
+  }
+
   /** Returns whether another finding has the same member and cause, which identify a finding. */
   public boolean isSameAs(Finding other) {
     return member.equals(other.member) && cause == other.cause;

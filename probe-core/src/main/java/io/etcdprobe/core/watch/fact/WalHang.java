@@ -1,7 +1,6 @@
 package io.etcdprobe.core.watch.fact;
 
 import io.etcdprobe.core.finding.Finding;
-import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.member.Buckets;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.MetricsReading;
@@ -57,14 +56,7 @@ public final class WalHang {
    * was the disk, the hang goes on or the histogram shows it.
    */
   public static boolean unconfirmed(Finding finding) {
-    return inferred(finding) && finding.stallNanos() < READ_STATE_NANOS;
-  }
-
-  /** Returns whether a finding is a hang that no fsync and no thread has confirmed. */
-  public static boolean inferred(Finding finding) {
-    return Measure.HANGING_SECONDS.isIn(finding.evidence())
-        && !Measure.LONGEST_FSYNC_SECONDS.isIn(finding.evidence())
-        && finding.reason() == null;
+    return finding.inferredHang() && finding.stallNanos() < READ_STATE_NANOS;
   }
 
   /**
