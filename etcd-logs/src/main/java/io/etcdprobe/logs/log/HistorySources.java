@@ -114,7 +114,7 @@ final class HistorySources {
                 .toList(),
             records.stream()
                 .filter(each -> range(each.from(), each.to()).overlaps(from, to))
-                .toList());
+                .toList()).withoutRepeats();
     String cluster =
         Stream.concat(
                 all.intervals().stream().map(each -> Map.entry(each.to(), each.clusterId())),

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.explain;
 
+import java.util.stream.Collectors;
 import static java.util.function.Predicate.not;
 
 import io.etcdprobe.core.common.limit.Ranked;
@@ -121,12 +122,13 @@ record MergedClaims(List<Claim> claims, List<Harm> harms, TimeRange extent, End 
         && claims.stream().flatMap(Claim::harms).noneMatch(each -> each.kind().outage())
         && harms.stream().noneMatch(each -> each.kind().outage() || each.is(Harm.Kind.LEADER_LOST))
         && claims.stream().noneMatch(each -> each.finding() != null && each.finding().disrupted())
-        && claims.stream()
-                .filter(each -> each.finding() != null)
-                .map(Claim::polled)
-                .distinct()
-                .count()
-            < Restart.LOOP
+        && polled()
+            .filter(each -> each.finding() != null)
+            .distinct()
+            .collect(Collectors.groupingBy(Claim.Polled::observer, Collectors.counting()))
+            .values()
+            .stream()
+            .allMatch(absences -> absences < Restart.LOOP)
         && extent.nanos() <= Restart.LONGEST.toNanos();
   }
 

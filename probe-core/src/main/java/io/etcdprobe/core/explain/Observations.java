@@ -177,7 +177,11 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
     return new Observations(
         periods,
         claims,
-        history.records().isEmpty() ? 0 : history.records().getLast().names().size());
+        history.records().reversed().stream()
+            .mapToInt(each -> each.names().size())
+            .filter(size -> size > 0)
+            .findFirst()
+            .orElse(0));
   }
 
   /**

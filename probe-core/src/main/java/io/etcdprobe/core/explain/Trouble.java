@@ -257,7 +257,7 @@ final class Trouble {
         && alike(cause(logged), Cause.DISK_STALL);
   }
 
-  private static boolean alike(@Nullable Cause one, @Nullable Cause other) {
+  static boolean alike(@Nullable Cause one, @Nullable Cause other) {
     return one == other
         || Stream.of(one, other)
             .allMatch(each -> each == Cause.DISK_SLOW || each == Cause.DISK_STALL);

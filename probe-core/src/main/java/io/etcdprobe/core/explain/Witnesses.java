@@ -1,5 +1,7 @@
 package io.etcdprobe.core.explain;
 
+import static java.util.function.Predicate.not;
+import java.util.Map;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
@@ -12,31 +14,38 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Weighs what several sidecars say about the same time (decision 0096). No rule asks which of them
- * is the local one, so all nodes conclude the same from the same records.
+ * Weighs what several sidecars say about the same time (decision 0096). Once trouble has ended, no rule
+ * asks which of them is the local one. So all nodes list the same incidents.
  *
  * <p>A finding that is overruled keeps its time and its severity, and becomes a symptom. So no harm
  * is lost.
  */
 final class Witnesses {
 
-  /** The warnings that sidecars have recorded. */
-  private final List<Claim> warnings;
+  /** The warnings that sidecars have recorded, by the member that they are about. */
+  private final Map<String, List<Claim>> warnings;
 
   private Witnesses(List<Claim> claims) {
     warnings =
         claims.stream()
             .filter(each -> each.finding() != null && !observer(each).isEmpty())
             .filter(each -> finding(each).severity() != Severity.INFO)
-            .toList();
+            .collect(Collectors.groupingBy(each -> finding(each).member()));
   }
 
   /** Returns the claims, with each guess that a better witness contradicts as a symptom. */
   static List<Claim> weigh(List<Claim> claims) {
     Witnesses witnesses = new Witnesses(claims);
-    return witnesses.warnings.stream().map(Witnesses::observer).distinct().count() < 2
-        ? claims
-        : claims.stream().map(witnesses::weigh).toList();
+    return claims.stream().filter(not(witnesses::isHearsay)).map(witnesses::weigh).toList();
+  }
+
+  /** Returns whether a peer says that another member has a problem now, and nobody else sees any. */
+  private boolean isHearsay(Claim claim) {
+    return claim.lasts()
+        && Objects.requireNonNull(claim.polled()).ofPeer()
+        && isAboutOther(claim)
+        && near(finding(claim).member(), claim)
+            .allMatch(each -> observer(each).equals(observer(claim)));
   }
 
   private Claim weigh(Claim claim) {
@@ -47,7 +56,7 @@ final class Witnesses {
     String observer = observer(claim);
     // m2 sees m1 respond late and suspects its link, while m1's node measures a CPU limit.
     List<Claim> firstHand =
-        about(member, claim)
+        near(member, claim)
             .filter(each -> observer(each).equals(member) && recorded(each).explains())
             .toList();
     if (!firstHand.isEmpty()) {
@@ -65,30 +74,34 @@ final class Witnesses {
 
   /** Returns whether a sidecar says why another member is slow. */
   private static boolean isGuess(Claim claim) {
-    if (claim.finding() == null || observer(claim).isEmpty()) {
-      return false;
-    }
-    Finding finding = finding(claim);
-    return finding.severity() != Severity.INFO
-        && finding.cause().delays()
-        && !finding.member().equals(observer(claim))
-        && !finding.member().equals(Finding.CLUSTER);
+    return claim.finding() != null
+        && isAboutOther(claim)
+        && finding(claim).severity() != Severity.INFO
+        && finding(claim).cause().delays();
   }
 
-  /** A measured reason can give a stall another cause, so only a sidecar without one can agree. */
+  private static boolean isAboutOther(Claim claim) {
+    return !observer(claim).isEmpty()
+        && !claim.firstHand()
+        && !finding(claim).member().equals(Finding.CLUSTER);
+  }
+
   private static boolean agree(Claim firstHand, Claim guess) {
-    return finding(firstHand).cause() == finding(guess).cause() && !recorded(firstHand).measured();
+    return finding(guess).cause() == Cause.UNRESPONSIVE
+        || Trouble.alike(finding(firstHand).cause(), finding(guess).cause());
   }
 
-  /** Returns the delays of a member at about the time of a claim. */
-  private Stream<Claim> about(String member, Claim when) {
-    return warnings.stream()
-        .filter(each -> each.time().gapNanos(when.time()) <= Grouping.NEAR_NANOS)
-        .filter(each -> finding(each).member().equals(member) && finding(each).cause().delays());
+  /** Returns the warnings about a member at about the time of a claim. */
+  private Stream<Claim> near(String member, Claim when) {
+    return warnings.getOrDefault(member, List.of()).stream()
+        .filter(each -> each.time().gapNanos(when.time()) <= Grouping.NEAR_NANOS);
   }
 
   private Set<String> witnesses(String member, Claim when) {
-    return about(member, when).map(Witnesses::observer).collect(Collectors.toSet());
+    return near(member, when)
+        .filter(each -> finding(each).cause().delays())
+        .map(Witnesses::observer)
+        .collect(Collectors.toSet());
   }
 
   private static Claim symptom(Claim claim, String member) {

@@ -92,24 +92,28 @@ public record History(
         records.add(record.with(periods, !one.lasts(record)).withCulpritsOf(named));
       }
     }
+    histories.forEach(
+        one -> one.records.stream().filter(HistoryRecord::ofPeer).forEach(records::add));
     return Optional.of(
         new History(
-            all.stream().map(History::time).max(Comparator.naturalOrder()).orElseThrow(),
-            longest.values().stream().flatMap(List::stream).toList(),
-            Stream.concat(records.stream(), copies(histories, records)).toList()));
+                all.stream().map(History::time).max(Comparator.naturalOrder()).orElseThrow(),
+                longest.values().stream().flatMap(List::stream).toList(),
+                records)
+            .withoutRepeats());
   }
 
-  /** Returns the latest copy of each peer's record whose original is not at hand. */
-  private static Stream<HistoryRecord> copies(List<History> all, List<HistoryRecord> originals) {
-    Map<String, HistoryRecord> latest = new HashMap<>();
-    all.stream()
-        .flatMap(one -> one.records.stream())
+  /** Keeps one copy of each peer's record, which is the latest, and none beside its original. */
+  public History withoutRepeats() {
+    Map<String, HistoryRecord> copies = new HashMap<>();
+    BinaryOperator<HistoryRecord> later =
+        BinaryOperator.maxBy(Comparator.comparing(HistoryRecord::to));
+    records.stream()
         .filter(HistoryRecord::ofPeer)
-        .forEach(each ->
-            latest.merge(
-                each.origin(), each, BinaryOperator.maxBy(Comparator.comparing(HistoryRecord::to))));
-    originals.forEach(each -> latest.remove(each.origin()));
-    return latest.values().stream();
+        .forEach(each -> copies.merge(each.origin(), each, later));
+    List<HistoryRecord> originals = own().records;
+    originals.forEach(each -> copies.remove(each.origin()));
+    return new History(
+        time, intervals, Stream.concat(originals.stream(), copies.values().stream()).toList());
   }
 
   /** Returns what this sidecar has seen itself, without the records of its peers. */

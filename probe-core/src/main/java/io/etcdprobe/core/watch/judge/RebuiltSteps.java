@@ -52,7 +52,7 @@ public final class RebuiltSteps {
 
   /**
    * Returns the report with steps. A stall of the local member gets the sample's reason if the
-   * sidecar found none. The findings lose their culprits, because adding one changes the steps.
+   * sidecar found none. Its findings lose their culprits, because adding one changes the steps.
    *
    * @param local the name of the member on this node
    * @param readings the sidecar's latest readings, oldest first
@@ -126,6 +126,11 @@ public final class RebuiltSteps {
   }
 
   private Finding withSteps(Finding reported, ClusterWindow cluster) {
+    // Only its own node can confirm the limit or the process that a peer has named.
+    if (!reported.member().equals(local)
+        && (reported.reason() != null || reported.culprit() != null)) {
+      return reported.withAdvice(Remedies.usual(reported));
+    }
     Finding finding =
         new Finding(
             reported.member(),
