@@ -12,7 +12,8 @@ import java.util.Optional;
 
 /**
  * Exports the open problems with their texts as labels. Each new text is a new series in
- * Prometheus, so a text is kept until its problem is a tenth older, or for an hour. Thread-safe.
+ * Prometheus, so a text is kept until its problem is a tenth older, or for an hour. It is replaced
+ * at once if it would name the wrong member or cause. Thread-safe.
  */
 final class ProblemSeries {
 
@@ -32,12 +33,18 @@ final class ProblemSeries {
       Duration age = problem.length().minus(before.length()).abs();
       boolean fresh =
           age.compareTo(before.length().dividedBy(10)) < 0 && age.compareTo(OLDEST_TEXT) < 0;
-      next.put(problem.id(), fresh ? before : problem);
+      next.put(problem.id(), fresh && blame(before).equals(blame(problem)) ? before : problem);
     }
     described = next;
     latest = problems;
     installation = installed;
     updatedNanos = nowNanos;
+  }
+
+  private static Optional<Map.Entry<String, Cause>> blame(Problem problem) {
+    return problem.report().findings().stream()
+        .findFirst()
+        .map(lead -> Map.entry(lead.member(), lead.cause()));
   }
 
   synchronized void put(MetricFamilies families, String local, long nowNanos) {

@@ -13,6 +13,7 @@ import io.etcdprobe.core.finding.CertificateExpiry;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Protection;
 import io.etcdprobe.core.finding.ProtectionEvent;
+import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
 import io.etcdprobe.core.watch.sidecar.HostReading;
@@ -73,6 +74,21 @@ class SidecarMetricsTest {
     }
 
     assertThat(series).hasSizeBetween(30, 40);
+  }
+
+  @Test
+  void replacesTheTextOfAProblemWhenItsCauseChanges() throws IOException {
+    metrics.update(SidecarReports.healthy());
+    Problem.Id id = new Problem.Id(Problem.Kind.DEGRADED, "m1", null);
+    for (Cause cause : List.of(Cause.DISK_SLOW, Cause.DISK_STALL)) {
+      Finding finding =
+          new Finding("m1", cause, Severity.WARNING, Instant.EPOCH, "slow", List.of(), List.of());
+      WatchReport report = WatchReport.unknown(Instant.EPOCH).withFindings(List.of(finding));
+      Problem problem = new Problem(id, Duration.ofHours(1), 1, report, null);
+      metrics.updateProblems(new Problems("ab", null, List.of(problem)), Installation.UNKNOWN);
+
+      assertThat(Scrape.of(metrics).text()).contains("headline=\"m1: " + cause.text());
+    }
   }
 
   @Test
