@@ -2,6 +2,7 @@
 @import io.etcdprobe.core.finding.WatchReport
 @import io.etcdprobe.export.html.FindingCard
 @import io.etcdprobe.export.html.Formats
+@import io.etcdprobe.export.text.FindingAge
 
 @param WatchReport watch
 <section id="findings" aria-label="findings">
@@ -9,11 +10,11 @@
     <h2>Findings</h2>
   @endif
   @for(var finding : watch.findings())
-    !{var card = new FindingCard(finding, watch.time());}
+    !{var card = new FindingCard(finding);}
     <details id="${card.id()}" class="card finding ${card.look().style()}">
       <summary>
         <span class="badge">${card.look().word()}</span> <bdi>${card.title()}</bdi>
-        <span class="age">for ${LatencyText.span(card.age())}</span>
+        <span class="age">for ${LatencyText.span(FindingAge.of(finding, watch))}</span>
       </summary>
       @template.watch.steps(card)
       <dl class="evidence">

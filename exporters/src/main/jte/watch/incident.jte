@@ -15,7 +15,7 @@
   @endif
   @for(var recorded : incident.findings())
     !{var finding = recorded.finding();}
-    !{var shown = new FindingCard(finding, card.now());}
+    !{var shown = new FindingCard(finding);}
     <h4><span class="badge ${shown.look().style()}">${shown.look().word()}</span> <bdi>${shown.title()}</bdi> <a href="${shown.runbook()}">Runbook</a></h4>
     <dl class="steps">
       <dt>When</dt>

@@ -5,16 +5,10 @@ import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.export.text.Quantity;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.Locale;
 
-/**
- * The view model of one finding in {@code watch/findings.jte}.
- *
- * @param now the time of the report that contains the finding
- */
-public record FindingCard(Finding finding, Instant now) {
+/** The view model of one finding in {@code watch/findings.jte}. */
+public record FindingCard(Finding finding) {
 
   private static final double LARGEST_PLAIN = 1e15;
 
@@ -39,11 +33,6 @@ public record FindingCard(Finding finding, Instant now) {
   /** Returns the relative URL of the cause's runbook entry. */
   public String runbook() {
     return "runbook#" + finding.cause().key();
-  }
-
-  /** Returns the time since the finding started. */
-  public Duration age() {
-    return Duration.between(finding.since(), now);
   }
 
   /**

@@ -33,7 +33,7 @@ public record WatchBanner(WatchReport report) {
   public @Nullable FindingCard lead() {
     return Headline.of(report)
         .finding()
-        .map(found -> new FindingCard(found, report.time()))
+        .map(FindingCard::new)
         .orElse(null);
   }
 
@@ -49,7 +49,7 @@ public record WatchBanner(WatchReport report) {
    * included.
    */
   public List<FindingCard> others() {
-    return rest().limit(NAMED).map(finding -> new FindingCard(finding, report.time())).toList();
+    return rest().limit(NAMED).map(FindingCard::new).toList();
   }
 
   /** Counts the warnings and critical findings that do not fit in the page's banner. */

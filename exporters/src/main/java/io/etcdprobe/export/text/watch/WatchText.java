@@ -10,6 +10,7 @@ import io.etcdprobe.core.finding.Protection;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.export.text.CulpritText;
+import io.etcdprobe.export.text.FindingAge;
 import io.etcdprobe.export.text.FindingImpactText;
 import io.etcdprobe.export.text.Page;
 import io.etcdprobe.export.text.ProtectionText;
@@ -222,7 +223,7 @@ public final class WatchText {
 
   private void finding(Finding finding) {
     String word = finding.severity().name();
-    String age = LatencyText.span(Duration.between(finding.since(), report.time()));
+    String age = LatencyText.span(FindingAge.of(finding, report));
     String title = Headline.title(finding) + " (began " + age + " ago)";
     page.blank();
     rule(style.severity(finding.severity(), word) + " ", word.length() + 1, title);
