@@ -48,7 +48,10 @@ public record ProbeLateness(List<ProbeDelay> delays, long nowNanos) {
     long counted = 0;
     // Several threads can report the same delay.
     for (ProbeDelay delay :
-        delays.stream().sorted(Comparator.comparingLong(ProbeDelay::startNanos)).toList()) {
+        delays.stream()
+            .filter(each -> each.endNanos() - fromNanos > 0 && toNanos - each.startNanos() > 0)
+            .sorted(Comparator.comparingLong(ProbeDelay::startNanos))
+            .toList()) {
       long end = Math.min(delay.endNanos() - fromNanos, length);
       lost += Math.max(0, end - Math.max(counted, delay.startNanos() - fromNanos));
       counted = Math.max(counted, end);
