@@ -37,6 +37,7 @@ public final class Replay implements AutoCloseable {
    */
   public record Step(
       long elapsedNanos,
+      WatchReadings readings,
       Evaluation evaluation,
       WatchReport report,
       ClusterAvailability availability,
@@ -91,6 +92,7 @@ public final class Replay implements AutoCloseable {
       report = assessment.addTo(report);
       return new Step(
           now - startNanos,
+          readings,
           evaluation,
           report.withFindings(new SafeSteps(report, availability).findings()),
           availability,

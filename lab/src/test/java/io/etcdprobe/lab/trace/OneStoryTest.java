@@ -22,12 +22,15 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Follows each recorded incident from the live report to everything that tells of it later. */
 class OneStoryTest {
 
+  @Execution(ExecutionMode.CONCURRENT)
   @ParameterizedTest
   @MethodSource("io.etcdprobe.lab.trace.WithoutCausesTest#damaged")
   void laterAnswersAgreeAndAreNoMilderThanTheWatch(Path trace) throws IOException {
