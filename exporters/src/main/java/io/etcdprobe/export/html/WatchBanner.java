@@ -31,10 +31,7 @@ public record WatchBanner(WatchReport report) {
    * action.
    */
   public @Nullable FindingCard lead() {
-    return Headline.of(report)
-        .finding()
-        .map(FindingCard::new)
-        .orElse(null);
+    return Headline.of(report).finding().map(FindingCard::new).orElse(null);
   }
 
   /** Returns for how long the leading incident has gone on, or null if there is none. */

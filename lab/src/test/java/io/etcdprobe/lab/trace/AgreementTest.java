@@ -113,7 +113,8 @@ class AgreementTest {
   private static <T> T read(Path trace, Function<Stream<String>, T> reader) {
     try (BufferedReader lines =
         new BufferedReader(
-            new InputStreamReader(new XZInputStream(new BufferedInputStream(Files.newInputStream(trace))), UTF_8))) {
+            new InputStreamReader(
+                new XZInputStream(new BufferedInputStream(Files.newInputStream(trace))), UTF_8))) {
       return reader.apply(lines.lines());
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
@@ -174,7 +175,8 @@ class AgreementTest {
   @ParameterizedTest
   @MethodSource("recordingsWithoutReadings")
   void checkNamesWhatTheSidecarReported(Path trace) throws Exception {
-    io.etcdprobe.watch.trace.Recording recording = new io.etcdprobe.watch.trace.Recording(trace, Version.number());
+    io.etcdprobe.watch.trace.Recording recording =
+        new io.etcdprobe.watch.trace.Recording(trace, Version.number());
     WatchReport reported = null;
     for (long i = count(trace, "[\"report of sidecar\",{"); i > 0; i--) {
       reported = recording.request(SIDECAR, () -> null).watch();
@@ -197,7 +199,8 @@ class AgreementTest {
     Told lead = lead(reported).orElse(null);
     when = "for " + lead;
     // check gives at most a warning for an incident that has ended.
-    expect("check", lead == null ? !headline.startsWith("CRITICAL") : lead.leads(headline), headline);
+    expect(
+        "check", lead == null ? !headline.startsWith("CRITICAL") : lead.leads(headline), headline);
     assertAgreement(trace);
   }
 
@@ -207,7 +210,9 @@ class AgreementTest {
         .findFirst()
         .map(Told::of)
         .or(() ->
-            report.lead().map(each -> new Told(report.status(), each.member(), each.cause(), each.since())));
+            report
+                .lead()
+                .map(each -> new Told(report.status(), each.member(), each.cause(), each.since())));
   }
 
   private void assertAgreement(Path trace) {
@@ -218,7 +223,10 @@ class AgreementTest {
 
   private void compareWithoutIncident(NodeOutputs node) throws IOException {
     WatchReport report = node.report();
-    expect("JSON", report.lead().isEmpty() && !report.status().atLeast(Status.WARNING), report.findings());
+    expect(
+        "JSON",
+        report.lead().isEmpty() && !report.status().atLeast(Status.WARNING),
+        report.findings());
     if (!node.history().last(RECENT).records().isEmpty()) {
       expectNone("list", node.listed().stream().map(WeekEntry::incident));
       expectNone("explain", node.explain().incidents().stream());
@@ -312,7 +320,8 @@ class AgreementTest {
     Optional<Told> json = Told.first(explanation.incidents().stream());
     expect("explain's JSON", json.equals(Optional.of(lead)), json);
     List<String> screen = NodeOutputs.screen(explanation);
-    expect("explain's status", screen.getFirst().startsWith(lead.status().name()), screen.getFirst());
+    expect(
+        "explain's status", screen.getFirst().startsWith(lead.status().name()), screen.getFirst());
     expect("explain", lead.isNamedBy(screen.getFirst().split(" +", 2)[1]), screen.getFirst());
     String time = first(screen, "when  ");
     expect("explain's start", time.split(" to ", 2)[0].contains(CLOCK.format(lead.start())), time);
@@ -356,11 +365,14 @@ class AgreementTest {
       // Its value is the length of the outage, which can begin long after the incident.
       ongoing.stream()
           .findFirst()
-          .ifPresent(lead -> expect(output, Told.of(lead).isNamedBy(series.label("headline")), said));
+          .ifPresent(
+              lead -> expect(output, Told.of(lead).isNamedBy(series.label("headline")), said));
       expect(
           output + "'s start",
           ongoing.stream().anyMatch(each -> series.value() <= seconds(each.time().from(), now)),
-          said + ", incidents for " + ongoing.stream().map(each -> seconds(each.time().from(), now)).toList());
+          said
+              + ", incidents for "
+              + ongoing.stream().map(each -> seconds(each.time().from(), now)).toList());
       return;
     }
 
@@ -389,7 +401,11 @@ class AgreementTest {
     }
     String both = said + ", about " + told;
     expect(output + "'s text", told.isNamedBy(series.label("headline")), both);
-    expect(output + "'s member", id.member().equals(isShared(named.cause(), step.report()) ? Finding.CLUSTER : told.member()), both);
+    expect(
+        output + "'s member",
+        id.member()
+            .equals(isShared(named.cause(), step.report()) ? Finding.CLUSTER : told.member()),
+        both);
     expect(
         output + "'s cause",
         (id.cause() == null || id.cause() == told.cause())

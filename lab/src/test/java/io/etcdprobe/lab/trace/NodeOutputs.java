@@ -156,7 +156,16 @@ record NodeOutputs(WatchReport report, History history, String local) {
 
   private SidecarReport sidecar() {
     return new SidecarReport(
-        "", "", local, MemberTiming.ASSUMED, report, DiskProbeReport.off(), null, Map.of(), SELF, false);
+        "",
+        "",
+        local,
+        MemberTiming.ASSUMED,
+        report,
+        DiskProbeReport.off(),
+        null,
+        Map.of(),
+        SELF,
+        false);
   }
 
   private static String text(String html) {

@@ -101,18 +101,18 @@ final class StepsComparison {
   }
 
   private void compare(NodeReport sent) throws IOException {
-      byte[] json = sent.json();
-      NodeReport received = NodeReport.parse(json).orElseThrow();
+    byte[] json = sent.json();
+    NodeReport received = NodeReport.parse(json).orElseThrow();
 
-      assertThat(received.watch().findings()).allMatch(each -> each.advice().isEmpty());
-      assertThat(steps(rebuild(received, whatRootSees(sent))))
-          .as("%s at %s", trace, sent.watch().time())
-          .isEqualTo(steps(sent.watch()));
-      if (causes.addAll(sent.watch().findings().stream().map(Finding::cause).toList())) {
-        assertThat(steps(rebuild(marked(json), NodeSample.NONE)))
-            .noneMatch(each -> each.contains(MARKER));
-      }
+    assertThat(received.watch().findings()).allMatch(each -> each.advice().isEmpty());
+    assertThat(steps(rebuild(received, whatRootSees(sent))))
+        .as("%s at %s", trace, sent.watch().time())
+        .isEqualTo(steps(sent.watch()));
+    if (causes.addAll(sent.watch().findings().stream().map(Finding::cause).toList())) {
+      assertThat(steps(rebuild(marked(json), NodeSample.NONE)))
+          .noneMatch(each -> each.contains(MARKER));
     }
+  }
 
   private static NodeReport marked(byte[] json) throws IOException {
     JsonNode tree = JSON.readTree(json);

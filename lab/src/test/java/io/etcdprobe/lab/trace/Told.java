@@ -67,7 +67,8 @@ record Told(Status status, String member, @Nullable Cause cause, Instant start) 
     if (!found) {
       Matcher missing = MISSING.matcher(headline);
       return missing.find()
-          ? cause == Cause.MEMBER_DOWN && List.of(missing.group(1).split(", | and ")).contains(member)
+          ? cause == Cause.MEMBER_DOWN
+              && List.of(missing.group(1).split(", | and ")).contains(member)
           : cause == null && ofCluster && headline.endsWith("cause unknown");
     }
     String members = blame.group(1) == null ? blame.group(2) : blame.group(1);
@@ -84,7 +85,13 @@ record Told(Status status, String member, @Nullable Cause cause, Instant start) 
   private List<String> otherWords() {
     return switch (cause) {
       case null ->
-          List.of("requests fail (cause unknown)", "writes are not committing", "writes stalled", "no leader", "no quorum", "slow requests");
+          List.of(
+              "requests fail (cause unknown)",
+              "writes are not committing",
+              "writes stalled",
+              "no leader",
+              "no quorum",
+              "slow requests");
       case ALARM -> List.of("writes refused");
       case CPU_STARVED ->
           List.of(

@@ -20,7 +20,6 @@ import io.etcdprobe.export.text.TextWidth;
 import io.etcdprobe.export.text.WaitText;
 import io.etcdprobe.export.text.screen.Frame;
 import io.etcdprobe.export.text.screen.View;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
