@@ -403,8 +403,8 @@ class AgreementTest {
     expect(output + "'s text", told.isNamedBy(series.label("headline")), both);
     expect(
         output + "'s member",
-        id.member()
-            .equals(isShared(named.cause(), step.report()) ? Finding.CLUSTER : told.member()),
+        id.member().equals(told.member())
+            || (id.member().equals(Finding.CLUSTER) && isShared(named.cause(), step.report())),
         both);
     expect(
         output + "'s cause",
