@@ -80,7 +80,9 @@ public record WeekEntry(String id, Incident incident, @Nullable Path trace, Inst
     }
     return main != null
         ? Headline.title(main)
-        : harm == null ? "The quorum may have been lost" : harm.text() + ", cause unknown";
+        : harm == null
+            ? "The quorum may have been lost"
+            : IncidentSummary.unexplained(harm, incident.member());
   }
 
   /** Returns the time, the length and the culprit. */

@@ -1,11 +1,11 @@
 package io.etcdprobe.export.html;
 
-import io.etcdprobe.core.explain.LookbackPeriod;
-import io.etcdprobe.core.explain.Incident;
-import io.etcdprobe.core.check.Retrospect;
-import io.etcdprobe.core.check.PastReport;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.check.PastReport;
+import io.etcdprobe.core.check.Retrospect;
+import io.etcdprobe.core.explain.Incident;
+import io.etcdprobe.core.explain.LookbackPeriod;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Finding;

@@ -189,7 +189,14 @@ final class AlertDelays {
    * Returns the outage. A node that is cut off sees the same, so it also reports its own member.
    * The alert rules drop the one that the other sidecars contradict.
    */
-  private List<Problem> unavailable(Duration length) {
+  private List<Problem> unavailable(Duration withoutWrites) {
+    // The last commit can be a poll older than the first sign of the incident.
+    Duration length =
+        assessment.ongoing().stream()
+            .map(this::length)
+            .max(Duration::compareTo)
+            .filter(longest -> longest.compareTo(withoutWrites) < 0)
+            .orElse(withoutWrites);
     List<Finding> findings =
         report.findings().stream()
             .filter(each -> each.severity() != Severity.INFO)
@@ -202,7 +209,7 @@ final class AlertDelays {
             1,
             with(findings),
             new Problem.Loss(List.of(), length));
-    Harm present = new Harm(Harm.Kind.NO_QUORUM, List.of(), now().minus(length), now());
+    Harm present = new Harm(Harm.Kind.NO_QUORUM, List.of(), now().minus(withoutWrites), now());
     Duration lost = inMinuteBefore(now(), Stream.concat(outages(), Stream.of(present)));
     if (local.isEmpty() || away(local) || lost.compareTo(CUT_OFF) < 0) {
       return List.of(outage);
@@ -211,7 +218,11 @@ final class AlertDelays {
         outage,
         new Problem(
             new Problem.Id(Kind.REQUESTS_FAILING, local, null),
-            length,
+            assessment.ongoing().stream()
+                .filter(each -> each.member().equals(local))
+                .findFirst()
+                .map(this::length)
+                .orElse(length),
             1,
             with(findings.stream().filter(each -> each.member().equals(local)).toList()),
             new Problem.Loss(List.of(local), lost)));

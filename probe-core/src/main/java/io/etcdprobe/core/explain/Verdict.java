@@ -19,16 +19,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides the status of an incident, and what it means for a command (decisions 0073 and 0095). A
- * result with several parts has the worst of their statuses.
+ * Decides the status of an incident, and what it means for a command (decisions 0073 and 0095).
  *
  * <ul>
  *   <li>An incident is critical if writes stopped or kept failing, if the leadership or data was at
  *       risk, or if a rule rated it so. Otherwise it is a warning.
  *   <li>It is unknown if planned work may account for all that is known.
- *   <li>{@code explain} gives every incident its own status, however old it is.
+ *   <li>{@code explain} has the status of its leading incident, however old that is.
  *   <li>{@code check} asks whether the cluster needs attention now. So an incident that has ended
- *       is at most a warning there, and only while it is recent or recurs.
+ *       is at most a warning there, and only while it is recent or recurs. The result has the worst
+ *       status of its parts.
  * </ul>
  */
 public final class Verdict {
@@ -73,7 +73,7 @@ public final class Verdict {
         explanation.counted().isPresent()
             ? AT_RISK
             : explanation.status() == Explanation.Conclusion.QUIET ? Status.OK : Status.UNKNOWN;
-    return explanation.incidents().stream().map(Verdict::of).reduce(undated, Status::worse);
+    return explanation.incidents().stream().min(Incident.ORDER).map(Verdict::of).orElse(undated);
   }
 
   /** Returns the finding that stands for an ongoing incident, with the incident's severity. */

@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -154,12 +155,24 @@ public final class IncidentSummary {
    */
   public static Optional<String> successiveFaults(Incident incident, UnaryOperator<String> name) {
     List<Culprit> faults = incident.successiveFaults();
-    return faults.stream().map(Culprit::cause).distinct().count() < 2
-        ? Optional.empty()
-        : Optional.of(
-            faults.stream()
+    if (faults.stream().map(Culprit::cause).distinct().count() < 2) {
+      return Optional.empty();
+    }
+    // While it goes on, every output begins with the same member.
+    boolean lastFirst = incident.ongoing() && faults.getLast().member().equals(incident.member());
+    return Optional.of(
+        (lastFirst ? faults.reversed() : faults)
+            .stream()
                 .map(each -> name.apply(each.member()) + ": " + incident.why(each))
-                .collect(Collectors.joining(", then ")));
+                .collect(Collectors.joining(lastFirst ? ", after " : ", then ")));
+  }
+
+  /** Describes harm without a cause, such as {@code m1: failed requests, cause unknown}. */
+  public static String unexplained(Harm harm, String member) {
+    return (member.equals(Finding.CLUSTER)
+            ? harm.text()
+            : member + ": " + harm.text().toLowerCase(Locale.ROOT))
+        + ", cause unknown";
   }
 
   /** Returns what to do about an incident's culprit. For a recorded stall, check says the same. */

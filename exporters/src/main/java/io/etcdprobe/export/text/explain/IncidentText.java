@@ -76,7 +76,7 @@ record IncidentText(
         .orElse(
             harm == null
                 ? "Found an incident, but not its cause"
-                : harm.text() + ", cause unknown");
+                : IncidentSummary.unexplained(harm, layout.name(incident.member())));
   }
 
   /** Names all members that were down in an outage, so that each node names the same. */
