@@ -91,6 +91,7 @@ record Told(Status status, String member, @Nullable Cause cause, Instant start) 
               "writes stalled",
               "no leader",
               "no quorum",
+              "failed requests",
               "slow requests");
       case ALARM -> List.of("writes refused");
       case CPU_STARVED ->

@@ -327,14 +327,15 @@ final class AlertDelays {
     for (Finding finding : findings) {
       Kind kind = AlertKinds.of(finding);
       String member = finding.member();
-      Duration length = member.equals(incident.member()) ? length(incident) : age(finding.since());
+      boolean shared = isShared(finding);
+      Duration length =
+          shared || member.equals(incident.member()) ? length(incident) : age(finding.since());
       if (kind == Kind.DEGRADED && away(member) && !portBlocked(member)) {
         List<Finding> own = findings.stream().filter(each -> each.member().equals(member)).toList();
         problems.add(problem(Kind.MEMBER_DOWN, member, null, length, own));
       } else if (kind != Kind.DEGRADED
           && warnings()
               .noneMatch(later -> AlertKinds.isLaterStage(later.cause(), finding.cause()))) {
-        boolean shared = isShared(finding);
         List<Finding> same =
             shared
                 ? warnings().filter(each -> each.cause() == finding.cause()).toList()
