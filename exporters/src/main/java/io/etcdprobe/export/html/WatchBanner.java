@@ -31,10 +31,7 @@ public record WatchBanner(WatchReport report) {
    * action.
    */
   public @Nullable FindingCard lead() {
-    return Headline.of(report)
-        .finding()
-        .map(found -> new FindingCard(found, report.time()))
-        .orElse(null);
+    return Headline.of(report).finding().map(FindingCard::new).orElse(null);
   }
 
   /** Returns for how long the leading incident has gone on, or null if there is none. */
@@ -49,7 +46,7 @@ public record WatchBanner(WatchReport report) {
    * included.
    */
   public List<FindingCard> others() {
-    return rest().limit(NAMED).map(finding -> new FindingCard(finding, report.time())).toList();
+    return rest().limit(NAMED).map(FindingCard::new).toList();
   }
 
   /** Counts the warnings and critical findings that do not fit in the page's banner. */
