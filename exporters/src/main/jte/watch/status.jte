@@ -11,6 +11,14 @@
 !{var report = page.report();}
 <header>
   <h1>etcd-probe@if(!page.member().isEmpty()) on <bdi>${page.member()}</bdi>@endif</h1>
+  @if(!page.peers().isEmpty())
+    <p class="muted">
+      Other nodes:
+      @for(var peer : page.peers().entrySet())
+        <a href="${peer.getValue()}"><bdi>${peer.getKey()}</bdi></a>
+      @endfor
+    </p>
+  @endif
   @if(report != null)
     <p class="muted">
       <time datetime="${report.watch().time().toString()}">${Formats.utc(report.watch().time())}</time>

@@ -52,7 +52,8 @@ public final class EtcdMember implements AutoCloseable {
    * its name inside the given directory, and a log file next to it.
    *
    * @param scheme the scheme of the client URLs, http or https
-   * @param flags the flags for all members; {@code {port}} stands for the member's client port
+   * @param flags the flags for all members; {@code {port}} stands for the member's client port, and
+   *     {@code {n}} for the number in its name
    */
   static List<EtcdMember> prepare(
       EtcdBuild build, Path directory, String scheme, int size, String... flags)
@@ -75,7 +76,8 @@ public final class EtcdMember implements AutoCloseable {
       List<String> command =
           command(build, name, directory.resolve(name), client, peers.get(i), initial.toString());
       for (String flag : flags) {
-        command.add(flag.replace("{port}", Integer.toString(port)));
+        command.add(
+            flag.replace("{port}", Integer.toString(port)).replace("{n}", Integer.toString(i + 1)));
       }
       members.add(new EtcdMember(build, name, directory, URI.create(client), command));
     }

@@ -33,6 +33,7 @@ import io.etcdprobe.watch.discovery.LocalMachine;
 import io.etcdprobe.watch.discovery.LocalMembers;
 import io.etcdprobe.watch.history.HistoryStore;
 import io.etcdprobe.watch.kubernetes.Pods;
+import io.etcdprobe.watch.kubernetes.WorkloadFinder;
 import io.etcdprobe.watch.live.loop.Canary;
 import io.etcdprobe.watch.live.loop.MemberSource;
 import io.etcdprobe.watch.live.loop.MemberSources;
@@ -40,6 +41,8 @@ import io.etcdprobe.watch.live.loop.ProtectOptions;
 import io.etcdprobe.watch.live.loop.Watch;
 import io.etcdprobe.watch.live.loop.WatchOptions;
 import io.etcdprobe.watch.live.polling.QuietPeriod;
+import io.etcdprobe.watch.peer.PeerViews;
+import io.etcdprobe.watch.peer.Route;
 import io.etcdprobe.watch.timer.SleepClock;
 import io.etcdprobe.watch.trace.Input;
 import io.etcdprobe.watch.trace.Inputs;
@@ -111,6 +114,7 @@ public final class ClusterProbe implements AutoCloseable {
     private Function<Instant, Duration> podLookback = _ -> Duration.ofMinutes(1);
     private boolean onNode;
     private boolean readsKeys;
+    private boolean asksSidecars;
     private boolean memberStopped;
     private boolean assesses = true;
     private Installation installation = Installation.UNKNOWN;
@@ -171,6 +175,15 @@ public final class ClusterProbe implements AutoCloseable {
       return this;
     }
 
+    /**
+     * Adds the views of the other members' sidecars, if this is a member's node. They must listen
+     * on the default port, without TLS.
+     */
+    public Builder askSidecars() {
+      asksSidecars = true;
+      return this;
+    }
+
     /** Sets how etcd is installed on this machine, which the steps in findings are fitted to. */
     public Builder installation(Installation found) {
       installation = found;
@@ -223,9 +236,11 @@ public final class ClusterProbe implements AutoCloseable {
 
   private final @Nullable LocalHost host;
   private final boolean lackedCredentials;
+  private final boolean usesTls;
   private final LocalSpace space = new LocalSpace();
   private final HistoryRecorder history = new HistoryRecorder(HistoryRecorder.Listener.NONE);
   private final LiveAssessment incidents = new LiveAssessment(history);
+  private final PeerViews peers;
   private volatile WatchReport latest;
 
   /** The latest report before its steps and this machine's readings were completed. */
@@ -239,6 +254,11 @@ public final class ClusterProbe implements AutoCloseable {
     this.setup = setup;
     LOG.debug("Watching with {}", setup.options);
     lackedCredentials = setup.sources != null && setup.sources.awaitingCredentials();
+    usesTls =
+        setup.sources != null
+            && (setup.sources.credentials().access().certificate() != null
+                || setup.options.endpoints().stream()
+                    .anyMatch(each -> ClientUrl.of(each).secure()));
     inputs = setup.machine.inputs();
     measured = setup.host != null || setup.onNode;
     host =
@@ -249,6 +269,7 @@ public final class ClusterProbe implements AutoCloseable {
         WatchReport.unknown(inputs.time(setup.clock::instant))
             .withDoubts(List.of(new Doubt(Doubt.Kind.TOO_EARLY, Finding.CLUSTER)));
     judged = latest;
+    peers = PeerViews.into(history, latest.time());
     watch = new Watch(inputs, setup.clock, setup.options, setup.members, host);
     due = setup.clock.nanoTime();
     if (setup.sources != null && setup.pods == null) {
@@ -447,6 +468,10 @@ public final class ClusterProbe implements AutoCloseable {
     if (setup.assesses && evaluation != null) {
       history.add(evaluation.facts().window(), report);
       report = incidents.of(report).addTo(report);
+      if (setup.asksSidecars && host != null) {
+        Route route = routeToSidecars(false, WorkloadFinder.SIDECAR_PORT, false);
+        peers.update(route, evaluation.facts().window(), report, null);
+      }
     }
     report = withSteps(report, installation(report));
     LOG.debug(
@@ -643,6 +668,18 @@ public final class ClusterProbe implements AutoCloseable {
     portTaken = taken;
   }
 
+  /**
+   * Returns how to reach the other members' sidecars, or null if the members are simulated.
+   *
+   * @param secure whether their listeners use TLS
+   * @param loopback whether only loopback addresses may be asked
+   */
+  public @Nullable Route routeToSidecars(boolean secure, int port, boolean loopback) {
+    return setup.sources == null
+        ? null
+        : new Route(setup.sources.credentials(), usesTls, secure, port, loopback);
+  }
+
   /** Returns the problems with the credential files, one line each. */
   public List<String> credentialProblems() {
     return setup.sources == null ? List.of() : setup.sources.notices();
@@ -663,6 +700,7 @@ public final class ClusterProbe implements AutoCloseable {
 
   @Override
   public void close() {
+    peers.close();
     watch.close();
     if (host != null && setup.host == null) {
       host.close();

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param week the incidents and risks of the last week, or null before the first report
  * @param now the current time, used to compute the report's age
  * @param links the names of other pages, keyed by relative URL
+ * @param peers the URLs of the other sidecars' status pages, keyed by member name
  */
 public record StatusPage(
     @Nullable SidecarReport report,
@@ -26,7 +27,8 @@ public record StatusPage(
     ClusterHistory history,
     @Nullable Week week,
     Instant now,
-    Map<String, String> links) {
+    Map<String, String> links,
+    Map<String, String> peers) {
 
   /** The interval at which the browser refreshes the page, in seconds. */
   public static final int REFRESH_SECONDS = 5;

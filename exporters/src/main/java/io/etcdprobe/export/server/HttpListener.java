@@ -6,6 +6,7 @@ import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
 import io.etcdprobe.core.watch.history.ClusterHistory;
 import io.etcdprobe.core.watch.history.History;
+import io.etcdprobe.core.watch.sidecar.PeerEndpoint;
 import io.etcdprobe.core.watch.sidecar.SidecarReport;
 import io.etcdprobe.export.html.RecordingPage;
 import io.etcdprobe.export.prometheus.SidecarMetrics;
@@ -78,6 +79,7 @@ public final class HttpListener implements AutoCloseable {
    * @param history the supplier of the recent latencies that the charts show
    * @param inspect the action that makes the sidecar fetch fresh data from the members. It runs
    *     when a client requests {@code /api/v1/status?inspect}.
+   * @param peers serves the other sidecars, and knows their pages
    * @throws ListenException if the address or the web configuration cannot be used
    */
   public static HttpListener start(
@@ -87,12 +89,13 @@ public final class HttpListener implements AutoCloseable {
       Supplier<History> week,
       Supplier<Map<String, Path>> traces,
       Supplier<ClusterHistory> history,
-      Runnable inspect)
+      Runnable inspect,
+      PeerEndpoint peers)
       throws ListenException {
     return start(
         options,
         WebConfigReloader.of(options.webConfig()),
-        new SidecarPages(metrics, latest, week, traces, history, inspect),
+        new SidecarPages(metrics, latest, week, traces, history, inspect, peers),
         limits());
   }
 
@@ -217,6 +220,11 @@ public final class HttpListener implements AutoCloseable {
     if (interrupted) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  /** Returns whether the listener uses TLS. */
+  public boolean secure() {
+    return server instanceof HttpsServer;
   }
 
   /** Returns the address and port that the listener is bound to. */

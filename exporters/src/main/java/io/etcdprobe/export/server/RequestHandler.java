@@ -52,6 +52,14 @@ final class RequestHandler implements HttpHandler {
      * block.
      */
     Callable<WebResponse> answering(HttpExchange exchange) throws InterruptedException;
+
+    /**
+     * Returns the task for a GET request that has no password although one is required, or null to
+     * refuse it. The task must authenticate the client in another way.
+     */
+    default @Nullable Callable<WebResponse> withoutPassword(HttpExchange exchange) {
+      return null;
+    }
   }
 
   private final WebConfigReloader access;
@@ -146,7 +154,7 @@ final class RequestHandler implements HttpHandler {
   }
 
   /**
-   * Returns an error response if the client is not authorized. Returns null if the client is
+   * Returns the response for a client without a valid password. Returns null if the client is
    * authorized.
    */
   private @Nullable WebResponse refusal(HttpExchange exchange, Users users) {
@@ -156,7 +164,9 @@ final class RequestHandler implements HttpHandler {
     BasicCredentials basicCredentials =
         BasicCredentials.of(exchange.getRequestHeaders().getFirst("Authorization"));
     if (basicCredentials == null) {
-      return unauthorized();
+      Callable<WebResponse> task =
+          exchange.getRequestMethod().equals("GET") ? site.withoutPassword(exchange) : null;
+      return task == null ? unauthorized() : done(responseWorker, task);
     }
     try {
       return switch (passwords.check(users, basicCredentials)) {
@@ -179,8 +189,7 @@ final class RequestHandler implements HttpHandler {
   }
 
   private static WebResponse unauthorized() {
-    return WebResponse.plain(UNAUTHORIZED, "A user name and password are required.")
-        .with("WWW-Authenticate", "Basic realm=\"etcd-probe\", charset=\"UTF-8\"");
+    return WebResponse.plain(UNAUTHORIZED, "A user name and password are required.");
   }
 
   private static WebResponse done(Worker worker, Callable<WebResponse> work) {
@@ -205,6 +214,9 @@ final class RequestHandler implements HttpHandler {
     Headers headers = exchange.getResponseHeaders();
     ALWAYS.forEach(headers::set);
     response.headers().forEach(headers::set);
+    if (response.status() == UNAUTHORIZED) {
+      headers.set("WWW-Authenticate", "Basic realm=\"etcd-probe\", charset=\"UTF-8\"");
+    }
     config.headers().forEach(headers::set);
     if (exchange.getRequestMethod().equals("HEAD")) {
       headers.set("Content-Length", Integer.toString(response.body().length));

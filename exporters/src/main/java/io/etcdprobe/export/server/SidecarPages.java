@@ -1,11 +1,13 @@
 package io.etcdprobe.export.server;
 
 import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpsExchange;
 import io.etcdprobe.core.finding.FindingsSummary;
 import io.etcdprobe.core.watch.heatmap.Heatmap;
 import io.etcdprobe.core.watch.history.ClusterHistory;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.HistoryInterval;
+import io.etcdprobe.core.watch.sidecar.PeerEndpoint;
 import io.etcdprobe.core.watch.sidecar.SidecarReport;
 import io.etcdprobe.core.watch.sidecar.SidecarStatus;
 import io.etcdprobe.export.html.StatusPage;
@@ -14,7 +16,9 @@ import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.prometheus.SidecarMetrics;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.cert.Certificate;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -36,6 +40,7 @@ final class SidecarPages implements RequestHandler.Site {
   private final Supplier<Map<String, Path>> traces;
   private final Supplier<ClusterHistory> history;
   private final Runnable inspect;
+  private final PeerEndpoint peers;
 
   /**
    * Creates the sidecar's endpoints.
@@ -44,6 +49,7 @@ final class SidecarPages implements RequestHandler.Site {
    * @param traces the supplier of the trace files that exist, by incident ID
    * @param inspect the action that makes the sidecar fetch fresh data from the members. It runs
    *     when a client requests {@code /api/v1/status?inspect}.
+   * @param peers serves the other sidecars, and knows their pages
    */
   SidecarPages(
       SidecarMetrics metrics,
@@ -51,18 +57,27 @@ final class SidecarPages implements RequestHandler.Site {
       Supplier<History> week,
       Supplier<Map<String, Path>> traces,
       Supplier<ClusterHistory> history,
-      Runnable inspect) {
+      Runnable inspect,
+      PeerEndpoint peers) {
     this.metrics = new MetricsResponder(metrics.registry());
     this.latest = latest;
     this.week = week;
     this.traces = traces;
     this.history = history;
     this.inspect = inspect;
+    this.peers = peers;
   }
 
   @Override
   public Callable<WebResponse> answering(HttpExchange exchange) {
     return () -> respond(exchange);
+  }
+
+  @Override
+  public @Nullable Callable<WebResponse> withoutPassword(HttpExchange exchange) {
+    return WebPage.at(exchange.getRequestURI().getPath()) == WebPage.VIEW
+        ? () -> view(exchange, false)
+        : null;
   }
 
   private WebResponse respond(HttpExchange exchange) throws IOException {
@@ -81,12 +96,39 @@ final class SidecarPages implements RequestHandler.Site {
           json(report -> DocumentType.FINDINGS.line(FindingsSummary.of(report.watch())));
       case HEATMAP -> json(report -> DocumentType.HEATMAP.line(heatmap(week.get(), report)));
       case HISTORY -> history();
+      case VIEW -> view(exchange, true);
       case HEALTHY -> WebResponse.plain(OK, "etcd-probe is healthy.");
       case READY ->
           latest.get() == null
               ? WebResponse.plain(UNAVAILABLE, "No report yet.")
               : WebResponse.plain(OK, "etcd-probe is ready.");
     };
+  }
+
+  private WebResponse view(HttpExchange exchange, boolean loggedIn) {
+    Certificate[] own =
+        exchange instanceof HttpsExchange secure
+            ? secure.getSSLSession().getLocalCertificates()
+            : null;
+    PeerEndpoint.Response response =
+        peers.respond(
+            new PeerEndpoint.Request(
+                Objects.requireNonNullElse(exchange.getRequestURI().getRawQuery(), ""),
+                exchange.getRemoteAddress().getAddress().getHostAddress(),
+                loggedIn,
+                Objects.requireNonNullElse(
+                    exchange.getRequestHeaders().getFirst(PeerEndpoint.SIGNATURE), ""),
+                own == null
+                    ? ""
+                    : Base64.getEncoder().encodeToString(own[0].getPublicKey().getEncoded())));
+    WebResponse page =
+        WebResponse.of(
+            response.status(),
+            response.status() == OK ? WebResponse.JSON : WebResponse.PLAIN,
+            response.body());
+    return response.signature().isEmpty()
+        ? page
+        : page.with(PeerEndpoint.SIGNATURE, response.signature());
   }
 
   /** Returns the HTML status page. */
@@ -100,7 +142,8 @@ final class SidecarPages implements RequestHandler.Site {
             history.get(),
             report == null ? null : new Week(past, report, traces.get(), query),
             Instant.now(),
-            WebPage.links());
+            WebPage.links(),
+            peers.pages());
     return WebResponse.html(page.render(), StatusPage.CONTENT_SECURITY_POLICY);
   }
 

@@ -5,7 +5,7 @@
  * <pre>{@code
  * ListenOptions options = new ListenOptions("127.0.0.1", 9579, null);
  * try (HttpListener listener =
- *     HttpListener.start(options, metrics, latest::get, week, traces, history, inspect)) {
+ *     HttpListener.start(options, metrics, latest::get, week, traces, history, inspect, peers)) {
  *   listener.address();
  * }
  * }</pre>

@@ -123,6 +123,7 @@ public final class FindingImpactText {
       case NOT_DURABLE ->
           "Clients are not affected now, but confirmed writes can be lost when a machine fails.";
       case FILE_SYSTEM, LAYER_NOT_VISIBLE -> "Clients are not affected now.";
+      case VIEW_MISSING -> "Clients are not affected, but a cause on that node may not be found.";
       case DATA_DIVERGED -> "Clients get different data depending on the member that they reach.";
       case CERTIFICATE_EXPIRY ->
           "Open connections keep working, but after the expiry no new one can be made, so a restart"

@@ -122,6 +122,7 @@ class BrowserIT {
             history,
             new Week(Weeks.quiet(), report, Map.of(), ""),
             WatchReports.NOW,
+            Map.of(),
             Map.of())
         .render();
   }

@@ -229,7 +229,8 @@ class StatusPageTest {
                     Map.of(),
                     "incident=" + Weeks.id(WatchReports.NOW.minusSeconds(3600))),
             WatchReports.NOW.plusSeconds(secondsLater),
-            LINKS)
+            LINKS,
+            Map.of())
         .render();
   }
 

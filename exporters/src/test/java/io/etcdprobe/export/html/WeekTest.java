@@ -1,11 +1,11 @@
 package io.etcdprobe.export.html;
 
-import io.etcdprobe.core.explain.LookbackPeriod;
-import io.etcdprobe.core.explain.Incident;
-import io.etcdprobe.core.check.Retrospect;
-import io.etcdprobe.core.check.PastReport;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.check.PastReport;
+import io.etcdprobe.core.check.Retrospect;
+import io.etcdprobe.core.explain.Incident;
+import io.etcdprobe.core.explain.LookbackPeriod;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Finding;
@@ -223,6 +223,7 @@ class WeekTest {
   private static String page(
       SidecarReport report, History history, Map<String, Path> traces, String query) {
     Week week = new Week(history, report, traces, query);
-    return new StatusPage(report, null, Histories.healthy(60), week, NOW, Map.of()).render();
+    return new StatusPage(report, null, Histories.healthy(60), week, NOW, Map.of(), Map.of())
+        .render();
   }
 }

@@ -75,6 +75,8 @@ class CauseEverywhereTest {
           Cause.PEER_LINK_DOWN,
           // lab/waits causes this, and ReasonRecordingsTest replays it.
           Cause.COMPACTION,
+          // This is a fault of a sidecar, and not of etcd. PeerSidecarsIT tests it.
+          Cause.VIEW_MISSING,
           // A scenario for this cause would need a member with its own clock.
           Cause.CLOCK);
 
@@ -122,7 +124,13 @@ class CauseEverywhereTest {
     WatchText.render(report.watch(), new Style(false, true, 120), ZoneOffset.UTC, text);
     String page =
         new StatusPage(
-                report, null, new ClusterHistory(), null, WatchReports.NOW.plusSeconds(1), Map.of())
+                report,
+                null,
+                new ClusterHistory(),
+                null,
+                WatchReports.NOW.plusSeconds(1),
+                Map.of(),
+                Map.of())
             .render();
 
     assertThat(text.toString().replaceAll("\\s+", " ")).containsIgnoringCase(cause.text());

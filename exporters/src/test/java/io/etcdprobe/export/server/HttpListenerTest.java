@@ -317,7 +317,8 @@ class HttpListenerTest {
             Weeks::full,
             Map::of,
             ClusterHistory::new,
-            () -> {}),
+            () -> {},
+            Listeners.PEERS),
         limits);
   }
 
@@ -449,7 +450,8 @@ class HttpListenerTest {
         Weeks::full,
         Map::of,
         ClusterHistory::new,
-        () -> {});
+        () -> {},
+        Listeners.PEERS);
   }
 
   private static String raw(String request) throws IOException {

@@ -5,7 +5,6 @@ import io.etcdprobe.core.check.Retrospect;
 import io.etcdprobe.core.explain.evidence.ProcessTotals;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
-import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.watch.history.History;
@@ -90,9 +89,7 @@ public record NodeReport(
 
   /** Returns a report's problems, without those of the setup. They make a sidecar poll often. */
   public static List<Finding> trouble(WatchReport report) {
-    return report.findings().stream()
-        .filter(each -> each.severity() != Severity.INFO && !each.cause().permanent())
-        .toList();
+    return report.trouble();
   }
 
   /** Returns whether the sidecar's own member has a finding with this cause. */

@@ -25,6 +25,7 @@ import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
 import io.etcdprobe.core.watch.sidecar.HostReading;
 import io.etcdprobe.core.watch.sidecar.SidecarReport;
+import io.etcdprobe.core.watch.window.WatchReadings;
 import io.etcdprobe.export.log.LineSink;
 import io.etcdprobe.export.prometheus.SidecarMetrics;
 import io.etcdprobe.fsync.host.SelfReader;
@@ -301,14 +302,17 @@ public final class Sidecar implements AutoCloseable {
   /** Evaluates the cluster, records the result, and returns it with its incidents. */
   private WatchReport assess(ClusterProbe cluster) {
     WatchReport found = followed.credible(cluster.evaluate());
+    WatchReadings readings = Objects.requireNonNull(cluster.watch().readings());
     if (!cluster.starting() || latest == null) {
-      components.history().add(Objects.requireNonNull(cluster.watch().readings()), found);
+      components.history().add(readings, found);
     }
     assessment = components.history().assess(found);
     WatchReport report = assessment.addTo(found);
-    return report.incidents().isEmpty()
-        ? report
-        : ClusterProbe.withSteps(report, cluster.installation());
+    return components.exchange(
+        readings.window(),
+        report.incidents().isEmpty()
+            ? report
+            : ClusterProbe.withSteps(report, cluster.installation()));
   }
 
   /** Returns the etcd name of the member at an endpoint, or an empty string while it is unknown. */

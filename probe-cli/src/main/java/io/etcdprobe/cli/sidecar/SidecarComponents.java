@@ -12,8 +12,10 @@ import io.etcdprobe.cli.settings.SidecarOptions;
 import io.etcdprobe.core.common.installation.ControlPlane;
 import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.installation.Shell;
+import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.sidecar.DiskSample;
 import io.etcdprobe.core.watch.sidecar.SidecarReport;
+import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.export.log.LineSink;
 import io.etcdprobe.export.prometheus.SidecarMetrics;
 import io.etcdprobe.export.server.HttpListener;
@@ -30,11 +32,14 @@ import io.etcdprobe.watch.engine.LocalHost;
 import io.etcdprobe.watch.history.HistoryStore;
 import io.etcdprobe.watch.live.loop.MemberSources;
 import io.etcdprobe.watch.live.loop.WatchOptions;
+import io.etcdprobe.watch.peer.PeerViews;
+import io.etcdprobe.watch.peer.ViewServer;
 import io.etcdprobe.watch.trace.TraceWriter;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
@@ -69,6 +74,7 @@ final class SidecarComponents implements AutoCloseable {
   private final CommandRequests commands;
   private final LocalHost host;
   private final HistoryStore history;
+  private final PeerViews peers;
 
   private final @Nullable TraceWriter trace;
   private SidecarOptions options;
@@ -109,6 +115,7 @@ final class SidecarComponents implements AutoCloseable {
             InstantSource.system(),
             what -> log.write("history", "history: " + what),
             commands::request);
+    peers = new PeerViews(new PeerListener(history, timer, log), Instant.EPOCH);
     host = new LocalHost(local(options));
     measure(options);
     try {
@@ -184,8 +191,20 @@ final class SidecarComponents implements AutoCloseable {
                       history::snapshot,
                       history::traces,
                       () -> cluster.watch().history(),
-                      () -> cluster.watch().inspect()));
+                      () -> cluster.watch().inspect(),
+                      new ViewServer(
+                          history::view, peers, InstantSource.system(), System::nanoTime)));
     }
+  }
+
+  /** Keeps the exchange with the other sidecars going, and adds a note for each missing view. */
+  WatchReport exchange(ClusterWindow window, WatchReport report) {
+    peers.update(
+        listener == null ? null : listener.route(cluster),
+        window,
+        report,
+        history.view(report.time()));
+    return peers.addNotes(report);
   }
 
   SidecarOptions options() {
@@ -418,6 +437,7 @@ final class SidecarComponents implements AutoCloseable {
     if (listener != null) {
       listener.close();
     }
+    peers.close();
     history.close();
     // Closes the poller for this machine and the cluster connections in parallel. Each can take 2s
     // to close if something hangs.

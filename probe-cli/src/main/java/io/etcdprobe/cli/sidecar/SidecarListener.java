@@ -5,6 +5,9 @@ import io.etcdprobe.cli.settings.ListenAddress;
 import io.etcdprobe.export.server.HttpListener;
 import io.etcdprobe.export.server.ListenException;
 import io.etcdprobe.export.server.ListenOptions;
+import io.etcdprobe.watch.engine.ClusterProbe;
+import io.etcdprobe.watch.peer.Route;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -147,6 +150,16 @@ final class SidecarListener implements AutoCloseable {
         .filter(notice -> !logged.contains(notice))
         .forEach(notice -> log.write("web " + notice, notice));
     logged = now;
+  }
+
+  /** Returns how to reach sidecars that listen as this one does, or null while it is not open. */
+  synchronized @Nullable Route route(ClusterProbe cluster) {
+    if (listener == null) {
+      return null;
+    }
+    InetSocketAddress own = listener.address();
+    return cluster.routeToSidecars(
+        listener.secure(), own.getPort(), own.getAddress().isLoopbackAddress());
   }
 
   /** Returns the state for the log, such as {@code listening on 127.0.0.1:9579}. */

@@ -172,6 +172,7 @@ public final class WatchCommand extends ProbeCommand {
                 builder ->
                     builder
                         .trace(trace)
+                        .askSidecars()
                         .protect(
                             protect, false, what -> System.err.println("etcd-probe: " + what)));
         WatchOutput output = new WatchOutput(format.get(), display.style(), why)) {

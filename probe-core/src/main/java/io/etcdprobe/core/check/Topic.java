@@ -109,6 +109,7 @@ public enum Topic implements Keyed {
           NOT_DURABLE,
           OPEN_FILES,
           VERSION_DEFECT,
+          VIEW_MISSING,
           CLOCK,
           CONFIGURATION,
           PORT_IN_USE,

@@ -280,6 +280,15 @@ public enum Cause implements Keyed {
       Step.etcdctl("See which cluster has your data", "endpoint status -w fields")
           .on(Role.EACH_MEMBER),
       Step.of("For the other member, follow \"other-cluster\" in docs/runbook.md.")),
+  /**
+   * This sidecar gets no view from the member's own sidecar, so it sees the member only from
+   * outside.
+   */
+  VIEW_MISSING(
+      "no view from its sidecar",
+      Step.of(
+          "Run a sidecar on % that listens on the node's address, and open its TCP port (9579 by"
+              + " default) for the other members' nodes.")),
   /** The member's clock is wrong. */
   // CLOCK must be the last cause that the watch command reports, so add new causes above it. Only
   // the explain command reports the causes below it.
@@ -563,6 +572,7 @@ public enum Cause implements Keyed {
         || this == LAYER_NOT_VISIBLE
         || this == STORAGE_DEGRADED
         || this == CERTIFICATE_EXPIRY
+        || this == VIEW_MISSING
         || this == SETTINGS_DIFFER;
   }
 

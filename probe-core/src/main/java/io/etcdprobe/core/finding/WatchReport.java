@@ -210,6 +210,13 @@ public record WatchReport(
     return findings.stream().filter(each -> each.severity() != Severity.INFO).findFirst();
   }
 
+  /** Returns the problems, without those of the setup. They make a sidecar poll often. */
+  public List<Finding> trouble() {
+    return findings.stream()
+        .filter(each -> each.severity() != Severity.INFO && !each.cause().permanent())
+        .toList();
+  }
+
   /** Returns a copy with the peer connections of the local member. */
   public WatchReport with(PeersReport connections) {
     return with(members, unwatched, findings, doubts, status, connections);

@@ -16,14 +16,33 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClientKeyManager extends X509ExtendedKeyManager {
 
-  private static final String ALIAS = "client";
+  static final String ALIAS = "client";
 
   private final PrivateKey key;
   private final X509Certificate[] chain;
+  private final boolean always;
 
   ClientKeyManager(PrivateKey key, X509Certificate[] chain) {
+    this(key, chain, true);
+  }
+
+  private ClientKeyManager(PrivateKey key, X509Certificate[] chain, boolean always) {
+    this.always = always;
     this.key = key;
     this.chain = chain.clone();
+  }
+
+  /** Returns a copy that sends nothing to a server that asks for a different issuer. */
+  ClientKeyManager ifAccepted() {
+    return new ClientKeyManager(key, chain, false);
+  }
+
+  private boolean offers(Principal @Nullable [] issuers) {
+    return always
+        || issuers == null
+        || issuers.length == 0
+        || Arrays.stream(chain)
+            .anyMatch(each -> Arrays.asList(issuers).contains(each.getIssuerX500Principal()));
   }
 
   private @Nullable String aliasFor(String... keyTypes) {
@@ -39,7 +58,7 @@ final class ClientKeyManager extends X509ExtendedKeyManager {
   @Override
   public @Nullable String chooseClientAlias(
       String[] keyTypes, Principal @Nullable [] issuers, @Nullable Socket socket) {
-    return aliasFor(keyTypes);
+    return offers(issuers) ? aliasFor(keyTypes) : null;
   }
 
   @Override

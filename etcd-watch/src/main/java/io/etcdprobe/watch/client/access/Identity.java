@@ -40,7 +40,7 @@ public final class Identity {
 
   private final @Nullable String serverName;
   private final boolean verifiesServer;
-  private final @Nullable X509KeyManager own;
+  private final @Nullable ClientKeyManager own;
   private final @Nullable Instant expiry;
   private final List<X509Certificate> authorities;
   private final List<Certificate> ownPath;
@@ -49,6 +49,7 @@ public final class Identity {
   // of memory.
   private @Nullable X509ExtendedTrustManager trusted;
   private @Nullable SSLContext http;
+  private @Nullable SSLContext sidecars;
   private @Nullable SslContext grpc;
 
   private Identity() {
@@ -118,6 +119,19 @@ public final class Identity {
     return http;
   }
 
+  /** Returns the TLS context for another sidecar's listener, which accepts any certificate. */
+  public synchronized SSLContext forSidecars() {
+    if (sidecars == null) {
+      sidecars = context(own == null ? null : own.ifAccepted(), new InsecureTrustManager());
+    }
+    return sidecars;
+  }
+
+  /** Returns whether CAs were given. Otherwise, the JDK's public CAs are trusted. */
+  boolean hasAuthorities() {
+    return !authorities.isEmpty();
+  }
+
   /** Returns the TLS context for gRPC, which negotiates HTTP/2 in the handshake. */
   public synchronized SslContext grpc() {
     if (grpc == null) {
@@ -166,7 +180,7 @@ public final class Identity {
         : new InsecureTrustManager();
   }
 
-  private X509ExtendedTrustManager trusted() {
+  synchronized X509ExtendedTrustManager trusted() {
     if (trusted == null) {
       trusted = trusting(this == NONE ? store(List.of()) : null);
     }

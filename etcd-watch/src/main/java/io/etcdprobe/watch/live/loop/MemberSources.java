@@ -178,6 +178,11 @@ public final class MemberSources implements AutoCloseable {
     return members == null ? List.of() : members;
   }
 
+  /** Returns the credentials that the clients share. */
+  public Credentials credentials() {
+    return credentials;
+  }
+
   /** Returns the timeout of each request. */
   public Duration timeout() {
     return timeout;

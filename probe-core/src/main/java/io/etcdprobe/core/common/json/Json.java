@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.PropertyAccessor;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.cfg.CoercionAction;
@@ -59,6 +60,13 @@ public final class Json {
   /** Returns the shared mapper. Do not reconfigure it. */
   public static ObjectMapper mapper() {
     return MAPPER;
+  }
+
+  /**
+   * Returns a reader that adds an offset to every time, for JSON from a machine with another clock.
+   */
+  public static ObjectReader shifting(Duration offset) {
+    return MAPPER.reader().withAttribute(ScalarModule.OFFSET, offset);
   }
 
   /** Maps {@code longestNanos} and {@code Duration longest} to {@code longest_ns}. */

@@ -23,9 +23,12 @@ final class ScalarModule extends SimpleModule {
   /** A double holds every integer up to this one exactly. */
   private static final double MAX_EXACT_INTEGER = 0x1p53;
 
+  /** The key of the reader's attribute that shifts times. */
+  static final String OFFSET = "offset";
+
   ScalarModule() {
     addSerializer(Instant.class, writing((value, out) -> out.writeString(value.toString())));
-    addDeserializer(Instant.class, reading(String.class, Instant::parse));
+    addDeserializer(Instant.class, new InstantDeserializer());
     addSerializer(Duration.class, writing((value, out) -> out.writeNumber(value.toNanos())));
     addDeserializer(Duration.class, reading(Long.class, Duration::ofNanos));
     addSerializer(Double.class, writing(ScalarModule::writeDouble));
@@ -60,6 +63,15 @@ final class ScalarModule extends SimpleModule {
     return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
   }
 
+  /** Adds the offset of {@link Json#shifting}, if the reader has one. */
+  private static final class InstantDeserializer extends JsonDeserializer<Instant> {
+    @Override
+    public Instant deserialize(JsonParser in, DeserializationContext context) throws IOException {
+      Instant time = Instant.parse(context.readValue(in, String.class));
+      return context.getAttribute(OFFSET) instanceof Duration offset ? time.plus(offset) : time;
+    }
+  }
+
   interface ValueWriter<T> {
     void write(T value, JsonGenerator out) throws IOException;
   }
@@ -78,7 +90,7 @@ final class ScalarModule extends SimpleModule {
     return new JsonDeserializer<>() {
       @Override
       public T deserialize(JsonParser in, DeserializationContext context) throws IOException {
-        if (jsonType != String.class && !in.currentToken().isNumeric()) {
+        if (!in.currentToken().isNumeric()) {
           context.handleUnexpectedToken(jsonType, in);
         }
         return convert.apply(context.readValue(in, jsonType));

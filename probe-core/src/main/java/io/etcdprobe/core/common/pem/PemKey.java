@@ -93,7 +93,12 @@ public final class PemKey {
     }
   }
 
-  private static String signatureOf(PublicKey key) throws PemException {
+  /**
+   * Returns the JDK's name of the signature algorithm for a key.
+   *
+   * @throws PemException if the key's type is not supported
+   */
+  public static String signatureOf(PublicKey key) throws PemException {
     return switch (key.getAlgorithm()) {
       case "RSA" -> "SHA256withRSA";
       case "EC" -> "SHA256withECDSA";

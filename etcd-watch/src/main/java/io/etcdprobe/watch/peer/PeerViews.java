@@ -1,0 +1,235 @@
+package io.etcdprobe.watch.peer;
+
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.member.MemberInfo;
+import io.etcdprobe.core.watch.history.HistoryRecorder;
+import io.etcdprobe.core.watch.history.PeerView;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import io.etcdprobe.watch.client.access.ClientUrl;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Fetches the views of the other members' sidecars in the background (decision 0096). No method
+ * waits for a peer. Call {@link #update} and {@link #close} from one thread.
+ */
+public final class PeerViews implements AutoCloseable {
+
+  /** etcd recommends at most seven members. This limits the cost of a longer list. */
+  private static final int MAX_PEERS = 10;
+
+  /** Receives the results, on the threads that fetch them. */
+  public interface Listener {
+
+    /** Takes a view that has our name for its member, and times on our clock. */
+    void add(String memberId, PeerView view);
+
+    /** Notes that a sidecar no longer responds, or that its member has left. */
+    void lost(String memberId);
+
+    /**
+     * Notes that a peer is the first to see trouble, so that the next evaluation should not wait.
+     */
+    default void troubleBegins() {}
+
+    /** Takes a line about a change of the connection to a member's sidecar. */
+    default void log(String member, String line) {}
+  }
+
+  /**
+   * Our side of the exchange.
+   *
+   * @param news whether our view changes, so that the peers should fetch it
+   */
+  record Self(Route route, String memberId, boolean news) {}
+
+  /** Everything that decides who is polled. */
+  private record Cluster(
+      @Nullable Route route, String id, String ownId, List<MemberInfo> members) {}
+
+  private final Listener listener;
+  private final Instant since;
+  private final Map<String, PeerPoller> pollers = new ConcurrentHashMap<>();
+  private Cluster cluster = new Cluster(null, "", "", List.of());
+  private volatile @Nullable Self self;
+
+  /**
+   * Creates an exchange without peers.
+   *
+   * @param since leaves out the records that ended before this time
+   */
+  public PeerViews(Listener listener, Instant since) {
+    this.listener = listener;
+    this.since = since;
+  }
+
+  /** Creates an exchange that adds the records after a time to a recorder. */
+  public static PeerViews into(HistoryRecorder recorder, Instant since) {
+    return new PeerViews(
+        new Listener() {
+          @Override
+          public void add(String memberId, PeerView view) {
+            recorder.add(memberId, view);
+          }
+
+          @Override
+          public void lost(String memberId) {
+            recorder.lost(memberId);
+          }
+        },
+        since);
+  }
+
+  /**
+   * Follows the member list, and adapts the polling rate. Call this after each evaluation.
+   *
+   * @param route how to reach the peers; null to exchange nothing
+   * @param report the latest report, with the peers' findings
+   * @param own our current view; null if we serve none
+   */
+  public void update(
+      @Nullable Route route, ClusterWindow window, WatchReport report, @Nullable PeerView own) {
+    String ownId = window.localMember().map(MemberWindow::id).orElse("");
+    update(route, ownId, members(window), report, own);
+  }
+
+  void update(
+      @Nullable Route route,
+      String ownId,
+      List<MemberInfo> members,
+      WatchReport report,
+      @Nullable PeerView own) {
+    // After a reload, it takes a moment until the cluster is known again.
+    Cluster now =
+        report.cluster().id().isEmpty()
+            ? new Cluster(route, cluster.id(), cluster.ownId(), cluster.members())
+            : new Cluster(route, report.cluster().id(), ownId, members);
+    boolean news = own != null && PollSchedule.inTrouble(own);
+    self =
+        route == null || own == null || now.ownId().isEmpty()
+            ? null
+            : new Self(route, now.ownId(), news);
+    if (!now.equals(cluster)) {
+      cluster = now;
+      follow(route == null ? List.of() : targets(route));
+    }
+    boolean trouble = news || !report.trouble().isEmpty();
+    pollers.values().forEach(each -> each.ownTrouble(trouble));
+  }
+
+  /** Without the permission to list the members, only the watched ones are known. */
+  private static List<MemberInfo> members(ClusterWindow window) {
+    return window.membership().listed().isEmpty()
+        ? window.members().stream()
+            .filter(each -> !each.id().isEmpty())
+            .map(each ->
+                new MemberInfo(each.id(), each.name(), List.of(each.endpoint()), List.of(), false))
+            .toList()
+        : window.membership().listed();
+  }
+
+  private List<PeerPoller.Target> targets(Route route) {
+    List<String> ownHosts =
+        cluster.members().stream()
+            .filter(each -> each.id().equals(cluster.ownId()))
+            .flatMap(each -> Route.hosts(each).stream())
+            .toList();
+    return cluster.members().stream()
+        .filter(each -> !each.neverStarted())
+        .map(each ->
+            new PeerPoller.Target(
+                new ViewClient.Member(cluster.id(), each.id(), each.name()),
+                route,
+                route.addresses(each, ownHosts)))
+        .filter(each -> !each.addresses().isEmpty())
+        .limit(MAX_PEERS)
+        .toList();
+  }
+
+  private void follow(List<PeerPoller.Target> targets) {
+    for (PeerPoller poller : List.copyOf(pollers.values())) {
+      if (!targets.contains(poller.target())) {
+        pollers.remove(poller.target().member().id());
+        poller.close();
+      }
+    }
+    for (PeerPoller.Target target : targets) {
+      if (!pollers.containsKey(target.member().id())) {
+        PeerPoller poller = new PeerPoller(target, since, listener, this::self);
+        pollers.put(target.member().id(), poller);
+        poller.start();
+      }
+    }
+  }
+
+  /** Returns a report with a note for each missing view. */
+  public WatchReport addNotes(WatchReport report) {
+    List<Finding> notes = new ArrayList<>();
+    for (PeerPoller poller : pollers.values()) {
+      PeerPoller.Failure failure = poller.failure();
+      String member = poller.target().member().name();
+      // A member without a sidecar is normal, until its own view would help.
+      if (failure != null
+          && (failure.reason() != Missing.NOT_LISTENING
+              || report.trouble().stream().anyMatch(each -> each.member().equals(member)))) {
+        boolean reachable =
+            report.members().stream()
+                .anyMatch(each -> each.name().equals(member) && each.reachable());
+        notes.add(
+            new Finding(
+                member,
+                Cause.VIEW_MISSING,
+                Severity.INFO,
+                failure.since(),
+                failure.text(),
+                List.of(),
+                failure.reason().steps(member, failure.address().port(), reachable)));
+      }
+    }
+    notes.sort(Comparator.comparing(Finding::member));
+    return notes.isEmpty()
+        ? report
+        : report.withFindings(Stream.concat(report.findings().stream(), notes.stream()).toList());
+  }
+
+  /** Returns our side of the exchange, or null while we have no view to serve. */
+  @Nullable Self self() {
+    return self;
+  }
+
+  /** Polls a member's sidecar soon. An unknown ID is ignored. */
+  void hasNews(String memberId) {
+    PeerPoller poller = pollers.get(memberId);
+    if (poller != null) {
+      poller.hasNews();
+    }
+  }
+
+  /** Returns the URLs of the sidecars that have responded, by member name. */
+  Map<String, String> pages() {
+    Map<String, String> pages = new TreeMap<>();
+    for (PeerPoller poller : pollers.values()) {
+      ClientUrl page = poller.page();
+      if (page != null) {
+        pages.put(poller.target().member().name(), page + "/");
+      }
+    }
+    return pages;
+  }
+
+  @Override
+  public void close() {
+    follow(List.of());
+  }
+}
