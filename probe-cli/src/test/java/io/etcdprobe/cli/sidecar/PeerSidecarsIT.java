@@ -1,0 +1,144 @@
+package io.etcdprobe.cli.sidecar;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.etcdprobe.cli.ProbeProcess;
+import io.etcdprobe.testing.EtcdBuild;
+import io.etcdprobe.testing.EtcdMember;
+import io.etcdprobe.testing.FreePorts;
+import io.etcdprobe.testing.Pki;
+import io.etcdprobe.watch.client.access.Access;
+import io.etcdprobe.watch.client.access.Credentials;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Runs three members with TLS and their sidecars on 127.0.1.1 to 127.0.1.3. The listeners require a
+ * password, and have certificates from another CA. No sidecar knows either.
+ */
+class PeerSidecarsIT {
+
+  private static final String ADDRESSES = "IP:127.0.0.1,IP:127.0.1.1,IP:127.0.1.2,IP:127.0.1.3";
+
+  /** The bcrypt hash of "secret". */
+  private static final String HASH = "$2y$04$abcdefghijklmnopqrstuu2r9OfJnfCsdneAXAGHnS4UpFFP8WIrW";
+
+  private final int port = FreePorts.one();
+  private final List<EtcdMember> members = new ArrayList<>();
+  private final List<ProbeProcess> sidecars = new ArrayList<>();
+
+  @TempDir Path scratch;
+
+  @AfterEach
+  void stop() throws Exception {
+    for (ProbeProcess sidecar : sidecars) {
+      if (sidecar.alive()) {
+        sidecar.signal("KILL");
+        sidecar.await();
+      }
+    }
+    members.forEach(EtcdMember::close);
+  }
+
+  @Test
+  void keepsWhatAPeerSaidAndNotesWhenItsViewIsMissing() throws Exception {
+    Pki web = Pki.make(scratch, "web");
+    start(Pki.make(scratch, "etcd"), web.issue("listener", ADDRESSES));
+    ProbeProcess first = sidecars.getFirst();
+    for (ProbeProcess sidecar : sidecars) {
+      sidecar.until(
+          "it has both views", () -> sidecar.stderr().split("exchanging views", -1).length > 2);
+    }
+    Credentials browser = Credentials.of(new Access(web.caFile(), null, null, null, null, null));
+
+    try (HttpClient http = HttpClient.newBuilder().sslContext(browser.sslContext()).build()) {
+      HttpResponse<String> anonymous =
+          http.send(request("/api/v1/view").build(), HttpResponse.BodyHandlers.ofString());
+      assertThat(anonymous.statusCode()).isEqualTo(401);
+      assertThat(get(http, "/")).contains("href=\"https://127.0.1.3:" + port + "/\"");
+
+      members.getLast().kill();
+      first.until("m1 has m3's own record", () -> m3SaidThatItIsDown(http));
+
+      sidecars.getLast().signal("KILL");
+      first.until(
+          "m1 notes the missing view",
+          () -> get(http, "/api/v1/findings").contains("127.0.1.3:" + port + " is not running"));
+      assertThat(m3SaidThatItIsDown(http)).isTrue();
+      assertThat(get(http, "/api/v1/history")).doesNotContain("view-missing");
+    }
+  }
+
+  private void start(Pki etcd, Pki.Pair listener) throws Exception {
+    EtcdBuild build = EtcdBuild.onPath();
+    build.require();
+    Pki.Pair server = etcd.issue("server", ADDRESSES);
+    Pki.Pair client = etcd.issue("client", "DNS:client", "RSA", "-days", "2");
+    members.addAll(
+        EtcdMember.launchThreeTls(
+            build,
+            scratch,
+            "--heartbeat-interval=100",
+            "--election-timeout=1000",
+            "--listen-client-urls=https://127.0.1.{n}:{port}",
+            "--advertise-client-urls=https://127.0.1.{n}:{port}",
+            "--cert-file=" + server.certificate(),
+            "--key-file=" + server.key(),
+            "--trusted-ca-file=" + etcd.caFile(),
+            "--client-cert-auth"));
+    Path config =
+        Files.writeString(
+            scratch.resolve("web.yml"),
+            "tls_server_config: {cert_file: %s, key_file: %s}\nbasic_auth_users: {me: '%s'}\n"
+                .formatted(listener.certificate(), listener.key(), HASH));
+    for (EtcdMember member : members) {
+      String host = "127.0.1." + (sidecars.size() + 1);
+      sidecars.add(
+          ProbeProcess.start(
+              scratch,
+              List.of(),
+              "sidecar",
+              "--endpoints=https://" + host + ":" + member.endpoint().getPort(),
+              "--cacert=" + etcd.caFile(),
+              "--cert=" + client.certificate(),
+              "--key=" + client.key(),
+              "--web-config=" + config,
+              "--listen=" + host + ":" + port));
+    }
+  }
+
+  private boolean m3SaidThatItIsDown(HttpClient http) throws Exception {
+    for (JsonNode record : new ObjectMapper().readTree(get(http, "/api/v1/history")).path("records")) {
+      if (record.path("observer").asText().equals("m3")
+          && record.path("findings").findValuesAsText("cause").contains("member-down")) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private String get(HttpClient http, String path) throws Exception {
+    String login = "Basic " + Base64.getEncoder().encodeToString("me:secret".getBytes(UTF_8));
+    return http.send(
+            request(path).header("Authorization", login).build(),
+            HttpResponse.BodyHandlers.ofString())
+        .body();
+  }
+
+  private HttpRequest.Builder request(String path) {
+    return HttpRequest.newBuilder(URI.create("https://127.0.1.1:" + port + path));
+  }
+}
