@@ -223,6 +223,7 @@ class WeekTest {
   private static String page(
       SidecarReport report, History history, Map<String, Path> traces, String query) {
     Week week = new Week(history, report, traces, query);
-    return new StatusPage(report, null, Histories.healthy(60), week, NOW, Map.of()).render();
+    return new StatusPage(report, null, Histories.healthy(60), week, NOW, Map.of(), Map.of())
+        .render();
   }
 }
