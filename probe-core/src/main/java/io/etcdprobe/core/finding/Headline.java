@@ -73,7 +73,7 @@ public record Headline(String title, Optional<Finding> finding) {
             .limit(causes)
             .map(same ->
                 same.size() == 1
-                    ? titles.apply(same.getFirst()) + unreached(same.getFirst(), report)
+                    ? titles.apply(same.getFirst()) + unreached(same.getFirst(), report) + guessed(same.getFirst(), report)
                     : members(same) + ": " + same.getFirst().cause().text());
     return new Headline(
         Stream.concat(outage.stream().map(each -> outage(each, report)), named)
@@ -95,6 +95,24 @@ public record Headline(String title, Optional<Finding> finding) {
     return !missesQuorum(finding) || names.isEmpty()
         ? ""
         : ": " + WordList.of(names) + (names.size() == 1 ? " is" : " are") + " not reachable";
+  }
+
+  /**
+   * Returns the end of a title that says that the member's own sidecar was not heard, or "". From
+   * outside, a CPU limit can look like a slow disk or a lossy link.
+   */
+  private static String guessed(Finding finding, WatchReport report) {
+    boolean unheard =
+        report.findings().stream()
+            .filter(each -> each.cause() == Cause.VIEW_MISSING)
+            .anyMatch(each -> each.member().equals(finding.member()));
+    Cause cause = finding.cause();
+    return unheard
+            && finding.reason() == null
+            && cause != Cause.UNRESPONSIVE
+            && (cause.stalls() || cause.ofLink())
+        ? " (a guess from outside)"
+        : "";
   }
 
   /** Returns whether a member reaches no quorum, and its own link is not known to be the reason. */

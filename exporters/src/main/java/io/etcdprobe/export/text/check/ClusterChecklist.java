@@ -254,16 +254,23 @@ public record ClusterChecklist(WatchReport watch, String machine) {
     return measured;
   }
 
-  /** Adds the notes. Beside a problem they distract, unless they say why a member is missing. */
+  /** Adds the notes. Beside a problem, most of them would distract. */
   private Item withNotes(Item item) {
     List<Finding> notes =
         item.topic().select(watch.findings()).stream()
             .filter(found -> found.severity() == Severity.INFO)
-            .filter(found -> watch.status() == OK || found.cause() == Cause.NOT_SERVING)
+            .filter(found -> watch.status() == OK || explainsProblem(found))
             .toList();
     return notes.isEmpty()
         ? item
         : new Item(item.topic(), item.status(), item.text() + ". Note: " + texts(notes));
+  }
+
+  /** Returns whether a note says why a member is missing, or why its cause is not certain. */
+  private boolean explainsProblem(Finding note) {
+    return note.cause() == Cause.NOT_SERVING
+        || (note.cause() == Cause.VIEW_MISSING
+            && watch.trouble().stream().anyMatch(each -> each.member().equals(note.member())));
   }
 
   /** Says so if a row about each member's machine covers only some of the members. */
