@@ -124,11 +124,12 @@ public final class Week {
     return query.startsWith(WeekEntry.QUERY) && opened() == null;
   }
 
-  /** Returns the latest incidents without the short stalls, or everything if the URL says so. */
+  /** Returns the ongoing and the latest incidents, or everything if the URL says so. */
   public List<WeekEntry> listed() {
+    List<WeekEntry> latest = cards.stream().filter(card -> !card.minor()).limit(LISTED).toList();
     return query.equals(ALL)
         ? cards
-        : cards.stream().filter(card -> !card.minor()).limit(LISTED).toList();
+        : cards.stream().filter(card -> card.ongoing() || latest.contains(card)).toList();
   }
 
   /** Returns a line for each of the latest planned restarts, or for all if the URL says so. */

@@ -78,7 +78,7 @@ public record WeekEntry(String id, Incident incident, @Nullable Path trace, Inst
               .map(faults -> ". " + faults)
               .orElse(main == null || said ? "" : ". " + Headline.title(main));
     }
-    return main != null
+    return main != null && (harm == null || main.member().equals(incident.member()))
         ? Headline.title(main)
         : harm == null
             ? "The quorum may have been lost"

@@ -367,12 +367,18 @@ class AgreementTest {
           .findFirst()
           .ifPresent(
               lead -> expect(output, Told.of(lead).isNamedBy(series.label("headline")), said));
+      // Only a commit resolves it, which can be some seconds after the members are back.
+      List<Long> ages =
+          step.assessment().incidents().stream()
+              .filter(each ->
+                  each.ongoing()
+                      || (each.stoppedWrites() && seconds(each.time().to(), now) < series.value()))
+              .map(each -> seconds(each.time().from(), now))
+              .toList();
       expect(
           output + "'s start",
-          ongoing.stream().anyMatch(each -> series.value() <= seconds(each.time().from(), now)),
-          said
-              + ", incidents for "
-              + ongoing.stream().map(each -> seconds(each.time().from(), now)).toList());
+          ages.stream().anyMatch(age -> series.value() <= age),
+          said + ", incidents for " + ages);
       return;
     }
 

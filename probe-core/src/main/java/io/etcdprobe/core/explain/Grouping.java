@@ -132,7 +132,9 @@ final class Grouping {
       }
       Instant end = own.flatMap(trouble -> trouble.endBefore(harm)).orElse(null);
       if (end != null) {
-        own.orElseThrow().add(harm.until(end));
+        if (end.isAfter(harm.from())) {
+          own.orElseThrow().add(harm.until(end));
+        }
         addRest(harm.since(end), own.orElseThrow());
         continue;
       }
@@ -153,7 +155,7 @@ final class Grouping {
     Stream<Trouble> possible =
         troubles.stream()
             .filter(each -> !each.equals(first) && each.endBefore(rest).isEmpty())
-            .filter(each -> each.time().gapNanos(time) == 0 && each.canCause(rest));
+            .filter(each -> each.time().gapNanos(time) == 0 && each.mayHaveCaused(rest));
     closest(time, possible).orElseGet(() -> begin(time)).add(rest);
   }
 

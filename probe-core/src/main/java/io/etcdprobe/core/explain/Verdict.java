@@ -148,7 +148,7 @@ public final class Verdict {
   static boolean critical(Incident incident) {
     List<Finding> open = incident.open();
     if (open.stream().anyMatch(each -> each.severity() == Severity.CRITICAL)
-        || keepsFailing(incident)) {
+        || keptFailing(incident, incident.time().to())) {
       return true;
     }
     boolean chronic = incident.time().nanos() > Incident.CHRONIC.toNanos();
@@ -159,31 +159,40 @@ public final class Verdict {
   }
 
   /**
-   * Returns whether requests through a running member failed for much of the last minute. Those
-   * through a member that is down are expected to, and clients use the others.
+   * Returns whether requests through a running member failed for much of the minute before a time.
+   * Those through a member that is down are expected to, and clients use the others.
    */
-  private static boolean keepsFailing(Incident incident) {
-    Instant first = incident.time().to().minusSeconds(60);
+  private static boolean keptFailing(Incident incident, Instant end) {
+    Instant first = end.minusSeconds(60);
     Duration failed =
         Harm.total(
-            incident.harms().stream()
-                .filter(each -> each.is(Harm.Kind.FAILED_REQUESTS) && each.to().isAfter(first))
+            failures(incident)
+                .filter(each -> each.to().isAfter(first) && each.from().isBefore(end))
                 .map(each -> each.since(first)));
+    if (failed.compareTo(Incident.FAILING) < 0) {
+      return false;
+    }
+    Cause cause = incident.cause();
+    boolean down = cause != null && cause.endsProcess() && cause != Cause.NOT_SERVING;
     return (incident.recorded() != null || incident.course().isEmpty())
-        && failed.compareTo(Incident.FAILING) >= 0
         && !incident.crashOrRestart()
-        && incident.cause() != Cause.MEMBER_DOWN
-        && incident.cause() != Cause.DEFRAGMENTATION;
+        && !down
+        && cause != Cause.DEFRAGMENTATION;
+  }
+
+  private static Stream<Harm> failures(Incident incident) {
+    return incident.harms().stream().filter(each -> each.is(Harm.Kind.FAILED_REQUESTS));
   }
 
   /**
-   * Returns whether writes stopped, the leadership was at risk, a controller lost its lease, a
-   * restore lowered etcd's revision, or a sidecar recorded a critical disruption. It also holds if
-   * the member that caused the incident lost its data or exited with a fatal error.
+   * Returns whether writes stopped or kept failing, the leadership was at risk, a controller lost
+   * its lease, a restore lowered etcd's revision, or a sidecar recorded a critical disruption. It
+   * also holds if the member that caused the incident lost its data or exited with a fatal error.
    */
   private static boolean wasCritical(Incident incident) {
     return incident.kind() == Incident.Kind.LEADERSHIP
         || incident.stoppedWrites()
+        || failures(incident).anyMatch(each -> keptFailing(incident, each.to()))
         || incident.course().stream().anyMatch(event -> event.is(EventType.LEASE_LOST))
         || incident.findings().stream()
             .anyMatch(each -> each.finding().severity() == Severity.CRITICAL && each.disrupted())

@@ -219,6 +219,36 @@ class AssessmentTest {
     assertThat(leadingMember(now)).isEqualTo(member);
   }
 
+  @ParameterizedTest
+  @CsvSource({"300", "2000"})
+  void staysCriticalAfterItsRequestsHaveStoppedFailing(int now) {
+    found("m2", Cause.DISK_SLOW, 100, 300);
+    allAreWarnings();
+    polled("m2", FAILING, 110, 140);
+
+    assertThat(only(now).status()).isEqualTo(Status.CRITICAL);
+  }
+
+  @Test
+  void doesNotBlameAnExitForAnOutageThatBeganAfterIt() {
+    found("m2", Cause.MEMBER_DOWN, 100, 130);
+    allAreWarnings();
+    polled("m1", STALLED, 134, 150);
+
+    assertThat(assess(300).incidents())
+        .filteredOn(Incident::stoppedWrites)
+        .extracting(Incident::member)
+        .containsExactly(Finding.CLUSTER);
+  }
+
+  @Test
+  void endsAnIncidentThatADeadSidecarLeftOpen() {
+    found("m2", Cause.DISK_SLOW, 100, 160);
+
+    assertThat(Assessment.of(history(160).at(at(200))).ongoing()).hasSize(1);
+    assertThat(Assessment.of(history(160).at(at(3600))).ongoing()).isEmpty();
+  }
+
   @Test
   void countsAllHarmOfALongIncident() {
     for (int i = 0; i < 80; i++) {

@@ -246,12 +246,12 @@ public record History(
 
   /**
    * Returns whether a record goes on at the end of this history. A record is also incomplete if its
-   * sidecar stopped first, but then later intervals follow without it.
+   * sidecar stopped first, but then it is no longer updated.
    */
   public boolean lasts(HistoryRecord record) {
     return !record.ended()
         && !interruptedAfter(record.to())
-        && intervals.stream().noneMatch(each -> each.to().isAfter(record.to().plus(CONTINUED)));
+        && !record.to().plus(CONTINUED).isBefore(time);
   }
 
   /** Returns whether a sidecar began to watch again after a time. Its intervals then have a gap. */
