@@ -25,6 +25,9 @@ final class PollSchedule {
   /** A peer is lost after this many failures in a row, which take 4s to 6s. */
   static final int FAILURES = 3;
 
+  /** After this many failures, the interval has grown to that of a quiet cluster. */
+  private static final int MAX_FAILURES = 7;
+
   private boolean ownTrouble;
   private boolean peerTrouble;
   private long troubleSinceNanos;
@@ -89,9 +92,9 @@ final class PollSchedule {
 
   /** Notes a failure, and returns whether the peer is lost. */
   boolean failed() {
-    failures = Math.min(failures + 1, FAILURES);
+    failures = Math.min(failures + 1, MAX_FAILURES);
     peerTrouble &= failures < FAILURES;
-    return failures == FAILURES;
+    return failures >= FAILURES;
   }
 
   /** Returns the time until the next request, which is due if that is not positive. */
@@ -100,12 +103,15 @@ final class PollSchedule {
   }
 
   private Duration interval() {
-    if (failures > 0 && failures < FAILURES) {
-      return announced ? SHORTEST : IN_TROUBLE;
-    }
     if (ownTrouble || peerTrouble) {
-      return polledNanos - troubleSinceNanos < ONSET.toNanos() ? SHORTEST : IN_TROUBLE;
+      boolean onset = failures == 0 && polledNanos - troubleSinceNanos < ONSET.toNanos();
+      return onset ? SHORTEST : IN_TROUBLE;
     }
-    return announced ? SHORTEST : QUIET;
+    if (announced) {
+      return SHORTEST;
+    }
+    return failures == 0 || failures == MAX_FAILURES
+        ? QUIET
+        : IN_TROUBLE.multipliedBy(1L << Math.max(0, failures - FAILURES + 1));
   }
 }

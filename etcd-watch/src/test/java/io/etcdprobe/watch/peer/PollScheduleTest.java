@@ -44,7 +44,7 @@ class PollScheduleTest {
   }
 
   @Test
-  void givesUpAfterThreeFailuresAndForgetsThePeersTrouble() {
+  void backsOffAfterThreeFailuresAndForgetsThePeersTrouble() {
     assertThat(schedule.peerTrouble(true, 0)).isTrue();
     assertThat(schedule.peerTrouble(true, SECOND)).isFalse();
 
@@ -52,7 +52,10 @@ class PollScheduleTest {
     assertThat(secondsAfterPollAt(2)).isEqualTo(2);
     assertThat(schedule.failed()).isFalse();
     assertThat(schedule.failed()).isTrue();
-    assertThat(secondsAfterPollAt(6)).isEqualTo(60);
+    for (long seconds : List.of(4L, 8L, 16L, 32L, 60L, 60L)) {
+      assertThat(secondsAfterPollAt(6)).isEqualTo(seconds);
+      assertThat(schedule.failed()).isTrue();
+    }
   }
 
   @Test

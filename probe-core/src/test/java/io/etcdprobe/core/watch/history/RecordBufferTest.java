@@ -30,7 +30,7 @@ class RecordBufferTest {
     List<MemberPeriod> periods =
         Stream.of(members).map(each -> new MemberPeriod(each, state, from, to, "")).toList();
     for (int later : List.of(0, 10, 20)) {
-      buffer.add(WatchReport.unknown(to.plusSeconds(later)), List.of(), periods, List.of());
+      buffer.add("m1", WatchReport.unknown(to.plusSeconds(later)), List.of(), periods, List.of());
     }
     metric.count(buffer.record(false), false);
     now = to.plusSeconds(28);
