@@ -191,7 +191,7 @@ public final class PeerViews implements AutoCloseable {
                 member,
                 Cause.VIEW_MISSING,
                 Severity.INFO,
-                failure.since(),
+                failure.since().isAfter(report.time()) ? report.time() : failure.since(),
                 failure.text(),
                 List.of(),
                 failure.reason().steps(member, failure.address().port(), reachable)));

@@ -1,5 +1,7 @@
 package io.etcdprobe.watch.peer;
 
+import org.jspecify.annotations.Nullable;
+import java.util.List;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.etcdprobe.core.common.timing.NanoClock;
@@ -53,8 +55,13 @@ final class ViewClient implements AutoCloseable {
   /** The time on the peer's clock up to which we have its records. */
   private Instant after;
 
-  /** Whether the last view was authentic and empty, so that another empty one changes nothing. */
-  private boolean idle;
+  /** Our temporary key; null if views are not signed. */
+  private final @Nullable SessionKey key;
+
+  /** The peer's temporary key and its signature, when they were last verified. */
+  private List<String> verified = List.of();
+
+  private long verifiedNanos;
 
   private String challenge = "";
   private String signedKey = "";
@@ -78,6 +85,7 @@ final class ViewClient implements AutoCloseable {
     this.after = since;
     this.wallClock = wallClock;
     this.clock = clock;
+    key = route.signed() ? new SessionKey() : null;
     budget = new Budget(PER_RECORD, BURST, clock.nanoTime());
     http = new ViewHttp(route.credentials(), address, TIMEOUT, this::signature);
   }
@@ -111,12 +119,10 @@ final class ViewClient implements AutoCloseable {
     if (budget.empty(clock.nanoTime())) {
       throw new ViewException(Missing.TOO_MUCH);
     }
-    boolean wasIdle = idle;
-    idle = false;
     String query =
         "after="
             + after
-            + (route.signed() ? "&nonce=" + UUID.randomUUID() + (wasIdle ? "" : "&sign") : "")
+            + (key == null ? "" : "&key=" + key.publicKey() + "&nonce=" + UUID.randomUUID())
             + (news.isEmpty() ? "" : "&news=" + news);
     Instant sent = wallClock.instant();
     ViewHttp.Reply reply = get(query);
@@ -126,7 +132,7 @@ final class ViewClient implements AutoCloseable {
     boolean empty = document.records().isEmpty() && !document.more();
     budget.spend(
         document.more() ? PeerView.MAX_RECORDS : document.records().size(), clock.nanoTime());
-    if (!(wasIdle && empty) && !authentic(query, reply)) {
+    if (key != null && !authentic(key, query, reply)) {
       throw new ViewException(Missing.UNSIGNED);
     }
     if (!document.clusterId().equals(member.clusterId())
@@ -138,18 +144,14 @@ final class ViewClient implements AutoCloseable {
     }
     Duration before = peerClock.offset();
     peerClock.see(sent, document.clock(), received);
-    if (!(wasIdle && empty)) {
-      views.accept(document.view(member.name(), peerClock.offset()));
-    }
-    // An empty view does not move the cursor, because it may be unsigned, or from a sidecar that
-    // has not read its history yet.
+    views.accept(document.view(member.name(), peerClock.offset()));
+    // An empty view does not move the cursor, because the peer may not have read its history yet.
     if (!empty) {
       after = document.time();
     } else if (peerClock.offset().minus(before).compareTo(PeerClock.TOLERANCE) > 0) {
       Instant earlier = document.clock().minus(REWIND);
       after = earlier.isBefore(after) ? earlier : after;
     }
-    idle = empty;
     if (!document.more()
         && document.time().plus(SidecarHttp.MAX_REPORT_AGE).isBefore(document.clock())) {
       throw new ViewException(Missing.STUCK);
@@ -157,13 +159,23 @@ final class ViewClient implements AutoCloseable {
     return document.more();
   }
 
-  private boolean authentic(String query, ViewHttp.Reply reply) {
-    return !route.signed()
-        || Signatures.verify(
-            route.credentials().identity(),
-            ViewServer.responseContext(query),
-            reply.body(),
-            reply.signature());
+  /** Checks the response's MAC, and that its key was signed with a certificate from etcd's CA. */
+  private boolean authentic(SessionKey own, String query, ViewHttp.Reply reply) {
+    List<String> parts = List.of(reply.signature().split(" ", -1));
+    if (parts.size() != 3) {
+      return false;
+    }
+    String peerKey = parts.get(1);
+    List<String> proof = parts.subList(1, 3);
+    if (!proof.equals(verified) || clock.nanoTime() - verifiedNanos > SessionKey.LIFETIME.toNanos()) {
+      if (!Signatures.verify(
+          route.credentials().identity(), SessionKey.CONTEXT, peerKey.getBytes(UTF_8), parts.getLast())) {
+        return false;
+      }
+      verified = proof;
+      verifiedNanos = clock.nanoTime();
+    }
+    return own.verify(peerKey, query, reply.body(), parts.getFirst());
   }
 
   /** Returns a response with status 200. If a password is required, a signature replaces it. */

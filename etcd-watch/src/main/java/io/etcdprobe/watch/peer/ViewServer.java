@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.peer;
 
+import io.etcdprobe.watch.client.access.Identity;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.etcdprobe.core.common.timing.NanoClock;
@@ -18,10 +19,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Serves this sidecar's view (decision 0096). Anyone may ask, so each client address has a budget
- * for signatures.
- */
+/** Serves this sidecar's view (decision 0096). No request can make it sign more than hourly. */
 public final class ViewServer implements PeerEndpoint {
 
   static final int OK = 200;
@@ -33,16 +31,20 @@ public final class ViewServer implements PeerEndpoint {
   /** Starts the text of a 401 response if a signature can replace the password. */
   static final String CHALLENGE = "Give a user name and password, or sign this challenge: ";
 
-  /** A peer asks at most once per second, and needs 10 requests for a week of records. */
-  static final int BURST = 20;
+  /** How many signatures from one address are verified at once. A peer sends one per hour. */
+  static final int BURST = 5;
 
-  private static final Duration PER_SIGNATURE = Duration.ofMillis(333);
+  private static final Duration PER_SIGNATURE = Duration.ofSeconds(1);
 
-  /** The most addresses that get signatures at the same time. */
+  /** The most addresses whose signatures are verified at the same time. */
   static final int MAX_CLIENTS = 10;
 
-  /** How long a request's signature is valid. Until then, it is verified only once. */
-  private static final Duration CHALLENGE_LIFETIME = Duration.ofHours(1);
+  /**
+   * Our temporary key.
+   *
+   * @param proof its public key and the signature of that, separated by a space
+   */
+  private record Session(Identity identity, long sinceNanos, SessionKey key, String proof) {}
 
   private final Function<Instant, @Nullable PeerView> views;
   private final PeerViews peers;
@@ -52,6 +54,7 @@ public final class ViewServer implements PeerEndpoint {
   private final SequencedSet<String> admitted = new LinkedHashSet<>();
   private String challenge = "";
   private long challengeNanos;
+  private @Nullable Session session;
 
   /**
    * Creates the endpoint.
@@ -91,23 +94,27 @@ public final class ViewServer implements PeerEndpoint {
     if (view == null) {
       return starting();
     }
-    boolean signs =
-        self.route().signed()
-            && query.containsKey("nonce")
-            && (!view.records().isEmpty() || query.containsKey("sign"));
-    if (signs && !affords(request.client())) {
-      return tooMany();
-    }
     String body = ViewDocument.write(view, self.memberId(), wallClock.instant());
-    return new Response(
-        OK,
-        body,
-        signs
-            ? Signatures.sign(
-                self.route().credentials().identity(),
-                responseContext(request.query()),
-                body.getBytes(UTF_8))
-            : "");
+    String clientKey = query.get("key");
+    if (!self.route().signed() || clientKey == null) {
+      return new Response(OK, body, "");
+    }
+    Session own = session(self.route().credentials().identity());
+    String mac = own.key().mac(clientKey, request.query(), body.getBytes(UTF_8));
+    return new Response(OK, body, mac + " " + own.proof());
+  }
+
+  private Session session(Identity identity) {
+    if (session == null || !session.identity().equals(identity) || expired(session.sinceNanos())) {
+      SessionKey key = new SessionKey();
+      String signature = Signatures.sign(identity, SessionKey.CONTEXT, key.publicKey().getBytes(UTF_8));
+      session = new Session(identity, clock.nanoTime(), key, key.publicKey() + " " + signature);
+    }
+    return session;
+  }
+
+  private boolean expired(long sinceNanos) {
+    return clock.nanoTime() - sinceNanos > SessionKey.LIFETIME.toNanos();
   }
 
   /** Returns null if a client without a password has signed our challenge. */
@@ -115,7 +122,7 @@ public final class ViewServer implements PeerEndpoint {
     if (!self.route().signed()) {
       return text(UNAUTHORIZED, "A user name and password are required.");
     }
-    if (challenge.isEmpty() || clock.nanoTime() - challengeNanos > CHALLENGE_LIFETIME.toNanos()) {
+    if (challenge.isEmpty() || expired(challengeNanos)) {
       challenge = UUID.randomUUID().toString();
       challengeNanos = clock.nanoTime();
       admitted.clear();
@@ -144,11 +151,6 @@ public final class ViewServer implements PeerEndpoint {
     return "request " + memberId + " " + listenerKey;
   }
 
-  /** Binds a response to the nonce and the other parameters of its request. */
-  static String responseContext(String query) {
-    return "response " + query;
-  }
-
   private boolean affords(String client) {
     long now = clock.nanoTime();
     budgets.values().removeIf(each -> each.full(now));
@@ -174,7 +176,7 @@ public final class ViewServer implements PeerEndpoint {
   }
 
   private static Response tooMany() {
-    return text(TOO_MANY, "Too many signatures were requested.");
+    return text(TOO_MANY, "Too many signatures were sent.");
   }
 
   private static Response text(int status, String line) {

@@ -42,7 +42,6 @@ class SignedViewsIT {
   private final FakeSidecar peer = new FakeSidecar();
   private final List<PeerView> views = new ArrayList<>();
   private final List<Response> responses = new CopyOnWriteArrayList<>();
-  private volatile Cause[] causes = {Cause.DISK_SLOW};
   private volatile long nanos;
 
   SignedViewsIT() throws IOException {}
@@ -89,7 +88,7 @@ class SignedViewsIT {
         real -> new Response(200, real.body().replace("disk-slow", "disk-full"), real.signature()));
     assertFails(ec, Missing.UNSIGNED);
 
-    for (String signature : List.of("", "a.b", "....", "AAAA.AAAA")) {
+    for (String signature : List.of("", "a.b", "a b ....", "a b AAAA.AAAA")) {
       serve(server(rsa), true, real -> new Response(200, real.body(), signature));
       assertFails(ec, Missing.UNSIGNED);
     }
@@ -106,15 +105,36 @@ class SignedViewsIT {
   }
 
   @Test
-  void signsOnlyTheFirstOfSeveralEmptyViewsAndIgnoresTheOthers() throws Exception {
-    causes = new Cause[0];
-    serve(server(rsa), true, UnaryOperator.identity());
+  void signsItsKeyOnlyOnceAnHourAndClientsFollowTheChange() throws Exception {
+    serve(server(ec), true, UnaryOperator.identity());
 
-    fetch(ec, 3);
+    fetch(ec, 2);
+    try (ViewClient client = peer.client(route(ec))) {
+      client.fetch("", views::add);
+      nanos += Duration.ofMinutes(61).toNanos();
+      client.fetch("", views::add);
+    }
 
-    assertThat(responses).map(each -> each.signature().isEmpty()).containsExactly(false, true, true);
-    assertThat(views).hasSize(1);
-    assertThat(peer.queries).allMatch(query -> query.startsWith("after=1970"));
+    assertThat(views).hasSize(4);
+    assertThat(responses.stream().map(each -> each.signature().split(" ", 2)[1]).distinct())
+        .hasSize(2);
+  }
+
+  @Test
+  void rejectsAMacFromAKeyThatWasNotSigned() {
+    ViewServer forger = server(stranger);
+    String stolen = server(rsa).respond(new Request("key=x", "x", true, "", "")).signature();
+
+    serve(
+        forger,
+        true,
+        own ->
+            new Response(
+                200,
+                own.body(),
+                own.signature().replaceFirst("[^ ]*$", "") + stolen.replaceFirst(".* ", "")));
+
+    assertFails(ec, Missing.UNSIGNED);
   }
 
   @Test
@@ -146,19 +166,19 @@ class SignedViewsIT {
   }
 
   @Test
-  void limitsTheSignaturesForEachAddressAndTheNumberOfAddresses() {
+  void limitsTheVerificationsForEachAddressAndTheNumberOfAddresses() {
     ViewServer server = server(ec);
 
-    assertThat(IntStream.range(0, 100).filter(_ -> signs(server, "flood")).count())
+    assertThat(IntStream.range(0, 100).filter(_ -> verifies(server, "flood")).count())
         .isEqualTo(ViewServer.BURST);
-    assertThat(IntStream.range(0, 100).filter(each -> signs(server, "host" + each)).count())
+    assertThat(IntStream.range(0, 100).filter(each -> verifies(server, "host" + each)).count())
         .isEqualTo(ViewServer.MAX_CLIENTS - 1);
     nanos += Duration.ofSeconds(1).toNanos();
-    assertThat(signs(server, "peer")).isTrue();
+    assertThat(verifies(server, "peer")).isTrue();
   }
 
-  private static boolean signs(ViewServer server, String client) {
-    return !server.respond(new Request("nonce=1", client, true, "", "")).signature().isEmpty();
+  private static boolean verifies(ViewServer server, String client) {
+    return server.respond(new Request("", client, false, "a.b", "")).status() == 401;
   }
 
   private ViewServer server(Credentials own) {
@@ -167,7 +187,7 @@ class SignedViewsIT {
     alone.update(
         route(own), "a2", List.of(), FakeSidecar.report(), FakeSidecar.view(Instant.now()));
     return new ViewServer(
-        _ -> FakeSidecar.view(Instant.now(), causes), alone, InstantSource.system(), () -> nanos);
+        _ -> FakeSidecar.view(Instant.now(), Cause.DISK_SLOW), alone, InstantSource.system(), () -> nanos);
   }
 
   private void serve(ViewServer server, boolean loggedIn, UnaryOperator<Response> change) {

@@ -8,7 +8,7 @@ public interface PeerEndpoint {
   /** The path of the view. */
   String PATH = "/api/v1/view";
 
-  /** The header with the signature of a request or a response. */
+  /** The header with what authenticates a request or a response. */
   String SIGNATURE = "Etcd-Probe-Signature";
 
   /**
