@@ -1,7 +1,5 @@
 package io.etcdprobe.watch.peer;
 
-import org.jspecify.annotations.Nullable;
-import java.util.List;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.etcdprobe.core.common.timing.NanoClock;
@@ -16,8 +14,10 @@ import io.etcdprobe.watch.peer.Missing.ViewException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Fetches and checks the views of one sidecar at one address. Use it from one thread. */
 final class ViewClient implements AutoCloseable {
@@ -167,9 +167,13 @@ final class ViewClient implements AutoCloseable {
     }
     String peerKey = parts.get(1);
     List<String> proof = parts.subList(1, 3);
-    if (!proof.equals(verified) || clock.nanoTime() - verifiedNanos > SessionKey.LIFETIME.toNanos()) {
+    if (!proof.equals(verified)
+        || clock.nanoTime() - verifiedNanos > SessionKey.LIFETIME.toNanos()) {
       if (!Signatures.verify(
-          route.credentials().identity(), SessionKey.CONTEXT, peerKey.getBytes(UTF_8), parts.getLast())) {
+          route.credentials().identity(),
+          SessionKey.CONTEXT,
+          peerKey.getBytes(UTF_8),
+          parts.getLast())) {
         return false;
       }
       verified = proof;

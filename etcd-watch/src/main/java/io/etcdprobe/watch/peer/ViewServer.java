@@ -1,11 +1,11 @@
 package io.etcdprobe.watch.peer;
 
-import io.etcdprobe.watch.client.access.Identity;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.etcdprobe.core.common.timing.NanoClock;
 import io.etcdprobe.core.watch.history.PeerView;
 import io.etcdprobe.core.watch.sidecar.PeerEndpoint;
+import io.etcdprobe.watch.client.access.Identity;
 import io.etcdprobe.watch.client.access.Signatures;
 import java.time.Duration;
 import java.time.Instant;
@@ -107,7 +107,8 @@ public final class ViewServer implements PeerEndpoint {
   private Session session(Identity identity) {
     if (session == null || !session.identity().equals(identity) || expired(session.sinceNanos())) {
       SessionKey key = new SessionKey();
-      String signature = Signatures.sign(identity, SessionKey.CONTEXT, key.publicKey().getBytes(UTF_8));
+      String signature =
+          Signatures.sign(identity, SessionKey.CONTEXT, key.publicKey().getBytes(UTF_8));
       session = new Session(identity, clock.nanoTime(), key, key.publicKey() + " " + signature);
     }
     return session;

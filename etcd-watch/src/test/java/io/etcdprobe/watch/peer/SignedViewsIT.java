@@ -151,7 +151,11 @@ class SignedViewsIT {
   void aSignedRequestIsValidOnlyForOneListenerAndOneHour() {
     ViewServer server = server(rsa);
     String challenge =
-        server.respond(new Request("", "x", false, "", "key")).body().replace(ViewServer.CHALLENGE, "").strip();
+        server
+            .respond(new Request("", "x", false, "", "key"))
+            .body()
+            .replace(ViewServer.CHALLENGE, "")
+            .strip();
     UnaryOperator<String> signedFor =
         key ->
             Signatures.sign(
@@ -187,7 +191,10 @@ class SignedViewsIT {
     alone.update(
         route(own), "a2", List.of(), FakeSidecar.report(), FakeSidecar.view(Instant.now()));
     return new ViewServer(
-        _ -> FakeSidecar.view(Instant.now(), Cause.DISK_SLOW), alone, InstantSource.system(), () -> nanos);
+        _ -> FakeSidecar.view(Instant.now(), Cause.DISK_SLOW),
+        alone,
+        InstantSource.system(),
+        () -> nanos);
   }
 
   private void serve(ViewServer server, boolean loggedIn, UnaryOperator<Response> change) {

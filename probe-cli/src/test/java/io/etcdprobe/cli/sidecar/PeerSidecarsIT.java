@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs three members with TLS and their sidecars on 127.0.1.1 to 127.0.1.3. The listeners require a
- * password, and have certificates from another CA. No sidecar knows either.
+ * client certificate and a password. No sidecar knows that password, or the listeners' CA.
  */
 class PeerSidecarsIT {
 
@@ -56,13 +56,16 @@ class PeerSidecarsIT {
   @Test
   void keepsWhatAPeerSaidAndNotesWhenItsViewIsMissing() throws Exception {
     Pki web = Pki.make(scratch, "web");
-    start(Pki.make(scratch, "etcd"), web.issue("listener", ADDRESSES));
+    Pki etcd = Pki.make(scratch, "etcd");
+    start(etcd, web.issue("listener", ADDRESSES));
     ProbeProcess first = sidecars.getFirst();
     for (ProbeProcess sidecar : sidecars) {
       sidecar.until(
           "it has both views", () -> sidecar.stderr().split("exchanging views", -1).length > 2);
     }
-    Credentials browser = Credentials.of(new Access(web.caFile(), null, null, null, null, null));
+    Pki.Pair user = etcd.issue("user", "DNS:user");
+    Credentials browser =
+        Credentials.of(new Access(web.caFile(), user.certificate(), user.key(), null, null, null));
 
     try (HttpClient http = HttpClient.newBuilder().sslContext(browser.sslContext()).build()) {
       HttpResponse<String> anonymous =
@@ -102,8 +105,15 @@ class PeerSidecarsIT {
     Path config =
         Files.writeString(
             scratch.resolve("web.yml"),
-            "tls_server_config: {cert_file: %s, key_file: %s}\nbasic_auth_users: {me: '%s'}\n"
-                .formatted(listener.certificate(), listener.key(), HASH));
+            """
+            tls_server_config:
+              cert_file: %s
+              key_file: %s
+              client_auth_type: RequireAndVerifyClientCert
+              client_ca_file: %s
+            basic_auth_users: {me: '%s'}
+            """
+                .formatted(listener.certificate(), listener.key(), etcd.caFile(), HASH));
     for (EtcdMember member : members) {
       String host = "127.0.1." + (sidecars.size() + 1);
       sidecars.add(
@@ -121,7 +131,8 @@ class PeerSidecarsIT {
   }
 
   private boolean m3SaidThatItIsDown(HttpClient http) throws Exception {
-    for (JsonNode record : new ObjectMapper().readTree(get(http, "/api/v1/history")).path("records")) {
+    for (JsonNode record :
+        new ObjectMapper().readTree(get(http, "/api/v1/history")).path("records")) {
       if (record.path("observer").asText().equals("m3")
           && record.path("findings").findValuesAsText("cause").contains("member-down")) {
         return true;
