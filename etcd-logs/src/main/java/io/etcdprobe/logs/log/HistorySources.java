@@ -108,13 +108,14 @@ final class HistorySources {
   Selection select(long from, long to, Set<String> logged) {
     History all =
         new History(
-            time,
-            intervals.stream()
-                .filter(each -> range(each.from(), each.to()).overlaps(from, to))
-                .toList(),
-            records.stream()
-                .filter(each -> range(each.from(), each.to()).overlaps(from, to))
-                .toList()).withoutRepeats();
+                time,
+                intervals.stream()
+                    .filter(each -> range(each.from(), each.to()).overlaps(from, to))
+                    .toList(),
+                records.stream()
+                    .filter(each -> range(each.from(), each.to()).overlaps(from, to))
+                    .toList())
+            .withoutRepeats();
     String cluster =
         Stream.concat(
                 all.intervals().stream().map(each -> Map.entry(each.to(), each.clusterId())),

@@ -1,6 +1,5 @@
 package io.etcdprobe.watch.history;
 
-import io.etcdprobe.core.watch.history.PeerView;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.text.Plural;
 import io.etcdprobe.core.explain.Assessment;
@@ -12,6 +11,7 @@ import io.etcdprobe.core.watch.history.HistoryInterval;
 import io.etcdprobe.core.watch.history.HistoryRecord;
 import io.etcdprobe.core.watch.history.HistoryRecorder;
 import io.etcdprobe.core.watch.history.LongestStalls;
+import io.etcdprobe.core.watch.history.PeerView;
 import io.etcdprobe.core.watch.history.WriteTimes;
 import io.etcdprobe.core.watch.sidecar.DiskSample;
 import io.etcdprobe.core.watch.window.WatchReadings;
@@ -195,7 +195,9 @@ public final class HistoryStore implements AutoCloseable {
     return recorder.writeTimes();
   }
 
-  /** Returns the longest stalls of the last day. No peer has a say, because they move the leader. */
+  /**
+   * Returns the longest stalls of the last day. No peer has a say, because they move the leader.
+   */
   public synchronized LongestStalls longestStalls() {
     if (stalls == null) {
       stalls = LongestStalls.of(snapshot().own());

@@ -1,6 +1,5 @@
 package io.etcdprobe.core.explain;
 
-import java.util.function.Predicate;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
@@ -25,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -94,7 +94,8 @@ public record Assessment(
     Transfers transfers = Transfers.in(seen.claims());
     Timeline timeline = Timeline.of(transfers.withoutGaps(seen), seen.voters());
     List<Claim> claims = new ArrayList<>();
-    Witnesses.weigh(seen.claims()).forEach(each -> transfers.removeFrom(each).ifPresent(claims::add));
+    Witnesses.weigh(seen.claims())
+        .forEach(each -> transfers.removeFrom(each).ifPresent(claims::add));
     List<Harm> harms = new ArrayList<>(timeline.harms());
     claims.removeAll(claims.stream().filter(each -> isAftermath(each, claims, timeline)).toList());
     List<Restart> planned = new ArrayList<>();

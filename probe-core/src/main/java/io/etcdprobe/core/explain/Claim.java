@@ -1,6 +1,5 @@
 package io.etcdprobe.core.explain;
 
-import io.etcdprobe.core.watch.history.HistoryRecord;
 import io.etcdprobe.core.explain.Incident.Culprit;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
@@ -9,6 +8,7 @@ import io.etcdprobe.core.explain.evidence.ClientRequests;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.timeline.Harm;
+import io.etcdprobe.core.watch.history.HistoryRecord;
 import io.etcdprobe.core.watch.history.RecordedFinding;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package io.etcdprobe.core.explain;
 
-import java.util.stream.Collectors;
 import static java.util.function.Predicate.not;
 
 import io.etcdprobe.core.common.limit.Ranked;
@@ -30,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 

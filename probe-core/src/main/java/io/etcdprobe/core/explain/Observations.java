@@ -107,14 +107,15 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
   }
 
   /**
-   * Returns a copy in which exactly the given findings of ours are open. A history can be some seconds old,
-   * so they replace what it says about the present.
+   * Returns a copy in which exactly the given findings of ours are open. A history can be some
+   * seconds old, so they replace what it says about the present.
    */
   public Observations with(List<Finding> present, Instant now) {
     List<Finding> unrecorded = new ArrayList<>(present);
     List<Claim> all = new ArrayList<>();
     for (Claim claim : claims) {
-      Finding was = claim.polled() == null || claim.polled().ofPeer() ? null : claim.polled().open();
+      Finding was =
+          claim.polled() == null || claim.polled().ofPeer() ? null : claim.polled().open();
       Finding is =
           unrecorded.stream()
               .filter(each -> was != null && each.isSameAs(was))
@@ -148,7 +149,9 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
         }
         Finding open = record.stillOpen(finding).orElse(null);
         claims.add(
-            claim(new Claim.Polled(record.id(), record.observer(), finding, open == null, lasts ? open : null)));
+            claim(
+                new Claim.Polled(
+                    record.id(), record.observer(), finding, open == null, lasts ? open : null)));
       }
       record.leaderChanges().forEach(change -> changes.put(change, record.id()));
     }

@@ -1,12 +1,13 @@
 package io.etcdprobe.core.explain;
 
 import static java.util.function.Predicate.not;
-import java.util.Map;
+
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.watch.history.RecordedFinding;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -14,8 +15,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Weighs what several sidecars say about the same time (decision 0096). Once trouble has ended, no rule
- * asks which of them is the local one. So all nodes list the same incidents.
+ * Weighs what several sidecars say about the same time (decision 0096). Once trouble has ended, no
+ * rule asks which of them is the local one. So all nodes list the same incidents.
  *
  * <p>A finding that is overruled keeps its time and its severity, and becomes a symptom. So no harm
  * is lost.
@@ -39,7 +40,9 @@ final class Witnesses {
     return claims.stream().filter(not(witnesses::isHearsay)).map(witnesses::weigh).toList();
   }
 
-  /** Returns whether a peer says that another member has a problem now, and nobody else sees any. */
+  /**
+   * Returns whether a peer says that another member has a problem now, and nobody else sees any.
+   */
   private boolean isHearsay(Claim claim) {
     return claim.lasts()
         && Objects.requireNonNull(claim.polled()).ofPeer()

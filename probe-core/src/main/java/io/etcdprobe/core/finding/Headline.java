@@ -73,7 +73,9 @@ public record Headline(String title, Optional<Finding> finding) {
             .limit(causes)
             .map(same ->
                 same.size() == 1
-                    ? titles.apply(same.getFirst()) + unreached(same.getFirst(), report) + guessed(same.getFirst(), report)
+                    ? titles.apply(same.getFirst())
+                        + unreached(same.getFirst(), report)
+                        + guessed(same.getFirst(), report)
                     : members(same) + ": " + same.getFirst().cause().text());
     return new Headline(
         Stream.concat(outage.stream().map(each -> outage(each, report)), named)

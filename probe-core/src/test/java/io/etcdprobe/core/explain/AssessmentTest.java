@@ -899,7 +899,8 @@ class AssessmentTest {
     HistoryRecord both =
         new HistoryRecord(
             "19700101T000000Z",
-            "", "",
+            "",
+            "",
             healed,
             true,
             Map.of(),
@@ -1054,7 +1055,8 @@ class AssessmentTest {
     HistoryRecord other =
         new HistoryRecord(
             "20261201T000200Z",
-            "", "",
+            "",
+            "",
             at(400),
             false,
             Map.of(),

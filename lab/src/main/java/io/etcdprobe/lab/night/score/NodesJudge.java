@@ -57,12 +57,12 @@ final class NodesJudge {
       Map<String, String> leads = new TreeMap<>();
       for (String node : samples.keySet()) {
         Optional<List<Answer.Claim>> claims = claims(node, now);
-        claims.ifPresent(all ->
-            leads.put(node, all.isEmpty() ? "nothing" : text(all.getFirst())));
+        claims.ifPresent(all -> leads.put(node, all.isEmpty() ? "nothing" : text(all.getFirst())));
         boolean knows =
             claims.orElse(List.of()).stream()
                 .anyMatch(each -> each.member().equals(node) && !SYMPTOMS.contains(each.cause()));
-        knownSince.compute(node, (_, since) -> !knows ? null : since == null ? (Integer) now : since);
+        knownSince.compute(
+            node, (_, since) -> !knows ? null : since == null ? (Integer) now : since);
       }
       if (knownSince.values().stream().anyMatch(since -> now - since >= SPREAD)) {
         compared++;

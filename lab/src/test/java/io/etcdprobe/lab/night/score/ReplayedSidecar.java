@@ -1,19 +1,13 @@
 package io.etcdprobe.lab.night.score;
 
-import io.etcdprobe.core.watch.history.PeerView;
-import io.etcdprobe.core.finding.Finding;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.Deque;
-import java.util.ArrayDeque;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.etcdprobe.core.explain.LiveAssessment;
+import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.FindingsSummary;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.history.HistoryRecorder;
+import io.etcdprobe.core.watch.history.PeerView;
 import io.etcdprobe.core.watch.judge.ClusterJudge;
 import io.etcdprobe.core.watch.judge.ClusterReport;
 import io.etcdprobe.core.watch.judge.Evaluation;
@@ -24,12 +18,17 @@ import io.etcdprobe.watch.trace.TraceReader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Runs a node's traces through the current rules and the current history, beside its peers. */
 final class ReplayedSidecar {
@@ -56,7 +55,9 @@ final class ReplayedSidecar {
     read();
   }
 
-  /** Returns what the sidecars would say now at the times of their samples, and their last pages. */
+  /**
+   * Returns what the sidecars would say now at the times of their samples, and their last pages.
+   */
   static List<Entry> replay(SavedNight night, Path directory) throws IOException {
     List<ReplayedSidecar> all = new ArrayList<>();
     for (String node : night.nodes()) {

@@ -99,7 +99,8 @@ public record HistoryRecord(
   /** Returns a copy whose findings have the culprits that were named for them on another node. */
   HistoryRecord withCulpritsOf(List<RecordedFinding> named) {
     List<RecordedFinding> all = findings.stream().map(each -> each.withCulpritOf(named)).toList();
-    return new HistoryRecord(id, clusterId, observer, to, ended, names, periods, all, leaderChanges, open);
+    return new HistoryRecord(
+        id, clusterId, observer, to, ended, names, periods, all, leaderChanges, open);
   }
 
   /** Returns whether it is the copy of another sidecar's record. */

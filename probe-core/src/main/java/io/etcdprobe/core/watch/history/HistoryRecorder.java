@@ -1,12 +1,11 @@
 package io.etcdprobe.core.watch.history;
 
-import io.etcdprobe.core.finding.UnwatchedMember;
-import io.etcdprobe.core.finding.MemberReport;
-import java.util.Objects;
 import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.stall.StallOrigin;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.finding.UnwatchedMember;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.MetricsReading;
@@ -28,6 +27,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -35,8 +35,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns the reports of a running watch and the views of its peers into a {@link History}, and keeps a
- * week of it in about 4 MB of memory. Thread-safe.
+ * Turns the reports of a running watch and the views of its peers into a {@link History}, and keeps
+ * a week of it in about 4 MB of memory. Thread-safe.
  */
 public final class HistoryRecorder {
 

@@ -1,11 +1,11 @@
 package io.etcdprobe.core.watch.history;
 
-import io.etcdprobe.core.timeline.Restart;
 import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.timeline.MemberPeriod;
 import io.etcdprobe.core.timeline.MemberPeriod.State;
+import io.etcdprobe.core.timeline.Restart;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -154,8 +154,7 @@ final class PeerRecords {
             .toList(),
         record.findings().stream()
             .filter(each -> each.to().isBefore(last))
-            .filter(each ->
-                each.finding().member().equals(peer) || isHarmToOthers(each, members))
+            .filter(each -> each.finding().member().equals(peer) || isHarmToOthers(each, members))
             .limit(RecordBuffer.MOST_FINDINGS)
             .map(each -> withoutClaims(each, peer))
             .toList(),

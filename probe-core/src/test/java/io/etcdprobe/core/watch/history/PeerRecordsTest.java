@@ -3,10 +3,10 @@ package io.etcdprobe.core.watch.history;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.WaitReason;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.explain.Assessment;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.finding.Cause;
@@ -47,7 +47,9 @@ class PeerRecordsTest {
 
   private static Finding cpuLimit(String member) {
     return found(member, Cause.CPU_STARVED, Severity.WARNING)
-        .withReason(Cause.CPU_STARVED, new StallReason(WaitReason.CPU_LIMIT, null, 10, Map.of(WaitReason.CPU_LIMIT, 9L)));
+        .withReason(
+            Cause.CPU_STARVED,
+            new StallReason(WaitReason.CPU_LIMIT, null, 10, Map.of(WaitReason.CPU_LIMIT, 9L)));
   }
 
   private static HistoryRecord record(
@@ -152,7 +154,9 @@ class PeerRecordsTest {
     says("m1", cpuLimit("m1"));
     receive("m1", NOW);
 
-    assertThat(Assessment.of(history()).incidents()).singleElement().returns(false, Incident::ongoing);
+    assertThat(Assessment.of(history()).incidents())
+        .singleElement()
+        .returns(false, Incident::ongoing);
   }
 
   @Test

@@ -144,7 +144,8 @@ public final class WeekBuilder {
             new MemberPeriod(member, state, each.from(), each.to(), MemberPeriod.POLLED, ended));
       }
     }
-    return new HistoryRecord(id, cluster, "", to, ended, Map.of(), periods, findings, changes, null);
+    return new HistoryRecord(
+        id, cluster, "", to, ended, Map.of(), periods, findings, changes, null);
   }
 
   /** Returns the records of findings that lasted 30s. */
