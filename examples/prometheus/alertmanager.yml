@@ -35,7 +35,7 @@ inhibit_rules:
     target_matchers: ['alertname=~"EtcdInDanger|EtcdNeedsMaintenance"', 'cause=~"quota|not-compacted"']
     equal: [job, namespace, cluster, cluster_id]
   - source_matchers: ['alertname="EtcdUnreachable"']
-    target_matchers: ['alertname="EtcdProbeBlind"']
+    target_matchers: ['alertname=~"EtcdProbeBlind|EtcdProbeGone"']
     equal: [job, namespace, cluster]
 
 receivers:

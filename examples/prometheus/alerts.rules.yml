@@ -1,73 +1,26 @@
-# etcd-probe's alerts, for Prometheus 2.42 or later. Severity "critical" is a page, and "warning" is a ticket.
+# etcd-probe's alerts, for Prometheus 2.42 or later and for vmalert. Severity "critical" is a page, and "warning" is a ticket.
 #
-# Each sidecar exports its open problems with their texts. These rules only make one alert of what several sidecars say.
-# Sidecars with the same job, namespace, cluster and cluster_id labels watch the same etcd cluster.
+# Each sidecar exports the cluster's open problems, with the texts of their notifications as labels. Sidecars with the same
+# job, namespace, cluster and cluster_id labels watch the same etcd cluster. The first two lines of most rules make one
+# alert of them: "max by" drops the other labels of the targets, such as pod, and "topk" takes one sidecar's text.
 #
-# Any target can export our metric names, and the recorded ones too, so every selector starts with our job. If yours has
-# another name, replace control-plane-probe in this whole file. The chart adds its namespace to each selector.
-#
-# last_over_time(...[1s]) reads what a rule above has just recorded. A plain selector would also return the series from
-# before a restart of Prometheus, for five minutes.
+# Any target can export our metric names, so every selector starts with our job. If yours has another name, replace
+# control-plane-probe in this whole file. The chart adds its namespace to each selector.
 groups:
   - name: etcd
     interval: 5s
     rules:
-      # The problems in each sidecar's latest scrape.
-      - record: instance:etcd_probe_problem:seconds
-        expr: |-
-          max by (job, namespace, cluster, cluster_id, kind, member, cause, instance, headline, impact, next, runbook) (
-            etcd_probe_problem_duration_seconds{job="control-plane-probe", cluster_id!=""}
-            unless timestamp(etcd_probe_problem_duration_seconds{job="control-plane-probe"}) < on (job, namespace, cluster, instance) group_left ()
-              max by (job, namespace, cluster, instance) (timestamp(etcd_probe_build_info{job="control-plane-probe"}))
-          )
-
-      # An outage as told by the sidecars that saw its last commit. One that was cut off before it knows neither its start
-      # nor its cause.
-      - record: instance:etcd_probe_outage:seconds
-        expr: |-
-          last_over_time(instance:etcd_probe_problem:seconds{job="control-plane-probe", kind="unavailable"}[1s])
-          < on (job, namespace, cluster, cluster_id) group_left () 5 + min by (job, namespace, cluster, cluster_id) (
-            etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe"} + time() - timestamp(etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe"})
-          )
-
-      # One series for each problem. The member's own sidecar is enough, and knows most. In an outage, that is the sidecar
-      # of a member that does not respond. Otherwise half of all must agree on what a bad link of their own can look like.
-      - record: member:etcd_probe_problem:seconds
-        expr: |-
-          topk by (job, namespace, cluster, cluster_id, kind, member, cause) (1,
-            (
-              last_over_time(instance:etcd_probe_problem:seconds{job="control-plane-probe"}[1s])
-              and on (job, namespace, cluster, instance, member) etcd_probe_local_member_info{job="control-plane-probe"}
-            ) or on (job, namespace, cluster, cluster_id, kind, member) (
-              last_over_time(instance:etcd_probe_outage:seconds{job="control-plane-probe"}[1s])
-              and on (job, namespace, cluster, instance) (
-                etcd_probe_member_reachable{job="control-plane-probe"} == 0
-                and on (job, namespace, cluster, instance, member) etcd_probe_local_member_info{job="control-plane-probe"}
-              )
-            ) or on (job, namespace, cluster, cluster_id, kind, member) (
-              last_over_time(instance:etcd_probe_outage:seconds{job="control-plane-probe"}[1s])
-            ) or on (job, namespace, cluster, cluster_id, kind, member) (
-              last_over_time(instance:etcd_probe_problem:seconds{job="control-plane-probe"}[1s])
-              unless on (job, namespace, cluster, cluster_id, kind, member)
-                count by (job, namespace, cluster, cluster_id, kind, member) (
-                  last_over_time(instance:etcd_probe_problem:seconds{job="control-plane-probe", kind=~"requests-failing|member-down|degraded|at-risk"}[1s])
-                ) < on (job, namespace, cluster, cluster_id) group_left ()
-                count by (job, namespace, cluster, cluster_id) (etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe"} < 10) / 2
-            )
-          )
-
-      # One sidecar is enough, because the others may have died with their nodes. But it is only cut off if another one
-      # sees writes succeed, in a sample from the last 30s or from during the outage.
-      - record: cluster:etcd_probe_outage:seconds
-        expr: |-
-          last_over_time(member:etcd_probe_problem:seconds{job="control-plane-probe", kind="unavailable"}[1s])
-          unless clamp_min(member:etcd_probe_problem:seconds{job="control-plane-probe", kind="unavailable"}, 30)
-            > on (job, namespace, cluster, cluster_id) group_left () min by (job, namespace, cluster, cluster_id) (
-              (etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe"} < 10) + time() - timestamp(etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe"})
-            )
-
+      # One sidecar is enough, because the others may have died with their nodes. But its node is only cut off if another
+      # sidecar saw a write succeed during the outage, or in the last 30s. The shortest outage has the best text.
       - alert: EtcdUnavailable
-        expr: last_over_time(cluster:etcd_probe_outage:seconds{job="control-plane-probe"}[1s])
+        expr: |-
+          bottomk by (job, namespace, cluster, cluster_id) (1,
+            max by (job, namespace, cluster, cluster_id, kind, member, instance, headline, impact, next, runbook) (
+              etcd_probe_problem_duration_seconds{job="control-plane-probe", kind="unavailable", cluster_id!=""}
+              unless clamp_min(etcd_probe_problem_duration_seconds{job="control-plane-probe", kind="unavailable"}, 30)
+                > on (job, namespace, cluster, cluster_id) group_left () min by (job, namespace, cluster, cluster_id) (
+                  (etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe"} < 10)
+                  + time() - timestamp(etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe"}))))
         keep_firing_for: 1m
         # An empty value removes a label, so that a new text is not a new alert. Annotations can still read it.
         labels: &page {severity: critical, kind: "", instance: "", headline: "", impact: "", next: "", runbook: ""}
@@ -80,37 +33,48 @@ groups:
           runbook_url: http://{{ $labels.instance }}/runbook#{{ $labels.runbook }}
 
       - alert: EtcdWritesRefused
-        expr: last_over_time(member:etcd_probe_problem:seconds{job="control-plane-probe", kind="writes-refused"}[1s])
+        expr: |-
+          topk by (job, namespace, cluster, cluster_id, member, cause) (1,
+            max by (job, namespace, cluster, cluster_id, kind, member, cause, instance, headline, impact, next, runbook) (
+              etcd_probe_problem_duration_seconds{job="control-plane-probe", kind="writes-refused"}))
         keep_firing_for: 1m
         labels: *page
         annotations: *text
 
-      # An outage holds back a new page, but does not end an earlier one. ALERTS would not do for the outage,
-      # because a restarted Prometheus leaves it out of its first evaluations.
+      # In an outage, every node seems to be cut off. So that pages only if some sidecar has seen writes succeed throughout
+      # the last minute. An outage does not end an earlier page.
       - alert: EtcdRequestsFailing
         expr: |-
-          last_over_time(member:etcd_probe_problem:seconds{job="control-plane-probe", kind="requests-failing"}[1s])
-          unless on (job, namespace, cluster, cluster_id) last_over_time(cluster:etcd_probe_outage:seconds{job="control-plane-probe"}[45s])
-          or last_over_time(member:etcd_probe_problem:seconds{job="control-plane-probe", kind="requests-failing"}[1s])
-            and on (job, namespace, cluster, cluster_id, member) ALERTS{job="control-plane-probe", alertname="EtcdRequestsFailing"}
+          topk by (job, namespace, cluster, cluster_id, member) (1,
+            max by (job, namespace, cluster, cluster_id, kind, member, instance, headline, impact, next, runbook) (
+              etcd_probe_problem_duration_seconds{job="control-plane-probe", kind="requests-failing"}
+              or last_over_time(etcd_probe_problem_duration_seconds{job="control-plane-probe", kind="cut-off"}[30s]) and on (job, namespace, cluster, cluster_id) max_over_time(
+                min by (job, namespace, cluster, cluster_id) (etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe"})[1m:5s]) < 10
+              or etcd_probe_problem_duration_seconds{job="control-plane-probe", kind="cut-off"}
+                and on (job, namespace, cluster, cluster_id, member) ALERTS{job="control-plane-probe", alertname="EtcdRequestsFailing"}))
         keep_firing_for: 1m
         labels: *page
         annotations: *text
 
       - alert: EtcdInDanger
-        expr: last_over_time(member:etcd_probe_problem:seconds{job="control-plane-probe", kind="in-danger"}[1s])
+        expr: |-
+          topk by (job, namespace, cluster, cluster_id, member, cause) (1,
+            max by (job, namespace, cluster, cluster_id, kind, member, cause, instance, headline, impact, next, runbook) (
+              etcd_probe_problem_duration_seconds{job="control-plane-probe", kind="in-danger"}))
         for: 30s
         keep_firing_for: 2m
         labels: *page
         annotations: *text
 
+      # A member's page keeps this ticket and the next from beginning, but does not end them.
       - alert: EtcdMemberDown
         expr: |-
-          last_over_time(member:etcd_probe_problem:seconds{job="control-plane-probe", kind="member-down"}[1s])
-          unless on (job, namespace, cluster, cluster_id, member) ALERTS{job="control-plane-probe", alertname="EtcdRequestsFailing"}
-          # A page keeps a ticket from beginning, but does not end it.
-          or last_over_time(member:etcd_probe_problem:seconds{job="control-plane-probe", kind="member-down"}[1s])
-            and on (job, namespace, cluster, cluster_id, member) ALERTS{job="control-plane-probe", alertname="EtcdMemberDown", alertstate="firing"}
+          topk by (job, namespace, cluster, cluster_id, member) (1,
+            max by (job, namespace, cluster, cluster_id, kind, member, instance, headline, impact, next, runbook) (
+              etcd_probe_problem_duration_seconds{job="control-plane-probe", kind="member-down"}))
+          unless on (job, namespace, cluster, cluster_id, member) (
+            last_over_time(etcd_probe_problem_duration_seconds{job="control-plane-probe", kind=~"requests-failing|cut-off"}[1m])
+            unless on (job, namespace, cluster, cluster_id, member) ALERTS{job="control-plane-probe", alertname="EtcdMemberDown", alertstate="firing"})
         # Raise this if your nodes take longer to reboot.
         for: 5m
         keep_firing_for: 1m
@@ -119,10 +83,12 @@ groups:
 
       - alert: EtcdDegraded
         expr: |-
-          last_over_time(member:etcd_probe_problem:seconds{job="control-plane-probe", kind="degraded"}[1s])
-          unless on (job, namespace, cluster, cluster_id, member) ALERTS{job="control-plane-probe", alertname="EtcdRequestsFailing"}
-          or last_over_time(member:etcd_probe_problem:seconds{job="control-plane-probe", kind="degraded"}[1s])
-            and on (job, namespace, cluster, cluster_id, member) ALERTS{job="control-plane-probe", alertname="EtcdDegraded"}
+          topk by (job, namespace, cluster, cluster_id, member, cause) (1,
+            max by (job, namespace, cluster, cluster_id, kind, member, cause, instance, headline, impact, next, runbook) (
+              etcd_probe_problem_duration_seconds{job="control-plane-probe", kind="degraded"}))
+          unless on (job, namespace, cluster, cluster_id, member) (
+            last_over_time(etcd_probe_problem_duration_seconds{job="control-plane-probe", kind=~"requests-failing|cut-off"}[1m])
+            unless on (job, namespace, cluster, cluster_id, member) ALERTS{job="control-plane-probe", alertname="EtcdDegraded"})
         keep_firing_for: 1m
         labels: *ticket
         annotations: *text
@@ -130,7 +96,9 @@ groups:
       # Trouble that is over, and had no other alert. More of it on the same day is the same ticket.
       - alert: EtcdAtRisk
         expr: |-
-          last_over_time(member:etcd_probe_problem:seconds{job="control-plane-probe", kind="at-risk"}[1s])
+          topk by (job, namespace, cluster, cluster_id, member) (1,
+            max by (job, namespace, cluster, cluster_id, kind, member, instance, headline, impact, next, runbook) (
+              etcd_probe_problem_duration_seconds{job="control-plane-probe", kind="at-risk"}))
           unless on (job, namespace, cluster, cluster_id, member) last_over_time(ALERTS{job="control-plane-probe", alertname=~"EtcdDegraded|EtcdRequestsFailing"}[2m])
           unless on (job, namespace, cluster, cluster_id) last_over_time(ALERTS{job="control-plane-probe", alertname=~"EtcdUnavailable|EtcdRequestsFailing", member="cluster"}[2m])
         keep_firing_for: 1d
@@ -138,7 +106,10 @@ groups:
         annotations: *text
 
       - alert: EtcdNeedsMaintenance
-        expr: last_over_time(member:etcd_probe_problem:seconds{job="control-plane-probe", kind="maintenance"}[1s])
+        expr: |-
+          topk by (job, namespace, cluster, cluster_id, member, cause) (1,
+            max by (job, namespace, cluster, cluster_id, kind, member, cause, instance, headline, impact, next, runbook) (
+              etcd_probe_problem_duration_seconds{job="control-plane-probe", kind="maintenance"}))
         for: 5m
         keep_firing_for: 5m
         labels: *ticket
@@ -157,7 +128,7 @@ groups:
             unless on (job, namespace, cluster, instance) etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe"} < 60
           )
           unless on (job, namespace, cluster, cluster_id) etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe"} < 60
-          unless on (job, namespace, cluster) last_over_time(ALERTS{job="control-plane-probe", alertname=~"EtcdUnavailable|EtcdWritesRefused"}[30s])
+          unless on (job, namespace, cluster) last_over_time(etcd_probe_problem_duration_seconds{job="control-plane-probe", kind=~"unavailable|writes-refused", cluster_id!=""}[30s])
         for: 1m
         labels: {severity: critical}
         annotations:
@@ -169,35 +140,19 @@ groups:
           runbook_url: &runbook >-
             {{ with query `topk(1, etcd_probe_build_info{job="control-plane-probe"})` }}http://{{ . | first | label "instance" }}/runbook{{ else }}docs/runbook.md{{ end }}#alerts
 
-      - record: instance:etcd_probe_blind:info
+      # Each line is one cause. A node that is down has its ticket already.
+      - alert: EtcdProbeBlind
         expr: |-
-          group by (job, namespace, cluster, instance, cause) (
+          topk by (job, namespace, cluster, instance) (1, group by (job, namespace, cluster, instance, cause) (
             label_replace(up{job="control-plane-probe"} == 0, "cause", "scrape-fails", "", "")
-            or label_replace(
-              last_over_time(etcd_probe_local_member_info{job="control-plane-probe"}[6h])
-              unless on (job, namespace, cluster, instance) up{job="control-plane-probe"}
-              unless on (job, namespace, cluster, member) etcd_probe_local_member_info{job="control-plane-probe"}
-              unless on (job, namespace, cluster, member) (
-                last_over_time(etcd_probe_local_member_info{job="control-plane-probe"}[6h]) and on (job, namespace, cluster) etcd_probe_member_reachable{job="control-plane-probe"}
-                unless on (job, namespace, cluster, member) etcd_probe_member_reachable{job="control-plane-probe"}
-              ),
-              "cause", "target-gone", "", ""
-            )
             or label_replace(etcd_probe_status{job="control-plane-probe", status="unknown"} == 1, "cause", "status-unknown", "", "")
             or label_replace(etcd_probe_problem_duration_seconds{job="control-plane-probe", kind="unavailable", cluster_id=""}, "cause", "no-cluster", "", "")
             or label_replace(time() - etcd_probe_last_report_timestamp_seconds{job="control-plane-probe"} > 60, "cause", "report-outdated", "", "")
             or label_replace(etcd_probe_disk_probe_state{job="control-plane-probe", state="failed"} == 1, "cause", "disk-probe-fails", "", "")
-            or label_replace(etcd_probe_self_history_failing{job="control-plane-probe"} == 1, "cause", "history-not-saved", "", "")
-          )
-
-      # A node that is down has its ticket already.
-      - alert: EtcdProbeBlind
-        expr: |-
-          topk by (job, namespace, cluster, instance) (1, instance:etcd_probe_blind:info{job="control-plane-probe"})
+            or label_replace(etcd_probe_self_history_failing{job="control-plane-probe"} == 1, "cause", "history-not-saved", "", "")))
           unless on (job, namespace, cluster, instance) (
             last_over_time(etcd_probe_local_member_info{job="control-plane-probe"}[1d])
-            and on (job, namespace, cluster, member) ALERTS{job="control-plane-probe", alertname="EtcdMemberDown"}
-          )
+            and on (job, namespace, cluster, member) last_over_time(etcd_probe_problem_duration_seconds{job="control-plane-probe", kind="member-down"}[1m]))
         for: 10m
         labels: {severity: warning, cause: ""}
         annotations:
@@ -206,6 +161,24 @@ groups:
             Problems of its member can go unnoticed.
             With the chart, read the logs: `kubectl logs -n kube-system -l app.kubernetes.io/name=etcd-probe --prefix --ignore-errors`
             With the package (on its node): `sudo journalctl -u etcd-probe -n 20`
+          runbook_url: *runbook
+
+      # A member had a sidecar, has none now, is not down, and has not been removed from the others' member list.
+      - alert: EtcdProbeGone
+        expr: |-
+          group by (job, namespace, cluster, instance) (
+            last_over_time(etcd_probe_local_member_info{job="control-plane-probe"}[6h])
+            unless on (job, namespace, cluster, instance) up{job="control-plane-probe"}
+            unless on (job, namespace, cluster, member) etcd_probe_local_member_info{job="control-plane-probe"}
+            unless on (job, namespace, cluster, member) last_over_time(etcd_probe_problem_duration_seconds{job="control-plane-probe", kind="member-down"}[1m])
+            unless (last_over_time(etcd_probe_local_member_info{job="control-plane-probe"}[6h])
+              and on (job, namespace, cluster) etcd_probe_member_reachable{job="control-plane-probe"}
+              unless on (job, namespace, cluster, member) etcd_probe_member_reachable{job="control-plane-probe"}))
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ or $labels.cluster $externalLabels.cluster "etcd" }}: The sidecar at {{ $labels.instance }} has not been a scrape target for 10m'
+          description: Problems of its member can go unnoticed. Check the service discovery, and the node's labels and taints.
           runbook_url: *runbook
 
       # One sidecar is enough, because only the one that requested a move knows that it failed. A dry run never alerts.
@@ -224,8 +197,12 @@ groups:
           status_url: http://{{ $labels.instance }}/
           runbook_url: *runbook
 
+      # A sidecar that fails or is gone has its own ticket.
       - alert: EtcdProbeAbsent
-        expr: absent(etcd_probe_status{job="control-plane-probe"}) unless on () instance:etcd_probe_blind:info{job="control-plane-probe"}
+        expr: |-
+          absent(etcd_probe_status{job="control-plane-probe"})
+          unless on () up{job="control-plane-probe"} == 0
+          unless on () (last_over_time(etcd_probe_local_member_info{job="control-plane-probe"}[6h]) unless on (instance) up{job="control-plane-probe"})
         for: 10m
         labels: {severity: warning}
         annotations:

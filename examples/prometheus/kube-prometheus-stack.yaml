@@ -41,7 +41,7 @@ alertmanager:
         target_matchers: ['alertname=~"EtcdInDanger|EtcdNeedsMaintenance"', 'cause=~"quota|not-compacted"']
         equal: [job, namespace, cluster, cluster_id]
       - source_matchers: ['alertname="EtcdUnreachable"']
-        target_matchers: ['alertname="EtcdProbeBlind"']
+        target_matchers: ['alertname=~"EtcdProbeBlind|EtcdProbeGone"']
         equal: [job, namespace, cluster]
       # The stack's defaults.
       - source_matchers: ['severity = critical']

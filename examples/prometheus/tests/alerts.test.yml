@@ -16,17 +16,17 @@ tests:
       - {series: 'etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe", instance="n3", cluster_id="a"}', values: '1 1 stale'}
       - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n1", cluster_id="a", kind="unavailable", member="cluster", headline="No quorum", impact="Impact.", next="Step.", runbook="entry"}', values: '_ 15 30 stale'}
       - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n1", cluster_id="a", kind="unavailable", member="cluster", headline="Still no quorum", impact="Impact.", next="Step.", runbook="entry"}', values: '_x3 45+15x5 stale'}
-      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n1", cluster_id="a", kind="requests-failing", member="m1"}', values: '_ _ 30+15x7 stale'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n1", cluster_id="a", kind="cut-off", member="m1"}', values: '_ _ 30+15x7 stale'}
     promql_expr_test:
-      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing", alertname!="EtcdProbeAbsent"})
+      - expr: count by (alertname, member) (ALERTS{alertstate="firing", alertname!="EtcdProbeAbsent"})
         eval_time: 1m
         exp_samples:
           - {labels: '{alertname="EtcdUnavailable", member="cluster"}', value: 1}
-      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing", alertname!="EtcdProbeAbsent"})
+      - expr: count by (alertname, member) (ALERTS{alertstate="firing", alertname!="EtcdProbeAbsent"})
         eval_time: 2m15s
         exp_samples:
           - {labels: '{alertname="EtcdUnavailable", member="cluster"}', value: 1}
-      - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing", alertname!="EtcdProbeAbsent"})
+      - expr: count by (alertname, member) (ALERTS{alertstate="firing", alertname!="EtcdProbeAbsent"})
         eval_time: 3m30s
         exp_samples: []
     alert_rule_test:
@@ -49,7 +49,7 @@ tests:
       - {series: 'etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe", instance="n2", cluster_id="a"}', values: '1x30'}
       - {series: 'etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe", instance="n3", cluster_id="a"}', values: '1x30'}
       - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n1", cluster_id="a", kind="unavailable", member="cluster"}', values: '_ 15+15x29'}
-      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n1", cluster_id="a", kind="requests-failing", member="m1", headline="m1 fails", impact="Impact.", next="Step.", runbook="entry"}', values: '_ _ 30+15x28'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n1", cluster_id="a", kind="cut-off", member="m1", headline="m1 fails", impact="Impact.", next="Step.", runbook="entry"}', values: '_ _ 30+15x28'}
       - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n2", cluster_id="a", kind="member-down", member="m1"}', values: '_ 15+15x29'}
       - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n3", cluster_id="a", kind="member-down", member="m1"}', values: '_ 15+15x29'}
     promql_expr_test:
@@ -76,9 +76,10 @@ tests:
       - {series: 'etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe", instance="n3", cluster_id="a"}', values: '1x5 15+15x5 1x20'}
       - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n1", member="m1"}', values: '1x32'}
       - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n3", member="m3"}', values: '1x32'}
-      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n1", cluster_id="a", kind="requests-failing", member="m1"}', values: '_ 15+15x4 stale _ 30+15x3 stale 15+15x3 stale'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n1", cluster_id="a", kind="requests-failing", member="m1"}', values: '_ 15+15x4 stale _x6 15+15x3 stale'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n1", cluster_id="a", kind="cut-off", member="m1"}', values: '_x8 30+15x3 stale'}
       - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n3", cluster_id="a", kind="unavailable", member="cluster"}', values: '_x6 15+15x5 stale'}
-      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n3", cluster_id="a", kind="requests-failing", member="m3"}', values: '_x7 30+15x4 stale'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n3", cluster_id="a", kind="cut-off", member="m3"}', values: '_x7 30+15x4 stale'}
     promql_expr_test:
       - expr: count by (alertname, member) (ALERTS{alertstate="firing", alertname!="EtcdProbeAbsent"})
         eval_time: 3m15s
@@ -107,28 +108,6 @@ tests:
               description: "Impact.\nStep."
               status_url: http://n1/
               runbook_url: http://n1/runbook#entry
-
-  - name: an outage is described by the sidecar of the member that does not respond
-    interval: 15s
-    input_series:
-      - {series: 'etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe", instance="n2", cluster_id="a"}', values: '1 16+15x5'}
-      - {series: 'etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe", instance="n3", cluster_id="a"}', values: '1 15+15x5'}
-      - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n2", member="m2"}', values: '1x6'}
-      - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n3", member="m3"}', values: '1x6'}
-      - {series: 'etcd_probe_member_reachable{job="control-plane-probe", instance="n2", member="m3"}', values: '1 0x5'}
-      - {series: 'etcd_probe_member_reachable{job="control-plane-probe", instance="n3", member="m3"}', values: '1 0x5'}
-      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n2", cluster_id="a", kind="unavailable", member="cluster", headline="m3 is not responding"}', values: '_ 16+15x5'}
-      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n3", cluster_id="a", kind="unavailable", member="cluster", headline="m3 hit its CPU limit", impact="Impact.", next="Step.", runbook="entry"}', values: '_ 15+15x5'}
-    alert_rule_test:
-      - alertname: EtcdUnavailable
-        eval_time: 1m
-        exp_alerts:
-          - exp_labels: {job: control-plane-probe, cluster_id: a, member: cluster, severity: critical}
-            exp_annotations:
-              summary: "etcd: m3 hit its CPU limit (for 1m 0s)"
-              description: "Impact.\nStep."
-              status_url: http://n3/
-              runbook_url: http://n3/runbook#entry
 
   - name: a healthy cluster with the same member names hides no outage, with or without a cluster label
     interval: 15s
@@ -159,20 +138,31 @@ tests:
           - {labels: '{alertname="EtcdUnavailable", member="cluster"}', value: 1}
 
   # Prometheus does not mark a series as stale that ended while it was down.
-  - name: series from before a restart of Prometheus neither page nor hide a page
+  - name: series from before a restart of Prometheus do not page for the survivor of an outage, and hide no page
     interval: 15s
     input_series:
-      - {series: 'etcd_probe_build_info{job="control-plane-probe", instance="n1"}', values: '1x10'}
-      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n1", cluster_id="a", kind="requests-failing", member="m1"}', values: '40'}
-      - {series: 'instance:etcd_probe_problem:seconds{job="control-plane-probe", cluster_id="a", kind="requests-failing", member="m2"}', values: '40'}
-      - {series: 'member:etcd_probe_problem:seconds{job="control-plane-probe", cluster_id="a", kind="writes-refused", member="cluster"}', values: '40'}
-      - {series: 'cluster:etcd_probe_outage:seconds{job="control-plane-probe", cluster_id="a"}', values: '1'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe", instance="n1", cluster_id="a"}', values: '40 _ 1x14'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n1", cluster_id="a", kind="unavailable", member="cluster"}', values: '40'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n1", cluster_id="a", kind="cut-off", member="m1"}', values: '40'}
       - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n1", cluster_id="a", kind="requests-failing", member="m3"}', values: '_x7 15x3'}
     promql_expr_test:
       - expr: count by (alertname, member) (ALERTS{alertstate="firing"})
         eval_time: 2m
         exp_samples:
           - {labels: '{alertname="EtcdRequestsFailing", member="m3"}', value: 1}
+
+  - name: the end of an outage does not page for a survivor that is scraped last
+    interval: 15s
+    input_series:
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe", instance="n1", cluster_id="a"}', values: '1 15+15x7 1x10'}
+      - {series: 'etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe", instance="n2", cluster_id="a"}', values: '1 stale _x6 1x11'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n1", cluster_id="a", kind="unavailable", member="cluster"}', values: '_ 15+15x7 stale'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n1", cluster_id="a", kind="cut-off", member="m1"}', values: '_ _ 30+15x6 stale'}
+    promql_expr_test:
+      - expr: count by (alertname, member) (last_over_time(ALERTS{alertstate="firing"}[1h]))
+        eval_time: 4m30s
+        exp_samples:
+          - {labels: '{alertname="EtcdUnavailable", member="cluster"}', value: 1}
 
   - name: a sidecar that is cut off is no outage if a restarted Prometheus scrapes it first
     interval: 15s
@@ -192,8 +182,8 @@ tests:
       - {series: 'etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe", instance="n3", cluster_id="a"}', values: '1x8'}
       - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n3", member="m3"}', values: '1x8'}
       - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n1", cluster_id="a", kind="degraded", member="m1", headline="m1: disk slow", impact="Impact.", next="Step.", runbook="entry"}', values: '_ 40x15'}
-      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n2", cluster_id="a", kind="degraded", member="m1"}', values: '_ 50x15'}
-      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n3", cluster_id="a", kind="degraded", member="m1"}', values: '_ 50x15'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n2", cluster_id="a", kind="degraded", member="m1"}', values: '_ 39x15'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n3", cluster_id="a", kind="degraded", member="m1"}', values: '_ 39x15'}
       - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n1", cluster_id="a", kind="requests-failing", member="m1"}', values: '_ _ 15x15'}
       - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n2", cluster_id="a", kind="requests-failing", member="m2"}', values: '_x4 15x12'}
       - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n2", cluster_id="a", kind="degraded", member="m2"}', values: '_x6 40x3 stale'}
@@ -224,13 +214,12 @@ tests:
               status_url: http://n1/
               runbook_url: http://n1/runbook#entry
 
-  - name: one of three sidecars cannot blame another member, and gaps under a minute do not end a page
+  - name: gaps under a minute do not end a page
     interval: 15s
     input_series:
       - {series: 'etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe", instance="n3", cluster_id="a"}', values: '1x20'}
       - {series: 'etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe", instance="n1", cluster_id="a"}', values: '1x20'}
       - {series: 'etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe", instance="n2", cluster_id="a"}', values: '1x20'}
-      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n1", cluster_id="a", kind="requests-failing", member="m3"}', values: '15x20'}
       - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n2", cluster_id="a", kind="requests-failing", member="m3"}', values: '_ 15 stale _ _ 15 stale _ _ 15 stale _ _ 15'}
     promql_expr_test:
       - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing", alertname!="EtcdProbeAbsent"})
@@ -406,6 +395,7 @@ tests:
   - name: a sidecar that cannot save its history is reported
     interval: 1m
     input_series:
+      - {series: 'etcd_probe_status{job="control-plane-probe", instance="n1:9579", status="unknown"}', values: '0x20'}
       - {series: 'etcd_probe_self_history_failing{job="control-plane-probe", instance="n1:9579"}', values: '0x20'}
       - {series: 'etcd_probe_self_history_failing{job="control-plane-probe", instance="n2:9579"}', values: '1x20'}
     promql_expr_test:
@@ -442,8 +432,8 @@ tests:
       - expr: count by (alertname, cluster, instance) (ALERTS{alertstate="firing"})
         eval_time: 16m
         exp_samples:
-          - {labels: '{alertname="EtcdProbeBlind", instance="n1:9579", cluster="us"}', value: 1}
-          - {labels: '{alertname="EtcdProbeBlind", instance="n2:9579", cluster="us"}', value: 1}
+          - {labels: '{alertname="EtcdProbeGone", instance="n1:9579", cluster="us"}', value: 1}
+          - {labels: '{alertname="EtcdProbeGone", instance="n2:9579", cluster="us"}', value: 1}
 
   - name: a sidecar that responds can be blind too
     interval: 1m
@@ -480,7 +470,17 @@ tests:
       - expr: count by (alertname, cluster, instance) (ALERTS{alertstate="firing"})
         eval_time: 15m
         exp_samples:
-          - {labels: '{alertname="EtcdProbeBlind", instance="n2:9579"}', value: 1}
+          - {labels: '{alertname="EtcdProbeGone", instance="n2:9579"}', value: 1}
+    alert_rule_test:
+      - {alertname: EtcdProbeGone, eval_time: 10m, exp_alerts: []}
+      - alertname: EtcdProbeGone
+        eval_time: 11m
+        exp_alerts:
+          - exp_labels: {job: control-plane-probe, instance: "n2:9579", severity: warning}
+            exp_annotations:
+              summary: "etcd: The sidecar at n2:9579 has not been a scrape target for 10m"
+              description: Problems of its member can go unnoticed. Check the service discovery, and the node's labels and taints.
+              runbook_url: docs/runbook.md#alerts
 
   - name: protection is suspended, but not in a dry run
     interval: 1m
@@ -522,9 +522,6 @@ tests:
       - {series: 'etcd_probe_problem_duration_seconds{job="other", instance="x", cluster_id="a", kind="writes-refused", member="cluster"}', values: '9x11'}
       - {series: 'etcd_probe_protection_mode{job="other", instance="x", mode="on"}', values: '1x11'}
       - {series: 'etcd_probe_protection_suspended{job="other", instance="x"}', values: '1x11'}
-      # A target can also export the names that the rules record.
-      - {series: 'member:etcd_probe_problem:seconds{job="other", instance="x", cluster_id="a", kind="at-risk", member="m1"}', values: '9x11'}
-      - {series: 'instance:etcd_probe_blind:info{job="other", instance="y"}', values: '1x11'}
     promql_expr_test:
       - expr: count by (alertname) (last_over_time(ALERTS[1h]))
         eval_time: 11m
@@ -550,7 +547,6 @@ tests:
       - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n1", cluster_id="a", kind="unavailable", member="cluster", headline="No quorum", impact="Impact.", next="Step.", runbook="entry"}', values: '15+15x4'}
       - {series: 'etcd_probe_cluster_last_commit_age_seconds{job="other", instance="x", cluster_id="a"}', values: '1x4'}
       - {series: 'etcd_probe_problem_duration_seconds{job="other", instance="x", cluster_id="a", kind="unavailable", member="cluster", headline="Other text"}', values: '99x4'}
-      - {series: 'cluster:etcd_probe_outage:seconds{job="other", instance="x", cluster_id="a", headline="Other text"}', values: '99x4'}
     alert_rule_test:
       - alertname: EtcdUnavailable
         eval_time: 1m

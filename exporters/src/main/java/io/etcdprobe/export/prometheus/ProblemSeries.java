@@ -51,6 +51,11 @@ final class ProblemSeries {
     }
     for (Problem problem : latest.open()) {
       Problem.Id id = problem.id();
+      // Without the cluster's ID, a problem would be a second alert beside that of the other
+      // sidecars. The outage remains, because EtcdProbeBlind reads it.
+      if (latest.clusterId().isEmpty() && id.kind() != Problem.Kind.UNAVAILABLE) {
+        continue;
+      }
       ProblemText text = new ProblemText(described.getOrDefault(id, problem));
       families.put(
           MetricCatalog.PROBLEM,

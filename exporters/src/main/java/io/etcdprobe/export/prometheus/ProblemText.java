@@ -13,6 +13,9 @@ import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
+import io.etcdprobe.core.finding.Measure;
+import io.etcdprobe.core.finding.MemberReport;
+import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.export.text.CulpritText;
 import io.etcdprobe.export.text.FindingImpactText;
@@ -38,6 +41,34 @@ record ProblemText(Problem problem) {
 
   /** Returns the headline of {@code check}, for this problem's findings. It has no final period. */
   String headline() {
+    return title() + (leavesNoSpare() ? ". One more failure stops all writes" : "");
+  }
+
+  /** Returns whether the problem's member is lost, and the other voters are just a quorum. */
+  private boolean leavesNoSpare() {
+    WatchReport report = problem.report();
+    String member = problem.id().member();
+    boolean cutOff = problem.id().kind() == Problem.Kind.CUT_OFF;
+    // A node that is cut off reaches nobody. Its alert is sent only if the others commit.
+    List<MemberReport> lost =
+        report.members().stream()
+            .filter(each -> !each.role().equals("learner"))
+            .filter(each ->
+                each.name().equals(member) ? cutOff || isLost(each) : !cutOff && !each.reachable())
+            .toList();
+    return lost.stream().anyMatch(each -> each.name().equals(member))
+        && report.cluster().size() - lost.size() == report.cluster().quorum();
+  }
+
+  private boolean isLost(MemberReport member) {
+    Cause cause = lead().map(Finding::cause).orElse(null);
+    // A member whose client port is blocked still votes.
+    return problem.id().kind() != Problem.Kind.AT_RISK
+        && (cause == Cause.NETWORK_PARTITION
+            || (!member.reachable() && cause != Cause.NOT_REACHABLE));
+  }
+
+  private String title() {
     Problem.Loss loss = problem.loss();
     List<Finding> findings = problem.report().findings();
     Headline found = Headline.of(problem.report(), 2, CulpritText::title);
@@ -99,10 +130,8 @@ record ProblemText(Problem problem) {
    */
   String next(String local, Installation installation) {
     Where here = local.isEmpty() ? Role.MEMBERS_NODE : Where.of(local);
-    String member = lead().map(Finding::member).orElse(problem.id().member());
-    // A node cannot see that its own port is blocked.
-    boolean seenOnlyHere = lead().filter(each -> each.cause() == Cause.NOT_REACHABLE).isPresent();
-    Where there = member.equals(Finding.CLUSTER) || seenOnlyHere ? here : Where.of(member);
+    String member = visited(local);
+    Where there = member.isEmpty() || member.equals(Finding.CLUSTER) ? here : Where.of(member);
     Instant worst = problem.report().time().truncatedTo(ChronoUnit.SECONDS);
     Step step =
         problem.id().kind() == Problem.Kind.AT_RISK
@@ -119,6 +148,34 @@ record ProblemText(Problem problem) {
                 ? installation.during(Set.of(), false)
                 : problem.report().limit(installation);
     return OneLine.of(StepText.line(limited.fit(List.of(step))));
+  }
+
+  /** Returns the member whose node shows most, or else the local one. */
+  private String visited(String local) {
+    if (problem.id().kind() == Problem.Kind.UNAVAILABLE) {
+      return problem.report().findings().stream()
+          .filter(each -> each.cause() != Cause.NOT_REACHABLE)
+          .filter(each -> each.member().equals(local) || isNodeUp(each))
+          .map(Finding::member)
+          .findFirst()
+          .orElse(local);
+    }
+    // A node cannot see that its own port is blocked, and a silent one may be off.
+    return lead()
+        .map(each -> each.cause() == Cause.NOT_REACHABLE || isSilent(each) ? local : each.member())
+        .orElse(problem.id().member());
+  }
+
+  /** Returns whether the member responds, or its node refuses connections. */
+  private boolean isNodeUp(Finding finding) {
+    return !isSilent(finding)
+        && (finding.cause() == Cause.MEMBER_DOWN
+            || problem.report().members().stream()
+                .anyMatch(each -> each.name().equals(finding.member()) && each.reachable()));
+  }
+
+  private static boolean isSilent(Finding finding) {
+    return Measure.HOST_SILENT.isIn(finding.evidence());
   }
 
   /** Returns the runbook's entry for the main cause, or for the alerts if none is known. */

@@ -9,7 +9,10 @@ import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Contributor;
 import io.etcdprobe.core.finding.Culprit;
+import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Measure;
+import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.ReadError;
@@ -17,6 +20,7 @@ import io.etcdprobe.core.watch.judge.ClusterJudge;
 import io.etcdprobe.core.watch.judge.Samples;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.testing.Generated;
+import io.etcdprobe.testing.RecordBuilder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,6 +28,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -87,8 +92,9 @@ class ProblemTextTest {
     Stream.of(Step.Action.values()).forEach(each -> all.add(Step.run("Do it", "true").as(each)));
     Stream.of(Cause.values()).forEach(each -> all.addAll(each.advice("m2")));
     for (Cause cause : Cause.watched()) {
-      String node = cause == Cause.NOT_REACHABLE ? "m1" : "m2";
       for (Problem.Kind kind : Problem.Kind.values()) {
+        boolean mayBeOff = kind == Problem.Kind.UNAVAILABLE && cause != Cause.MEMBER_DOWN;
+        String node = cause == Cause.NOT_REACHABLE || mayBeOff ? "m1" : "m2";
         Finding finding = finding("m2", cause, Severity.WARNING).withAdvice(all);
 
         assertThat(next(text(kind, "m2", null, finding), "m1"))
@@ -205,6 +211,56 @@ class ProblemTextTest {
     assertThat(next(text(Problem.Kind.AT_RISK, "m2", null, blocked), "m1"))
         .contains("(on m1)")
         .doesNotContain("(on m2)");
+  }
+
+  @Test
+  void beginsAnOutageOnANodeThatIsUp() {
+    Finding off =
+        finding("m2", Cause.MEMBER_DOWN, Severity.CRITICAL)
+            .withMore("", List.of(new Evidence(Measure.HOST_SILENT, 1, "")));
+    Finding stopped = finding("m3", Cause.MEMBER_DOWN, Severity.CRITICAL);
+
+    assertThat(next(text(Problem.Kind.UNAVAILABLE, Finding.CLUSTER, null, off, stopped), "m1"))
+        .contains("(on m3)");
+    assertThat(next(text(Problem.Kind.UNAVAILABLE, Finding.CLUSTER, null, off), "m1"))
+        .contains("(on m1)");
+    assertThat(next(text(Problem.Kind.MEMBER_DOWN, "m2", null, off), "m1")).contains("(on m1)");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "MEMBER_DOWN, MEMBER_DOWN, 3, m1, true",
+    "MEMBER_DOWN, MEMBER_DOWN, 3, none, false",
+    "MEMBER_DOWN, MEMBER_DOWN, 3, m1 m2, false",
+    "MEMBER_DOWN, MEMBER_DOWN, 5, m1, false",
+    "MEMBER_DOWN, MEMBER_DOWN, 5, m1 m2, true",
+    "MEMBER_DOWN, NOT_REACHABLE, 3, m1, false",
+    "REQUESTS_FAILING, UNRESPONSIVE, 3, m1, true",
+    "REQUESTS_FAILING, NETWORK_PARTITION, 3, none, true",
+    "REQUESTS_FAILING, DISK_SLOW, 3, none, false",
+    "CUT_OFF, NETWORK_PARTITION, 3, m2 m3, true",
+    "CUT_OFF, NETWORK_PARTITION, 5, m2 m3 m4 m5, false",
+    "AT_RISK, NETWORK_PARTITION, 3, none, false"
+  })
+  void saysWhenOneMoreFailureStopsAllWrites(
+      Problem.Kind kind, Cause cause, int size, String silent, boolean said) {
+    WatchReport report =
+        RecordBuilder.from(WatchReport.unknown(NOW))
+            .with("cluster", new WatchReport.Cluster("a", 1, "m3", size, 0, size / 2 + 1, 0))
+            .build()
+            .withMembers(
+                IntStream.rangeClosed(1, size)
+                    .mapToObj(number ->
+                        RecordBuilder.of(MemberReport.class)
+                            .with("name", "m" + number)
+                            .with("reachable", !silent.contains("m" + number))
+                            .build())
+                    .toList())
+            .withFindings(List.of(finding("m1", cause, Severity.WARNING)));
+    Problem problem = new Problem(new Problem.Id(kind, "m1", null), LENGTH, 1, report, null);
+
+    assertThat(new ProblemText(problem).headline().endsWith(". One more failure stops all writes"))
+        .isEqualTo(said);
   }
 
   @Test

@@ -76,6 +76,19 @@ class SidecarMetricsTest {
   }
 
   @Test
+  void exportsOnlyTheOutageWhileTheClusterIsUnknown() throws IOException {
+    Problem outage = outage(20).open().getFirst();
+    Problem.Id id = new Problem.Id(Problem.Kind.CUT_OFF, "m1", null);
+    Problem own = new Problem(id, outage.length(), 1, outage.report(), outage.loss());
+    metrics.update(SidecarReports.healthy());
+    metrics.updateProblems(new Problems("", null, List.of(outage, own)), Installation.UNKNOWN);
+
+    assertThat(Scrape.of(metrics).text())
+        .contains("\"unavailable\",member")
+        .doesNotContain("cut-off");
+  }
+
+  @Test
   void agesTheLastCommitEvenIfTheReportsStop() throws IOException {
     metrics.update(SidecarReports.healthy());
     metrics.updateProblems(

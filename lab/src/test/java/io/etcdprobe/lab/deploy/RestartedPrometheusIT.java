@@ -30,7 +30,7 @@ class RestartedPrometheusIT {
       etcd_probe_build_info 1
       etcd_probe_local_member_info{member="m1"} 1
       etcd_probe_problem_duration_seconds{cluster_id="a",kind="unavailable",member="cluster",headline="TEXT"} SECONDS
-      etcd_probe_problem_duration_seconds{cluster_id="a",kind="requests-failing",member="m1",headline="TEXT"} SECONDS
+      etcd_probe_problem_duration_seconds{cluster_id="a",kind="cut-off",member="m1",headline="TEXT"} SECONDS
       """;
 
   private volatile String page = "";
@@ -57,7 +57,7 @@ class RestartedPrometheusIT {
         """
             .formatted(Rules.ALERTS.toAbsolutePath(), sidecar.getAddress().getPort());
     try {
-      // The second outage is shorter, so a series that is left from the first would be preferred.
+      // The second outage is shorter, so its text must replace the one that is left from the first.
       for (String seconds : List.of("50", "40")) {
         String text = "outage of " + seconds;
         page = SURVIVOR.replace("TEXT", text).replace("SECONDS", seconds);

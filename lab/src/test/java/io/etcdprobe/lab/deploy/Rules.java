@@ -53,7 +53,7 @@ final class Rules {
         .toList();
   }
 
-  /** Returns the recording and alerting rules, in file order. */
+  /** Returns all rules, in file order. */
   static List<JsonNode> all() {
     List<JsonNode> rules = new ArrayList<>();
     Yaml.read(ALERTS).path("groups").forEach(group -> group.path("rules").forEach(rules::add));

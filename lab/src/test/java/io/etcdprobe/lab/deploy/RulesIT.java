@@ -3,6 +3,7 @@ package io.etcdprobe.lab.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.etcdprobe.core.alert.Problem;
 import io.etcdprobe.testing.AllVersions;
 import io.etcdprobe.testing.Concurrent;
@@ -12,7 +13,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
@@ -40,6 +43,42 @@ class RulesIT {
   @MethodSource("releases")
   void passesItsPromtoolTests(PrometheusRelease release) throws Exception {
     Tool.Result result = Rules.test(release, Rules.TESTS, memory);
+
+    assertThat(result.status()).as(result.output()).isZero();
+  }
+
+  /** Runs the same tests in VictoriaMetrics, whose tool needs a slightly different file. */
+  @Concurrent
+  @Test
+  void passesTheSameTestsInVmalert() throws Exception {
+    Require.that(Require.onPath("vmalert-tool"), "vmalert-tool (see build/unpack-test-tools)");
+    Map<String, String> groups = new HashMap<>();
+    for (JsonNode group : Yaml.read(Rules.ALERTS).path("groups")) {
+      group
+          .findValuesAsText("alert")
+          .forEach(each -> groups.put(each, group.path("name").asText()));
+    }
+    ObjectNode file = (ObjectNode) Yaml.read(Rules.TESTS);
+    file.putArray("rule_files").add(Rules.ALERTS.toAbsolutePath().toString());
+    for (JsonNode test : file.findParents("promql_expr_test")) {
+      ((ObjectNode) test)
+          .set("metricsql_expr_test", ((ObjectNode) test).remove("promql_expr_test"));
+    }
+    for (JsonNode check : file.findParents("alertname")) {
+      ((ObjectNode) check).put("groupname", groups.get(check.path("alertname").asText()));
+    }
+    // promtool shows an alert before it gets the external labels, and vmalert-tool afterward.
+    for (JsonNode test : file.findParents("external_labels")) {
+      test.findValues("exp_labels")
+          .forEach(each -> ((ObjectNode) each).setAll((ObjectNode) test.path("external_labels")));
+    }
+    Path tests = Files.writeString(memory.resolve("vmalert.test.yml"), file.toString());
+    ProcessBuilder tool =
+        new ProcessBuilder("vmalert-tool", "unittest", "--files=" + tests)
+            .redirectErrorStream(true);
+    tool.environment().put("TMPDIR", memory.toString());
+
+    Tool.Result result = Tool.run(tool);
 
     assertThat(result.status()).as(result.output()).isZero();
   }
@@ -181,16 +220,10 @@ class RulesIT {
     }
   }
 
+  /** vmalert stores a recorded series in the background, so the next rule would not find it. */
   @Test
-  void everyRecordingRuleIsUsedByAnotherRule() {
-    for (JsonNode recording : Rules.all()) {
-      String name = recording.path("record").asText();
-      assertThat(Rules.all())
-          .as(name)
-          .anyMatch(rule ->
-              !rule.path("record").equals(recording.path("record"))
-                  && rule.toString().contains(name));
-    }
+  void recordsNoSeries() {
+    assertThat(Rules.all()).isEqualTo(Rules.alerts());
   }
 
   private static Set<String> names() {

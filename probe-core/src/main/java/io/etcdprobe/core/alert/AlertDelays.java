@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -86,6 +87,16 @@ final class AlertDelays {
           Cause.OVERLOAD,
           Cause.REQUESTS_FAIL,
           Cause.SLOW_REQUESTS);
+
+  /** What else a healthy member can look like from behind a bad link. */
+  private static final Set<Cause> SILENCES =
+      EnumSet.of(
+          Cause.MEMBER_DOWN,
+          Cause.NETWORK_MTU,
+          Cause.NETWORK_PARTITION,
+          Cause.NOT_REACHABLE,
+          Cause.NOT_SERVING,
+          Cause.UNRESPONSIVE);
 
   /** When each member was last away. Its delays count from then. */
   private final Map<String, Instant> awayAt = new HashMap<>();
@@ -210,7 +221,7 @@ final class AlertDelays {
     return List.of(
         outage,
         new Problem(
-            new Problem.Id(Kind.REQUESTS_FAILING, local, null),
+            new Problem.Id(Kind.CUT_OFF, local, null),
             length,
             1,
             with(findings.stream().filter(each -> each.member().equals(local)).toList()),
@@ -232,7 +243,7 @@ final class AlertDelays {
                         age(harm.to()).compareTo(HOLD) < 0
                             && harm.length().compareTo(Timeline.GAP) >= 0));
     for (Incident incident : assessment.ongoing()) {
-      if (pages.isEmpty() || !shared || isSecondFault(incident)) {
+      if (!mayBeOwnLink(incident) && (pages.isEmpty() || !shared || isSecondFault(incident))) {
         failing(incident).ifPresent(pages::add);
       }
     }
@@ -434,7 +445,8 @@ final class AlertDelays {
     return (!excused.plus(SETTLING).isAfter(end(incident))
             || excused.isAfter(end(incident).plus(MINUTE)))
         && !incident.crashOrRestart()
-        && !isEffect(incident);
+        && !isEffect(incident)
+        && !mayBeOwnLink(incident);
   }
 
   /** Returns since when an incident has had a warning that no other alert has covered. */
@@ -531,6 +543,22 @@ final class AlertDelays {
                 end(each).plus(SETTLING).isAfter(to)
                     && each.time().from().isBefore(from.plus(LASTING))
                     && each.time().from().plus(Incident.CHRONIC).isAfter(from));
+  }
+
+  /**
+   * Returns whether a bad link of this node can account for another member's incident. One
+   * sidecar's word is enough for an alert, so this one leaves the incident to the others.
+   */
+  private boolean mayBeOwnLink(Incident incident) {
+    Instant to = end(incident);
+    return !incident.member().equals(local)
+        && !incident.member().equals(Finding.CLUSTER)
+        && (mayBeEffect(incident) || SILENCES.contains(incident.cause()))
+        && assessment.incidents().stream()
+            .filter(own -> own.member().equals(local))
+            .filter(own -> own.cause() != null && own.cause().ofLink())
+            // TCP can take 40s to recover after a link is back.
+            .anyMatch(own -> own.time().from().isBefore(to) && end(own).plus(MINUTE).isAfter(to));
   }
 
   private static boolean mayBeEffect(Incident incident) {

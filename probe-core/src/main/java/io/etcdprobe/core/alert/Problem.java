@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public record Problem(
     Id id, Duration length, int episodes, WatchReport report, @Nullable Loss loss) {
 
-  /** The kinds of problem. Each has its own alert. */
+  /** The kinds of problem. The kind selects the alert. */
   public enum Kind implements Keyed {
     /** No write commits. A sidecar on a node that is cut off reports this too. */
     UNAVAILABLE,
@@ -27,6 +27,8 @@ public record Problem(
     WRITES_REFUSED,
     /** Requests keep timing out, although the cluster commits. */
     REQUESTS_FAILING,
+    /** The sidecar's own member has no quorum. In an outage, every sidecar reports this too. */
+    CUT_OFF,
     /** An outage is minutes away, or clients get wrong data. */
     IN_DANGER,
     /** A member is away, or restarts again and again. */

@@ -247,8 +247,7 @@ class AlertDelaysTest {
     polled("m1", State.LEADERLESS, 100, 160);
     withoutCommit.set(101, 160);
 
-    assertThat(problems())
-        .containsExactly("unavailable cluster 110-159", "requests-failing m1 130-159");
+    assertThat(problems()).containsExactly("unavailable cluster 110-159", "cut-off m1 130-159");
   }
 
   @Test
@@ -266,8 +265,28 @@ class AlertDelaysTest {
       withoutCommit.set(from + 1, from + 25);
     }
 
-    assertThat(problems(Problem.Kind.REQUESTS_FAILING))
-        .containsExactly("requests-failing m1 150-164");
+    assertThat(problems(Problem.Kind.CUT_OFF)).containsExactly("cut-off m1 150-164");
+  }
+
+  @Test
+  void blamesNoOtherMemberForWhatItsOwnLinkCanCause() {
+    found("m1", Cause.NETWORK_LOSS, WARNING, 100, 400);
+    found("m2", Cause.UNRESPONSIVE, CRITICAL, 200, 300);
+    polled("m2", State.FAILING, 200, 300);
+
+    assertThat(problems()).isNotEmpty().noneMatch(each -> each.contains("m2"));
+  }
+
+  @Test
+  void reportsASlowDiskAndADownMemberFromBehindABadLink() {
+    found("m1", Cause.NETWORK_LOSS, WARNING, 100, 900);
+    found("m2", Cause.DISK_SLOW, CRITICAL, 200, 300);
+    polled("m2", State.FAILING, 200, 300);
+    down("m3", 500, 600);
+
+    assertThat(problems())
+        .anyMatch(each -> each.startsWith("requests-failing m2"))
+        .anyMatch(each -> each.startsWith("member-down m3"));
   }
 
   @Test
