@@ -26,6 +26,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The words of a notification. It is read later, without other context, and away from the node. */
 record ProblemText(Problem problem) {
@@ -52,12 +53,19 @@ record ProblemText(Problem problem) {
     // A node that is cut off reaches nobody. Its alert is sent only if the others commit.
     List<MemberReport> lost =
         report.members().stream()
-            .filter(each -> !each.role().equals("learner"))
+            .filter(each -> !isLearner(each))
             .filter(each ->
                 each.name().equals(member) ? cutOff || isLost(each) : !cutOff && !each.reachable())
             .toList();
     return lost.stream().anyMatch(each -> each.name().equals(member))
         && report.cluster().size() - lost.size() == report.cluster().quorum();
+  }
+
+  /** The role of a member that does not respond is unknown, so this reads the member list. */
+  private boolean isLearner(MemberReport member) {
+    return Stream.ofNullable(problem.report().availability())
+        .flatMap(all -> all.members().stream())
+        .anyMatch(each -> each.learner() && each.name().equals(member.name()));
   }
 
   private boolean isLost(MemberReport member) {

@@ -3,6 +3,8 @@ package io.etcdprobe.export.prometheus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.alert.Problem;
+import io.etcdprobe.core.availability.ClusterAvailability;
+import io.etcdprobe.core.availability.MemberAvailability;
 import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
@@ -261,6 +263,15 @@ class ProblemTextTest {
 
     assertThat(new ProblemText(problem).headline().endsWith(". One more failure stops all writes"))
         .isEqualTo(said);
+
+    MemberAvailability learner =
+        RecordBuilder.of(MemberAvailability.class).with("name", "m1").with("learner", true).build();
+    WatchReport withLearner =
+        report.withAvailability(
+            RecordBuilder.of(ClusterAvailability.class).with("members", List.of(learner)).build());
+
+    assertThat(new ProblemText(new Problem(problem.id(), LENGTH, 1, withLearner, null)).headline())
+        .doesNotContain("One more failure");
   }
 
   @Test

@@ -57,7 +57,7 @@ class RestartedPrometheusIT {
         """
             .formatted(Rules.ALERTS.toAbsolutePath(), sidecar.getAddress().getPort());
     try {
-      // The second outage is shorter, so its text must replace the one that is left from the first.
+      // A new outage is shorter, so its text replaces the one that is left from the first.
       for (String seconds : List.of("50", "40")) {
         String text = "outage of " + seconds;
         page = SURVIVOR.replace("TEXT", text).replace("SECONDS", seconds);
