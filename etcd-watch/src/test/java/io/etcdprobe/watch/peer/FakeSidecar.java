@@ -99,7 +99,9 @@ final class FakeSidecar implements AutoCloseable {
             false,
             Map.of(),
             List.of(),
-            Stream.of(causes).map(each -> new RecordedFinding(finding(each, now), now, now)).toList(),
+            Stream.of(causes)
+                .map(each -> new RecordedFinding(finding(each, now), now, now))
+                .toList(),
             List.of(),
             Stream.of(causes)
                 .map(each -> new HistoryRecord.Open("m2", each, Severity.WARNING))

@@ -114,7 +114,8 @@ class ViewClientTest {
 
   @Test
   void skipsOnlyTheFindingWithAnUnknownCause() throws Exception {
-    sendChanged(text -> text.replace("disk-slow", "cosmic-rays").replace("{\"id\"", "{\"new\":1,\"id\""));
+    sendChanged(
+        text -> text.replace("disk-slow", "cosmic-rays").replace("{\"id\"", "{\"new\":1,\"id\""));
 
     client.fetch("", views::add);
 
