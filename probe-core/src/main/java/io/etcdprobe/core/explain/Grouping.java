@@ -40,7 +40,9 @@ final class Grouping {
             .toList()) {
       Trouble next = new Trouble(claim);
       Trouble earlier = latest.get(next.key());
-      if (earlier != null && earlier.continuesWith(claim) && !apart(earlier, next, outages)) {
+      if (earlier != null
+          && earlier.continuesWith(earlier.decisive(claim, claims))
+          && !apart(earlier, next, outages)) {
         earlier.add(next);
       } else {
         troubles.add(next);

@@ -250,6 +250,26 @@ final class Trouble {
                 each -> alike(cause(each), cause) || measures(each, next) || measures(next, each));
   }
 
+  /**
+   * Returns the claim that decides whether a later one continues this trouble. For a symptom after
+   * a pause, that is its own cause. For example, m1 responds slowly during packet loss, and again
+   * 45s later, when it hits a CPU limit.
+   */
+  Claim decisive(Claim next, List<Claim> all) {
+    if (support(next) != Support.SYMPTOM
+        || family() != Family.DELAY
+        || !support().atLeast(Support.RULE)
+        || time.gapNanos(next.time()) <= Grouping.NEAR_NANOS) {
+      return next;
+    }
+    return all.stream()
+        .filter(each -> each.time().gapNanos(next.time()) <= Grouping.NEAR_NANOS)
+        .filter(
+            each -> support(each).atLeast(Support.RULE) && new Trouble(each).key().equals(key()))
+        .max(BEST_FOUNDED)
+        .orElse(next);
+  }
+
   /** A log shows any stall as a slow fsync, so a measured reason may be the same trouble. */
   private static boolean measures(Claim measured, Claim logged) {
     return support(measured) == Support.MEASURED

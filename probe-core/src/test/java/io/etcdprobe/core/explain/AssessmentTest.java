@@ -249,6 +249,19 @@ class AssessmentTest {
     assertThat(Assessment.of(history(160).at(at(3600))).ongoing()).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({"DISK_STALL, 175", "NETWORK_LOSS, 100"})
+  void letsTheCauseOfALaterSymptomDecideWhetherItIsTheSameIncident(Cause later, int since) {
+    found("m1", Cause.NETWORK_LOSS, 100, 130);
+    found("m1", Cause.UNRESPONSIVE, 110, 130);
+    found("m1", Cause.UNRESPONSIVE, 175, 220);
+    found("m1", later, 178, 220);
+
+    assertThat(report(220).incidents())
+        .extracting(OngoingIncident::cause, OngoingIncident::since)
+        .containsExactly(tuple(later, at(since)));
+  }
+
   @Test
   void countsAllHarmOfALongIncident() {
     for (int i = 0; i < 80; i++) {
