@@ -97,33 +97,20 @@ public final class Training {
             .formatted(
                 cluster.endpoints(), cluster.metricsEndpoints(), cluster.credentials(), work));
     run("sidecar", "--check-config", "--config=" + config);
-    // A user needs the result soonest during trouble, which loads other code.
-    String first = cluster.endpoints().getFirst();
-    cluster.stopOne();
     Sidecar.Configuration source = () -> Settings.of(config, Map.of(), Map.of());
     try (Sidecar sidecar = Sidecar.open(source, Environment.system())) {
       Thread stop =
           Thread.ofVirtual()
               .start(() -> {
-                try {
-                  LockSupport.parkNanos(7_000_000_000L);
-                  ask(sidecar, first, work);
-                } finally {
-                  sidecar.requestStop();
-                }
+                LockSupport.parkNanos(3_000_000_000L);
+                scrape(sidecar.listening());
+                run("check", "--sidecar=http://" + sidecar.listening());
+                run("check", "--endpoints=127.0.0.1:1", "--history=" + work.resolve("history"));
+                sidecar.requestStop();
               });
       sidecar.run();
       stop.join();
     }
-  }
-
-  private static void ask(Sidecar sidecar, String endpoint, Path work) {
-    Path history = work.resolve("history");
-    scrape(sidecar.listening());
-    run("check", "--sidecar=http://" + sidecar.listening());
-    run("check", "--endpoints=" + endpoint, "--history=" + history);
-    run("check", "--endpoints=127.0.0.1:1", "--history=" + history);
-    run("explain", work.resolve("m1.log").toString(), history.toString());
   }
 
   private static void explain(Path work) throws IOException {

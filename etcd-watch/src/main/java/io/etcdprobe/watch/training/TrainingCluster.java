@@ -40,7 +40,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * Imitates three members with TLS on the loopback interface, so that the JVM's startup cache gets
+ * Imitates three healthy members with TLS on the loopback interface, so that the JVM's startup cache gets
  * the code that handles responses. The cache is made during installation, where no etcd may be
  * contacted. Nothing else uses this class.
  */
@@ -289,12 +289,6 @@ public final class TrainingCluster implements AutoCloseable {
     page.append(HISTOGRAM.formatted("etcd_disk_backend_commit_duration_seconds", "", count()));
     String peer = "To=\"" + (id % MEMBERS + 1) + "\",";
     return page + HISTOGRAM.formatted("etcd_network_peer_round_trip_time_seconds", peer, count());
-  }
-
-  /** Stops the last member. The addresses are not available after that. */
-  public void stopOne() throws IOException {
-    grpc.getLast().shutdownNow();
-    http.getLast().close();
   }
 
   @Override

@@ -74,7 +74,7 @@ public final class RebuiltSteps {
   private WatchReport build(List<WatchReadings> readings) {
     Facts latest = suspect(readings.getLast());
     for (WatchReadings earlier : readings.reversed().subList(1, readings.size())) {
-      if (report.findings().stream().allMatch(each -> withSameText(each).isPresent())) {
+      if (report.findings().stream().allMatch(each -> isOfPeer(each) || withSameText(each).isPresent())) {
         break;
       }
       suspect(earlier);
@@ -85,6 +85,13 @@ public final class RebuiltSteps {
         StallReasons.merge(explained, latest.window()).stream()
             .map(each -> each.withAdvice(ImpactJudge.describe(each, latest).advice()))
             .toList());
+  }
+
+  /** Only its own node can confirm the limit or the process that a peer has named. */
+  private boolean isOfPeer(Finding finding) {
+    return !finding.member().equals(local)
+        && !finding.member().equals(Finding.CLUSTER)
+        && (finding.reason() != null || !finding.contributors().isEmpty());
   }
 
   private Facts suspect(WatchReadings readings) {
@@ -126,9 +133,7 @@ public final class RebuiltSteps {
   }
 
   private Finding withSteps(Finding reported, ClusterWindow cluster) {
-    // Only its own node can confirm the limit or the process that a peer has named.
-    if (!reported.member().equals(local)
-        && (reported.reason() != null || reported.culprit() != null)) {
+    if (isOfPeer(reported)) {
       return reported.withAdvice(Remedies.usual(reported));
     }
     Finding finding =
