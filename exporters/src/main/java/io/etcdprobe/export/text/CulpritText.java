@@ -97,7 +97,7 @@ public final class CulpritText {
       case PROCESSES -> "Meanwhile " + contributors(finding);
 
       case AS_BEFORE ->
-          "No process on this node used more "
+          "No process on its node used more "
               + used
               + " than before"
               + (steady == null ? "" : " (" + steady.name() + " " + does(steady) + " steadily)")
