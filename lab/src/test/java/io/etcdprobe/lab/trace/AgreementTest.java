@@ -158,7 +158,10 @@ class AgreementTest {
             compareMetrics(series, lead);
           }
           for (Problem alert : problems.open()) {
-            compareAlert(alert, series.get(PROBLEM), step);
+            // While the cluster's ID is unknown, only an outage is exported.
+            if (!problems.clusterId().isEmpty() || alert.id().kind() == Problem.Kind.UNAVAILABLE) {
+              compareAlert(alert, series.get(PROBLEM), step);
+            }
           }
         }
       }

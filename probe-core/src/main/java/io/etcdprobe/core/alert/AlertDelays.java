@@ -338,7 +338,7 @@ final class AlertDelays {
     for (Finding finding : findings) {
       Kind kind = AlertKinds.of(finding);
       String member = finding.member();
-      boolean shared = isShared(finding);
+      boolean shared = kind != Kind.DEGRADED && isShared(finding);
       Duration length =
           shared || member.equals(incident.member()) ? length(incident) : age(finding.since());
       if (kind == Kind.DEGRADED && away(member) && !portBlocked(member)) {
@@ -494,8 +494,7 @@ final class AlertDelays {
     for (Incident each : assessment.incidents().reversed()) {
       Incident next = series.getLast();
       if (next.follows(each)
-          && each.member().equals(incident.member())
-          && each.cause() == incident.cause()
+          && each.hasCauseOf(incident)
           && each.time().to().plus(RECURS_WITHIN).isAfter(next.time().from())
           && isSlowness(each)) {
         series.add(each);

@@ -442,9 +442,20 @@ public record Incident(
 
   /** Returns whether both have the same member and cause, and both or none was an outage. */
   public boolean repeats(Incident other) {
+    return hasCauseOf(other) && stoppedWrites() == other.stoppedWrites();
+  }
+
+  /** Returns whether both have the same member and cause, and no different measured reasons. */
+  public boolean hasCauseOf(Incident other) {
     return member().equals(other.member())
         && cause() == other.cause()
-        && stoppedWrites() == other.stoppedWrites();
+        && Stream.of(this, other)
+                .flatMap(each -> each.culprit().map(Culprit::reason).stream())
+                .map(StallReason::kind)
+                .filter(reason -> !reason.ofDisk())
+                .distinct()
+                .count()
+            < 2;
   }
 
   /** Returns whether another member caused this incident during the given one. */

@@ -402,6 +402,35 @@ record MergedClaims(List<Claim> claims, List<Harm> harms, TimeRange extent, End 
     return claim.culprit().map(Culprit::member).orElse(Finding.CLUSTER);
   }
 
+  /**
+   * Returns each open finding once, with the worst severity that any sidecar gives it. The member's
+   * own node describes it best. Otherwise ours does, because a peer's record has its worst moment.
+   */
+  private List<Finding> open() {
+    Map<List<Object>, List<Claim>> same = new LinkedHashMap<>();
+    for (Claim claim : claims) {
+      claim
+          .open()
+          .map(each -> List.<Object>of(each.member(), each.cause()))
+          .ifPresent(key -> same.computeIfAbsent(key, _ -> new ArrayList<>()).add(claim));
+    }
+    Comparator<Claim> closest =
+        Comparator.comparing(Claim::firstHand)
+            .thenComparing(each -> !Objects.requireNonNull(each.polled()).ofPeer());
+    return same.values().stream()
+        .map(all ->
+            Collections.max(all, closest)
+                .open()
+                .orElseThrow()
+                .withSeverity(
+                    all.stream()
+                        .flatMap(each -> each.open().stream())
+                        .map(Finding::severity)
+                        .max(Ranked.order())
+                        .orElseThrow()))
+        .toList();
+  }
+
   private Incident.@Nullable Measured recorded(boolean absent, @Nullable Restart restart) {
     if (restart == null && polled().findAny().isEmpty()) {
       return null;
@@ -415,7 +444,7 @@ record MergedClaims(List<Claim> claims, List<Harm> harms, TimeRange extent, End 
             .toList(),
         claims.stream().flatMap(each -> Stream.ofNullable(each.finding())).toList(),
         !claims.isEmpty() && claims.getFirst().finding() != null,
-        claims.stream().flatMap(each -> each.open().stream()).toList(),
+        open(),
         restart != null || polled().allMatch(Claim.Polled::ended),
         absent,
         restart);

@@ -43,6 +43,13 @@ public final class Remedies {
     if (Measure.MEMORY_PRESSURE_RATIO.isIn(finding.evidence())) {
       return List.of(freeMemory(member));
     }
+    StallReason reason = finding.reason();
+    // The steps for the cause would be wrong, such as more CPUs for a process that was stopped.
+    if (reason != null && !reason.kind().ofDisk()) {
+      return Step.concat(
+          Cause.forMember(general(reason), member),
+          List.of(Step.check("Get the exact step that fixes this", member)));
+    }
     // A member that reaches no quorum may be the only survivor.
     Step others =
         Step.of("Check whether the other members' nodes are up, and start those that are down.");

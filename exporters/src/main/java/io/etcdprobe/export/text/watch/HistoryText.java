@@ -270,7 +270,7 @@ public final class HistoryText {
     if (Measure.NODE_FROZEN_SECONDS.isIn(finding.evidence())) {
       return List.of(Remedies.FIND_PAUSE);
     }
-    if (!local && (finding.stallNanos() > 0 || finding.cause() != Cause.CPU_STARVED)) {
+    if (!local && reason == null && (finding.stallNanos() > 0 || finding.cause() != Cause.CPU_STARVED)) {
       return List.of(Step.check("Only its own node sees the reason", finding.member()));
     }
     String search =
@@ -294,7 +294,7 @@ public final class HistoryText {
     boolean device =
         reason == null || reason.kind() == WaitReason.DEVICE || reason.kind() == WaitReason.DISK;
     return device && Resource.of(finding) == Resource.DISK
-        ? List.of(measureDisk(finding.member(), true))
+        ? List.of(measureDisk(finding.member(), false))
         : List.of();
   }
 

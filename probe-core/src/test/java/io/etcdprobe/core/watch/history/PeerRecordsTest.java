@@ -140,6 +140,45 @@ class PeerRecordsTest {
   }
 
   @Test
+  void showsAFindingThatSeveralNodesHaveOnceAndInOurWords() {
+    own.add(found("m3", Cause.MEMBER_DOWN, Severity.WARNING).withMore(" from here", List.of()));
+    own.add(found("m3", Cause.NOT_SERVING, Severity.WARNING));
+    says(
+        "m1",
+        found("m3", Cause.MEMBER_DOWN, Severity.CRITICAL),
+        found("m3", Cause.NOT_SERVING, Severity.WARNING));
+
+    WatchReport found = WatchReport.unknown(at(NOW)).withFindings(own);
+    assertThat(Assessment.of(history(), found).ongoing().stream().flatMap(Assessment::shown))
+        .containsExactlyInAnyOrder(own.getFirst().withSeverity(Severity.CRITICAL), own.getLast());
+  }
+
+  @Test
+  void givesNoStepsForTheCpuIfThePeersProcessWasStopped() {
+    StallReason stopped = new StallReason(WaitReason.STOPPED, null, 10, Map.of());
+    says("m1", cpuLimit("m1").withReason(Cause.CPU_STARVED, stopped));
+
+    assertThat(report().lead().orElseThrow().advice())
+        .singleElement()
+        .returns(Step.Action.CHECK, Step::action);
+  }
+
+  @Test
+  void countsNoRepetitionForAnotherReason() {
+    StallReason stopped = new StallReason(WaitReason.STOPPED, null, 10, Map.of());
+    receive(
+        "m1",
+        NOW,
+        record("m1", 0, 10, List.of(), List.of(cpuLimit("m1"))).cut(),
+        record(
+            "m1", 100, NOW, List.of(), List.of(cpuLimit("m1").withReason(Cause.CPU_STARVED, stopped))));
+
+    List<Incident> both = Assessment.of(history()).incidents();
+    assertThat(both).hasSize(2);
+    assertThat(both.getLast().repeats(both.getFirst())).isFalse();
+  }
+
+  @Test
   void explainsAHungNodeByItsLastReport() {
     receive("m1", 120, record("m1", 100, 120, List.of(), List.of(cpuLimit("m1"))));
     peers.cut("1", List.of());
