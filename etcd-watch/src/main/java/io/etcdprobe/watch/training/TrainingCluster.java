@@ -40,9 +40,9 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * Imitates three healthy members with TLS on the loopback interface, so that the JVM's startup cache gets
- * the code that handles responses. The cache is made during installation, where no etcd may be
- * contacted. Nothing else uses this class.
+ * Imitates three healthy members with TLS on the loopback interface, so that the JVM's startup
+ * cache gets the code that handles responses. The cache is made during installation, where no etcd
+ * may be contacted. Nothing else uses this class.
  */
 public final class TrainingCluster implements AutoCloseable {
 

@@ -270,7 +270,9 @@ public final class HistoryText {
     if (Measure.NODE_FROZEN_SECONDS.isIn(finding.evidence())) {
       return List.of(Remedies.FIND_PAUSE);
     }
-    if (!local && reason == null && (finding.stallNanos() > 0 || finding.cause() != Cause.CPU_STARVED)) {
+    if (!local
+        && reason == null
+        && (finding.stallNanos() > 0 || finding.cause() != Cause.CPU_STARVED)) {
       return List.of(Step.check("Only its own node sees the reason", finding.member()));
     }
     String search =

@@ -74,7 +74,8 @@ public final class RebuiltSteps {
   private WatchReport build(List<WatchReadings> readings) {
     Facts latest = suspect(readings.getLast());
     for (WatchReadings earlier : readings.reversed().subList(1, readings.size())) {
-      if (report.findings().stream().allMatch(each -> isOfPeer(each) || withSameText(each).isPresent())) {
+      if (report.findings().stream()
+          .allMatch(each -> isOfPeer(each) || withSameText(each).isPresent())) {
         break;
       }
       suspect(earlier);

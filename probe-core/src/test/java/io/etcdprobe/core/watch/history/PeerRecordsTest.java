@@ -171,7 +171,11 @@ class PeerRecordsTest {
         NOW,
         record("m1", 0, 10, List.of(), List.of(cpuLimit("m1"))).cut(),
         record(
-            "m1", 100, NOW, List.of(), List.of(cpuLimit("m1").withReason(Cause.CPU_STARVED, stopped))));
+            "m1",
+            100,
+            NOW,
+            List.of(),
+            List.of(cpuLimit("m1").withReason(Cause.CPU_STARVED, stopped))));
 
     List<Incident> both = Assessment.of(history()).incidents();
     assertThat(both).hasSize(2);
