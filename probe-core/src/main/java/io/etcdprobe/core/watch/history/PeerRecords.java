@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -104,7 +105,7 @@ final class PeerRecords {
   private static List<?> conclusions(HistoryRecord record) {
     return List.of(
         record.ended(),
-        Stream.ofNullable(record.open()).toList(),
+        open(record),
         record.leaderChanges(),
         record.findings().stream()
             .map(each ->
@@ -163,10 +164,11 @@ final class PeerRecords {
             .filter(each -> each.time().isBefore(last))
             .limit(RecordBuffer.MAX_LEADER_CHANGES)
             .toList(),
-        Stream.ofNullable(record.open())
-            .flatMap(List::stream)
-            .limit(RecordBuffer.MOST_FINDINGS)
-            .toList());
+        open(record).stream().limit(RecordBuffer.MOST_FINDINGS).toList());
+  }
+
+  private static List<HistoryRecord.Open> open(HistoryRecord record) {
+    return Objects.requireNonNullElse(record.open(), List.of());
   }
 
   /** Only m1's own node can say that m1 was shut down cleanly or rebooted. */
