@@ -116,8 +116,8 @@ class ControlPlanePluginIT {
 
     killNode(2);
     write("port-forward-probe-3.hangs", "");
-    awaitReport(0, "2 of 3 members up");
-    awaitReport(1, "2 of 3 members up");
+    awaitReport(0, "m3: member down");
+    awaitReport(1, "m3: member down");
     Result oneDead = plugin("check", "--since=0s");
     assertThat(oneDead.status()).as("%s", oneDead).isIn(1, 2);
     assertThat(oneDead.text())
