@@ -595,9 +595,15 @@ final class AlertDelays {
     return silent || absences(member).findAny().isPresent();
   }
 
+  /** Behind a firewall, our member is down for its peers. That must not hold its page back. */
   private Stream<Finding> absences(String member) {
+    boolean runsHere =
+        member.equals(local)
+            && report.members().stream()
+                .anyMatch(each -> each.name().equals(member) && each.reachable());
     return report.findings().stream()
-        .filter(each -> each.member().equals(member) && ABSENCES.contains(each.cause()));
+        .filter(each -> each.member().equals(member) && ABSENCES.contains(each.cause()))
+        .filter(each -> !(runsHere && each.cause() == Cause.MEMBER_DOWN));
   }
 
   /** Returns whether a member has replicated for too long without serving us to be in a restart. */

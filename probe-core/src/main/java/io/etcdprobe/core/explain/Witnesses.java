@@ -52,6 +52,9 @@ final class Witnesses {
   }
 
   private Claim weigh(Claim claim) {
+    if (isOnlySlow(claim)) {
+      return symptom(claim, finding(claim).member());
+    }
     if (!isGuess(claim)) {
       return claim;
     }
@@ -73,6 +76,22 @@ final class Witnesses {
             && (finding(claim).cause().ofLink() || recorded(claim).onlySymptom())
         ? symptom(claim, observer)
         : claim;
+  }
+
+  /**
+   * Returns whether a member seems not to serve, while its own node sees only that it is held up.
+   * From outside, that looks like a restart, which would not page.
+   */
+  private boolean isOnlySlow(Claim claim) {
+    if (claim.finding() == null
+        || !isAboutOther(claim)
+        || finding(claim).cause() != Cause.NOT_SERVING
+        || finding(claim).severity() == Severity.INFO) {
+      return false;
+    }
+    List<Claim> firstHand = near(finding(claim).member(), claim).filter(Claim::firstHand).toList();
+    return firstHand.stream().anyMatch(each -> finding(each).cause().delays())
+        && firstHand.stream().noneMatch(each -> recorded(each).absent());
   }
 
   /** Returns whether a sidecar says why another member is slow. */

@@ -528,6 +528,15 @@ class AlertDelaysTest {
   }
 
   @Test
+  void pagesForOurRespondingMemberAlthoughThePeersSeeItDown() {
+    found("m1", Cause.MEMBER_DOWN, CRITICAL, 100, 200);
+    polled("m1", State.FAILING, 100, 200);
+
+    assertThat(problems(Problem.Kind.REQUESTS_FAILING))
+        .containsExactly("requests-failing m1 115-200");
+  }
+
+  @Test
   void keepsAWarningOpenOnceItHasRecurred() {
     for (int from = 100; from <= 900; from += 200) {
       found("m2", Cause.DISK_SLOW, WARNING, from, from + 20);

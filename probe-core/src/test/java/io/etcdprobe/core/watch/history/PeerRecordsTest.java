@@ -183,6 +183,15 @@ class PeerRecordsTest {
   }
 
   @Test
+  void doesNotTakeOurStalledMemberForOneThatRestarts() {
+    own.add(cpuLimit("m2"));
+    says("m1", found("m2", Cause.NOT_SERVING, Severity.WARNING));
+    says("m3", found("m2", Cause.NOT_SERVING, Severity.WARNING));
+
+    assertThat(report().findings()).extracting(Finding::cause).containsExactly(Cause.CPU_STARVED);
+  }
+
+  @Test
   void explainsAHungNodeByItsLastReport() {
     receive("m1", 120, record("m1", 100, 120, List.of(), List.of(cpuLimit("m1"))));
     peers.cut("1", List.of());
