@@ -162,7 +162,7 @@ class AlertsOnTracesIT {
           second(step),
           new State(
               step.report(),
-              tracker.update(step.evaluation().facts(), step.report(), step.assessment(), member)));
+              tracker.update(step.evaluation(), step.report(), step.assessment(), member)));
     }
     State last = states.lastEntry().getValue();
     states.put(

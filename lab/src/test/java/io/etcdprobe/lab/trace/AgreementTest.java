@@ -134,8 +134,7 @@ class AgreementTest {
         String local =
             step.evaluation().facts().window().localMember().map(MemberWindow::name).orElse("");
         NodeOutputs node = new NodeOutputs(report, replay.history(report.time()), local);
-        Problems problems =
-            alerts.update(step.evaluation().facts(), report, step.assessment(), local);
+        Problems problems = alerts.update(step.evaluation(), report, step.assessment(), local);
         node.update(metrics, problems);
         Told lead = report.incidents().stream().findFirst().map(Told::of).orElse(null);
         when = "at " + Duration.ofNanos(step.elapsedNanos()).toSeconds() + "s, for " + lead;

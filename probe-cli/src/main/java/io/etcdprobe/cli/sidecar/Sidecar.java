@@ -19,9 +19,9 @@ import io.etcdprobe.core.explain.Assessment;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.ReadResult;
-import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.fact.RequestWait;
 import io.etcdprobe.core.watch.history.History;
+import io.etcdprobe.core.watch.judge.Evaluation;
 import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
 import io.etcdprobe.core.watch.sidecar.HostReading;
 import io.etcdprobe.core.watch.sidecar.SidecarReport;
@@ -278,10 +278,10 @@ public final class Sidecar implements AutoCloseable {
             cluster.watch().quiet());
     metrics.update(report);
     metrics.updateWrites(components.history().writeTimes());
-    Facts facts = Objects.requireNonNull(cluster.watch().evaluation()).facts();
-    metrics.updateWaits(RequestWait.longest(facts));
+    Evaluation evaluation = Objects.requireNonNull(cluster.watch().evaluation());
+    metrics.updateWaits(RequestWait.longest(evaluation.facts()));
     metrics.updateProblems(
-        problems.update(facts, watched, assessment, report.member()), cluster.installation());
+        problems.update(evaluation, watched, assessment, report.member()), cluster.installation());
     SidecarReport before = latest;
     latest = report;
     OutputTargets.lines(

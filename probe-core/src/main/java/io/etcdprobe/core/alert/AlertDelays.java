@@ -112,20 +112,27 @@ final class AlertDelays {
 
   private Assessment assessment = Assessment.of(History.empty(Instant.EPOCH));
   private WatchReport report = WatchReport.unknown(Instant.EPOCH);
+  private List<Finding> measured = List.of();
   private String local = "";
 
   /**
    * Returns the problems that are due, in the order of their incidents.
    *
    * @param latest the latest report, with the incidents of the assessment
+   * @param findings the findings of this sidecar alone
    * @param own the name of this node's member; empty if there is none
    * @param sinceCommit the time since a test request proved a quorum, on the monotonic clock, so
    *     that a step of the wall clock cannot page; null if test requests cannot show that
    */
   List<Problem> due(
-      Assessment concluded, WatchReport latest, String own, @Nullable Duration sinceCommit) {
+      Assessment concluded,
+      WatchReport latest,
+      List<Finding> findings,
+      String own,
+      @Nullable Duration sinceCommit) {
     assessment = concluded;
     report = latest;
+    measured = findings;
     local = own;
     started = min(started, now());
     Duration outage = outage(sinceCommit);
@@ -595,15 +602,15 @@ final class AlertDelays {
     return silent || absences(member).findAny().isPresent();
   }
 
-  /** Behind a firewall, our member is down for its peers. That must not hold its page back. */
+  /**
+   * Returns the absences that this sidecar sees itself, unless a better witness has overruled them.
+   * An absence holds a page back, so a peer's word is not enough. For example, a member behind a
+   * firewall is down for its peers.
+   */
   private Stream<Finding> absences(String member) {
-    boolean runsHere =
-        member.equals(local)
-            && report.members().stream()
-                .anyMatch(each -> each.name().equals(member) && each.reachable());
     return report.findings().stream()
         .filter(each -> each.member().equals(member) && ABSENCES.contains(each.cause()))
-        .filter(each -> !(runsHere && each.cause() == Cause.MEMBER_DOWN));
+        .filter(each -> measured.stream().anyMatch(each::isSameAs));
   }
 
   /** Returns whether a member has replicated for too long without serving us to be in a restart. */

@@ -3,8 +3,8 @@ package io.etcdprobe.core.alert;
 import io.etcdprobe.core.explain.Assessment;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.ReadResult;
-import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.fact.RequestWait;
+import io.etcdprobe.core.watch.judge.Evaluation;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
@@ -28,12 +28,13 @@ public final class ProblemTracker {
   /**
    * Adds a report.
    *
-   * @param facts the facts that the report was made from
+   * @param measured what this sidecar has found itself
    * @param assessment the conclusion that the report has its incidents from
    * @param local the name of this node's member; empty if there is none
    */
-  public Problems update(Facts facts, WatchReport report, Assessment assessment, String local) {
-    ClusterWindow window = facts.window();
+  public Problems update(
+      Evaluation measured, WatchReport report, Assessment assessment, String local) {
+    ClusterWindow window = measured.facts().window();
     rememberCluster(window, report);
     if (report.respondingCount() > 0) {
       committed =
@@ -46,7 +47,8 @@ public final class ProblemTracker {
     return new Problems(
         clusterId,
         sinceCommit,
-        delays.due(assessment, report, local, rejected(window) ? null : sinceCommit));
+        delays.due(
+            assessment, report, measured.findings(), local, rejected(window) ? null : sinceCommit));
   }
 
   private void rememberCluster(ClusterWindow window, WatchReport report) {

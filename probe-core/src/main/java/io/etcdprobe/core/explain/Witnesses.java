@@ -52,9 +52,6 @@ final class Witnesses {
   }
 
   private Claim weigh(Claim claim) {
-    if (isOnlySlow(claim)) {
-      return symptom(claim, finding(claim).member());
-    }
     if (!isGuess(claim)) {
       return claim;
     }
@@ -63,7 +60,8 @@ final class Witnesses {
     // m2 sees m1 respond late and suspects its link, while m1's node measures a CPU limit.
     List<Claim> firstHand =
         near(member, claim)
-            .filter(each -> observer(each).equals(member) && recorded(each).explains())
+            .filter(each -> each.firstHand() && recorded(each).explains())
+            .filter(each -> agree(each, claim) || accountsFor(each, claim))
             .toList();
     if (!firstHand.isEmpty()) {
       return firstHand.stream().anyMatch(each -> agree(each, claim))
@@ -79,27 +77,22 @@ final class Witnesses {
   }
 
   /**
-   * Returns whether a member seems not to serve, while its own node sees only that it is held up.
-   * From outside, that looks like a restart, which would not page.
+   * Returns whether the member's own finding can make it look like this from outside. A slow disk
+   * delays no packets, and mild trouble that has lasted does not explain what happens next.
    */
-  private boolean isOnlySlow(Claim claim) {
-    if (claim.finding() == null
-        || !isAboutOther(claim)
-        || finding(claim).cause() != Cause.NOT_SERVING
-        || finding(claim).severity() == Severity.INFO) {
-      return false;
-    }
-    List<Claim> firstHand = near(finding(claim).member(), claim).filter(Claim::firstHand).toList();
-    return firstHand.stream().anyMatch(each -> finding(each).cause().delays())
-        && firstHand.stream().noneMatch(each -> recorded(each).absent());
+  private static boolean accountsFor(Claim firstHand, Claim guess) {
+    Finding own = firstHand.open().orElse(finding(firstHand));
+    boolean chronic = firstHand.time().from().plus(Incident.CHRONIC).isBefore(guess.time().from());
+    return own.severity() == Severity.CRITICAL
+        || !(chronic || (own.cause() == Cause.DISK_SLOW && finding(guess).cause().ofLink()));
   }
 
-  /** Returns whether a sidecar says why another member is slow. */
+  /** Returns whether a sidecar says why another member is slow, or that it does not serve. */
   private static boolean isGuess(Claim claim) {
     return claim.finding() != null
         && isAboutOther(claim)
         && finding(claim).severity() != Severity.INFO
-        && finding(claim).cause().delays();
+        && (finding(claim).cause().delays() || finding(claim).cause() == Cause.NOT_SERVING);
   }
 
   private static boolean isAboutOther(Claim claim) {

@@ -3,6 +3,7 @@ package io.etcdprobe.core.alert;
 import static io.etcdprobe.core.finding.Severity.CRITICAL;
 import static io.etcdprobe.core.finding.Severity.INFO;
 import static io.etcdprobe.core.finding.Severity.WARNING;
+import static java.util.function.Predicate.not;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.timing.MemberTiming;
@@ -32,6 +33,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Scripts what m1's sidecar sees, one report each second. Times are seconds. */
 class AlertDelaysTest {
@@ -51,6 +53,8 @@ class AlertDelaysTest {
     return Instant.ofEpochSecond(second);
   }
 
+  private final List<Finding> ofPeers = new ArrayList<>();
+
   private void found(
       String member, Cause cause, Severity severity, int from, int to, Evidence... evidence) {
     findings.add(
@@ -59,6 +63,11 @@ class AlertDelaysTest {
                 member, cause, severity, at(from), "it is bad", List.of(evidence), List.of()),
             from,
             to));
+  }
+
+  private void heard(String member, Cause cause, int from, int to) {
+    found(member, cause, CRITICAL, from, to);
+    ofPeers.add(findings.getLast().finding);
   }
 
   private void polled(String member, State state, int from, int to) {
@@ -105,7 +114,12 @@ class AlertDelaysTest {
                     .toList());
     Assessment assessment = Assessment.of(new History(now, List.of(), records), report);
     Duration sinceCommit = Duration.ofSeconds(second - withoutCommit.previousClearBit(second));
-    return delays.due(assessment, assessment.addTo(report), "m1", rejected ? null : sinceCommit);
+    return delays.due(
+        assessment,
+        assessment.addTo(report),
+        report.findings().stream().filter(not(ofPeers::contains)).toList(),
+        "m1",
+        rejected ? null : sinceCommit);
   }
 
   private static HistoryRecord record(
@@ -527,9 +541,10 @@ class AlertDelaysTest {
         .containsExactly("requests-failing m2 140-204");
   }
 
-  @Test
-  void pagesForOurRespondingMemberAlthoughThePeersSeeItDown() {
-    found("m1", Cause.MEMBER_DOWN, CRITICAL, 100, 200);
+  @ParameterizedTest
+  @EnumSource(names = {"MEMBER_DOWN", "NOT_SERVING", "NOT_STARTED"})
+  void pagesForFailingRequestsAlthoughPeersSayThatTheMemberIsAway(Cause absence) {
+    heard("m1", absence, 100, 200);
     polled("m1", State.FAILING, 100, 200);
 
     assertThat(problems(Problem.Kind.REQUESTS_FAILING))

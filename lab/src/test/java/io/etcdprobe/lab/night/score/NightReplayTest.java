@@ -35,10 +35,11 @@ class NightReplayTest {
     SavedNight live = SavedNight.read(directory);
     List<Entry> entries = new ArrayList<>(live.entries());
     entries.removeIf(Entry.Sample.class::isInstance);
-    entries.addAll(ReplayedSidecar.replay(live, directory));
+    ReplayedAlerts alerts = new ReplayedAlerts();
+    entries.addAll(ReplayedSidecar.replay(live, directory, alerts));
 
     NightScore replayed = new NightScore(new SavedNight(entries));
-    String score = replayed.details(REPLAYED) + replayed.compared();
+    String score = replayed.details(REPLAYED) + replayed.compared() + alerts.text();
 
     Generated.assertFile(directory.resolve("score.txt"), score);
   }

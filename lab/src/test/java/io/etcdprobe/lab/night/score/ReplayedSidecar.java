@@ -2,6 +2,8 @@ package io.etcdprobe.lab.night.score;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.etcdprobe.core.alert.ProblemTracker;
+import io.etcdprobe.core.explain.Assessment;
 import io.etcdprobe.core.explain.LiveAssessment;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.FindingsSummary;
@@ -42,14 +44,18 @@ final class ReplayedSidecar {
   private final Map<String, Instant> fetched = new HashMap<>();
   private final Deque<Path> traces;
 
+  private final ReplayedAlerts alerts;
+
+  private ProblemTracker tracker = new ProblemTracker();
   private ClusterJudge judge = new ClusterJudge(() -> {});
   private String process = "";
   private @Nullable TraceReader reader;
   private @Nullable WatchReadings next;
   private WatchReport report = WatchReport.unknown(Instant.EPOCH);
 
-  private ReplayedSidecar(Path directory, String node) throws IOException {
+  private ReplayedSidecar(Path directory, String node, ReplayedAlerts alerts) throws IOException {
     this.node = node;
+    this.alerts = alerts;
     traces = new ArrayDeque<>(SavedNight.traces(directory));
     traces.removeIf(trace -> !part(trace, 0).equals(node));
     read();
@@ -58,10 +64,11 @@ final class ReplayedSidecar {
   /**
    * Returns what the sidecars would say now at the times of their samples, and their last pages.
    */
-  static List<Entry> replay(SavedNight night, Path directory) throws IOException {
+  static List<Entry> replay(SavedNight night, Path directory, ReplayedAlerts alerts)
+      throws IOException {
     List<ReplayedSidecar> all = new ArrayList<>();
     for (String node : night.nodes()) {
-      all.add(new ReplayedSidecar(directory, node));
+      all.add(new ReplayedSidecar(directory, node, alerts));
     }
     while (all.stream().anyMatch(each -> each.next != null)) {
       all.stream()
@@ -92,6 +99,7 @@ final class ReplayedSidecar {
       if (trace == null || !part(trace, 1).equals(process)) {
         history.interrupt();
         judge = new ClusterJudge(() -> {});
+        tracker = new ProblemTracker();
       }
       if (trace == null) {
         return;
@@ -108,9 +116,11 @@ final class ReplayedSidecar {
     report = ClusterReport.of(readings, evaluation, evaluation.findings(), null);
     history.add(readings.window(), report);
     all.stream().filter(peer -> !peer.node.equals(node)).forEach(this::fetch);
-    findings.put(
-        night.seconds(report.time()),
-        DocumentType.FINDINGS.line(FindingsSummary.of(incidents.of(report).addTo(report))));
+    double second = night.seconds(report.time());
+    Assessment assessment = incidents.of(report);
+    WatchReport concluded = assessment.addTo(report);
+    findings.put(second, DocumentType.FINDINGS.line(FindingsSummary.of(concluded)));
+    alerts.add(second, node, tracker.update(evaluation, concluded, assessment, node));
     read();
   }
 

@@ -12,6 +12,7 @@ import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
+import io.etcdprobe.core.finding.OngoingIncident;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.timeline.MemberPeriod;
@@ -102,6 +103,26 @@ class PeerRecordsTest {
     assertThat(report().findings())
         .extracting(Finding::member, Finding::cause, Finding::severity)
         .containsExactly(tuple("m1", Cause.CPU_STARVED, Severity.CRITICAL));
+  }
+
+  @Test
+  void keepsPacketLossThatBeginsLongAfterAMildFindingOfTheMembersOwnNode() {
+    own.add(found("m1", Cause.NETWORK_LOSS, Severity.WARNING));
+    receive("m1", NOW, record("m1", -3600, NOW, List.of(), List.of(cpuLimit("m1"))));
+
+    assertThat(report().incidents())
+        .extracting(OngoingIncident::cause)
+        .containsExactlyInAnyOrder(Cause.NETWORK_LOSS, Cause.CPU_STARVED);
+  }
+
+  @Test
+  void doesNotExplainPacketLossByASlowDisk() {
+    own.add(found("m1", Cause.NETWORK_LOSS, Severity.WARNING));
+    says("m1", found("m1", Cause.DISK_SLOW, Severity.WARNING));
+
+    assertThat(report().findings())
+        .extracting(Finding::cause)
+        .containsExactlyInAnyOrder(Cause.NETWORK_LOSS, Cause.DISK_SLOW);
   }
 
   @Test
