@@ -37,7 +37,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Compares packaged builds side by side, on idle clusters of three nodes with TLS. */
+/** Compares packaged builds side by side, on idle clusters with TLS. */
 @Command(name = "cost", description = "Compares the cost and detection time of builds.")
 @SuppressWarnings("SystemOut") // This is a command-line program.
 public final class CostComparison implements Callable<Integer> {
@@ -78,6 +78,9 @@ public final class CostComparison implements Callable<Integer> {
   @Option(names = "--seconds", description = "how long to measure a sidecar")
   int seconds = 600;
 
+  @Option(names = "--members", description = "the size of each cluster")
+  int size = 3;
+
   @Option(names = "--runs", description = "runs of check or of each fault")
   int runs = 5;
 
@@ -113,7 +116,7 @@ public final class CostComparison implements Callable<Integer> {
                     Layout.KUBEADM,
                     0,
                     List.of(),
-                    3,
+                    size,
                     EnumSet.of(Cluster.Feature.NODES, Cluster.Feature.ROUTER)));
     return new Site(
         running.cluster(),
@@ -188,7 +191,7 @@ public final class CostComparison implements Callable<Integer> {
     double idle = all[all.length - 1];
     Table table =
         new Table(
-            "% of a CPU, mean of three nodes",
+            "% of a CPU, mean of " + size + " nodes",
             "build", "sidecar", "ratio", "etcd", "added", "ratio", "anonymous MB");
     Table threads = new Table("the sidecar's threads", "build", "thread", "% of a CPU");
     for (int i = 0; i < builds.size(); i++) {
@@ -256,7 +259,7 @@ public final class CostComparison implements Callable<Integer> {
     double[] cpu = new double[builds.size()];
     int[] ok = new int[builds.size()];
     for (int run = 0; run < runs; run++) {
-      Member node = site.cluster.members().get(run % 3);
+      Member node = site.cluster.members().get(run % size);
       for (int i = 0; i < builds.size(); i++) {
         ok[i] +=
             start(
@@ -318,7 +321,7 @@ public final class CostComparison implements Callable<Integer> {
               int run = turn / faults.size();
               own[turn % faults.size()][run] =
                   detect(
-                      site, faults.get(turn % faults.size()), site.cluster.members().get(run % 3));
+                      site, faults.get(turn % faults.size()), site.cluster.members().get(run % size));
             }
             return own;
           }));
