@@ -192,7 +192,13 @@ public final class CostComparison implements Callable<Integer> {
     Table table =
         new Table(
             "% of a CPU, mean of " + size + " nodes",
-            "build", "sidecar", "ratio", "etcd", "added", "ratio", "anonymous MB");
+            "build",
+            "sidecar",
+            "ratio",
+            "etcd",
+            "added",
+            "ratio",
+            "anonymous MB");
     Table threads = new Table("the sidecar's threads", "build", "thread", "% of a CPU");
     for (int i = 0; i < builds.size(); i++) {
       String build = builds.get(i);
@@ -321,7 +327,9 @@ public final class CostComparison implements Callable<Integer> {
               int run = turn / faults.size();
               own[turn % faults.size()][run] =
                   detect(
-                      site, faults.get(turn % faults.size()), site.cluster.members().get(run % size));
+                      site,
+                      faults.get(turn % faults.size()),
+                      site.cluster.members().get(run % size));
             }
             return own;
           }));

@@ -92,6 +92,9 @@ final class Trouble {
   private @Nullable Restart restart;
   private TimeRange time;
 
+  /** Whether any claim is from a log, or is a critical finding. */
+  private boolean severe;
+
   Trouble(TimeRange time) {
     this.time = time;
   }
@@ -100,6 +103,12 @@ final class Trouble {
     this(Incident.withStalls(claim.time(), claim.course(), claim.culprit()));
     claims.add(claim);
     best = claim;
+    severe =
+        claim
+            .open()
+            .or(() -> Optional.ofNullable(claim.finding()).map(RecordedFinding::finding))
+            .map(each -> each.severity() == Severity.CRITICAL)
+            .orElse(true);
   }
 
   /** Returns a restart that may have been a crash, with the findings that it caused. */
@@ -354,14 +363,7 @@ final class Trouble {
 
   /** Returns whether this trouble can account for harm or an election at a time. */
   private boolean disrupts(TimeRange when) {
-    boolean acute =
-        when.fromNanos() - time.fromNanos() < LASTING_NANOS
-            || claims.stream()
-                .map(each ->
-                    each.open()
-                        .or(() ->
-                            Optional.ofNullable(each.finding()).map(RecordedFinding::finding)))
-                .anyMatch(each -> each.isEmpty() || each.get().severity() == Severity.CRITICAL);
+    boolean acute = severe || when.fromNanos() - time.fromNanos() < LASTING_NANOS;
     return switch (family()) {
       case UNKNOWN -> !onlyTransfers() || empty();
       case DELAY, EXIT -> acute;
@@ -482,6 +484,7 @@ final class Trouble {
     claims.addAll(other.claims);
     harms.addAll(other.harms);
     time = time.and(other.time);
+    severe |= other.severe;
     best =
         best == null || (other.best != null && BEST_FOUNDED.compare(other.best, best) > 0)
             ? other.best
