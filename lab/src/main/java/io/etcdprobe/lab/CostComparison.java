@@ -147,7 +147,8 @@ public final class CostComparison implements Callable<Integer> {
                       "--probe-dir=" + node.disk().mount()))
               .pid());
       node.group().shareDisk(pids.getLast());
-      TimeUnit.SECONDS.sleep(3);
+      // A start needs much CPU time, and more in a larger cluster.
+      TimeUnit.SECONDS.sleep(site.cluster.members().size());
     }
     return pids;
   }
