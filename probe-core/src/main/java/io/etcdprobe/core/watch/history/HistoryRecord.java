@@ -82,12 +82,16 @@ public record HistoryRecord(
             findings.stream().flatMap(each -> Stream.of(each.from(), each.to())),
             leaderChanges.stream().map(LeaderChange::time))
         .flatMap(each -> each)
-        .anyMatch(time -> Math.abs(time.getEpochSecond()) > MAX_SECONDS)) {
+        .anyMatch(time -> !isPossible(time))) {
       throw new IllegalArgumentException("a record has an impossible time");
     }
     if (findings.stream().anyMatch(each -> each.to().isBefore(each.from()))) {
       throw new IllegalArgumentException("a finding ends before it begins");
     }
+  }
+
+  static boolean isPossible(Instant time) {
+    return Math.abs(time.getEpochSecond()) <= MAX_SECONDS;
   }
 
   /** Returns a copy with other periods. */

@@ -1,5 +1,11 @@
 package io.etcdprobe.core.watch.history;
 
+import io.etcdprobe.core.common.stall.WaitDetail;
+import io.etcdprobe.core.common.stall.StallReason;
+import io.etcdprobe.core.finding.Evidence;
+import io.etcdprobe.core.common.text.OneLine;
+import org.jspecify.annotations.Nullable;
+import java.util.regex.Pattern;
 import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
@@ -35,6 +41,13 @@ final class PeerRecords {
 
   /** How far the times in a record may be after its last update. */
   private static final Duration AHEAD = Duration.ofSeconds(10);
+
+  /** The most code points in a finding's text or in a path. */
+  private static final int MAX_TEXT = 1000;
+
+  /** Matches a limit such as "10 writes/s" or "2 (the default is 100)", or none. */
+  private static final Pattern LIMIT =
+      Pattern.compile("(?:[\\d.]{1,20}(?: [A-Za-z/]{1,8}| \\(the default is \\d{1,5}\\))?)?");
 
   private final Consumer<HistoryRecord> saver;
   private final Map<String, HistoryRecord> records = new HashMap<>();
@@ -154,7 +167,7 @@ final class PeerRecords {
             .map(each -> each.polledBy(peer))
             .toList(),
         record.findings().stream()
-            .filter(each -> each.to().isBefore(last))
+            .filter(each -> each.to().isBefore(last) && hasPossibleTimes(each.finding()))
             .filter(each -> each.finding().member().equals(peer) || isHarmToOthers(each, members))
             .limit(RecordBuffer.MOST_FINDINGS)
             .map(each -> withoutClaims(each, peer))
@@ -171,6 +184,15 @@ final class PeerRecords {
     return Objects.requireNonNullElse(record.open(), List.of());
   }
 
+  /** Returns whether the times in a finding are safe to compute with. */
+  private static boolean hasPossibleTimes(Finding finding) {
+    return Stream.concat(
+            Stream.of(finding.since()),
+            Stream.ofNullable(finding.latestStall())
+                .flatMap(stall -> Stream.of(stall.from(), stall.to())))
+        .allMatch(HistoryRecord::isPossible);
+  }
+
   /** Only m1's own node can say that m1 was shut down cleanly or rebooted. */
   private static boolean excusesOther(MemberPeriod period, String peer) {
     return !period.member().equals(peer) && period.is(State.STOPPED, State.BOOTED, State.REPLACED);
@@ -185,7 +207,10 @@ final class PeerRecords {
         && (recorded.disrupted() || recorded.absent() || finding.cause() == Cause.DEFRAGMENTATION);
   }
 
-  /** Removes the steps, and what only another member's own node could have measured. */
+  /**
+   * Removes the steps, and what only another member's own node could have measured. Texts lose
+   * their backticks, which mark a command.
+   */
   private static RecordedFinding withoutClaims(RecordedFinding recorded, String peer) {
     Finding told = recorded.finding();
     boolean own = told.member().equals(peer);
@@ -195,14 +220,40 @@ final class PeerRecords {
             told.cause(),
             told.severity(),
             told.since(),
-            told.text(),
+            OneLine.cut(told.text(), MAX_TEXT),
             told.impact(),
-            told.evidence(),
+            told.evidence().stream()
+                .map(each ->
+                    new Evidence(
+                        OneLine.brief(each.key()), each.value(), OneLine.brief(each.source())))
+                .toList(),
             List.of(),
             told.latestStall(),
-            own ? told.reason() : null,
+            own ? plain(told.reason()) : null,
             own ? told.culprit() : null),
         recorded.from(),
         recorded.to());
+  }
+
+  /** Keeps a reason's detail only if its limit is a number, because steps quote the limit. */
+  private static @Nullable StallReason plain(@Nullable StallReason reason) {
+    WaitDetail told = reason == null ? null : reason.detail();
+    if (reason == null || told == null) {
+      return reason;
+    }
+    WaitDetail detail =
+        new WaitDetail(
+            OneLine.cut(told.place(), MAX_TEXT),
+            told.limit(),
+            OneLine.brief(told.reset()),
+            told.backlog(),
+            told.owner(),
+            told.layer(),
+            false);
+    return new StallReason(
+        reason.kind(),
+        LIMIT.matcher(told.limit()).matches() ? detail : null,
+        reason.sampledNanos(),
+        reason.waitedNanos());
   }
 }
