@@ -1,5 +1,6 @@
 package io.etcdprobe.logs.log;
 
+import io.etcdprobe.core.explain.OwnHarm;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import io.etcdprobe.core.common.json.Tool;
@@ -707,13 +708,13 @@ public final class EvidenceReader {
             logs.clockDifference().isPresent() ? judged.worstView() : judged.periods(),
             ControlPlaneImpact.add(claims, controlPlane, members),
             judged.voters());
+    Observations counted = logged.withCounters(totals, LookbackPeriod.DEFAULT.recent());
     Assessment assessment =
-        Assessment.of(
-            logged
-                .withCounters(totals, LookbackPeriod.DEFAULT.recent())
-                .and(Observations.of(history.history()))
-                .and(new Observations(reported, List.of(), 0)),
-            now);
+        OwnHarm.keep(
+            history.history(),
+            seen ->
+                Assessment.of(
+                    counted.and(seen).and(new Observations(reported, List.of(), 0)), now));
     // A record can reach into the time range with only a part of its trouble.
     List<Incident> all =
         assessment.incidents().stream()

@@ -7,7 +7,6 @@ import io.etcdprobe.core.check.PastReport;
 import io.etcdprobe.core.check.Retrospect;
 import io.etcdprobe.core.explain.CountedProblem;
 import io.etcdprobe.core.explain.Incident;
-import io.etcdprobe.core.explain.LookbackPeriod;
 import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.explain.evidence.ProcessTotals;
 import io.etcdprobe.core.finding.Finding;
@@ -106,9 +105,11 @@ public interface Reports {
     private void recall(WatchReport report, Instant start) {
       List<ProcessTotals> totals = Retrospect.totals(report, probe.pastMetrics());
       recalled = totals.size();
-      PastReport past =
-          new Retrospect(own(report), null, List.of(), LookbackPeriod.DEFAULT)
-              .report(totals, report.known(), List.of(), _ -> true);
+      Retrospect.beforeStop(own(report), totals, report.known())
+          .forEach(past -> recall(report, past, start));
+    }
+
+    private void recall(WatchReport report, PastReport past, Instant start) {
       past.warnings().stream()
           .filter(Incident::unsteady)
           .sorted(Comparator.comparing(each -> each.timeWithStalls().to()))

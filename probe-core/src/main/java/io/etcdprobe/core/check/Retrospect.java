@@ -1,5 +1,6 @@
 package io.etcdprobe.core.check;
 
+import io.etcdprobe.core.explain.OwnHarm;
 import io.etcdprobe.core.check.PastReport.Coverage;
 import io.etcdprobe.core.check.PastReport.Source;
 import io.etcdprobe.core.common.limit.Ranked;
@@ -79,6 +80,19 @@ public record Retrospect(
   }
 
   /**
+   * Returns the past that can-stop recalls, first without the peers' records and then with them. A
+   * peer can give an incident another member or cause, which must not turn a no into a yes.
+   */
+  public static List<PastReport> beforeStop(
+      History history, List<ProcessTotals> totals, int members) {
+    return Stream.of(history.own(), history)
+        .distinct()
+        .map(each -> new Retrospect(each, null, List.of(), LookbackPeriod.DEFAULT))
+        .map(each -> each.report(totals, members, List.of(), _ -> true))
+        .toList();
+  }
+
+  /**
    * Returns the incidents, the counts and the risks.
    *
    * @param totals the counters of the members, without a problem of the present
@@ -90,24 +104,26 @@ public record Retrospect(
       List<ProcessTotals> totals, int members, List<Risk> risks, Predicate<String> shown) {
     List<CountedProblem> counted = CountedProblems.judge(totals, members, period);
     Explanation read = log == null ? null : log.explanation();
-    Observations seen =
+    Observations logged =
         Optional.ofNullable(read)
             .map(Explanation::logged)
             .orElse(Observations.NONE)
-            .withCounters(totals, period.length())
-            .and(Observations.of(history))
-            .and(new Observations(replaced, List.of(), members));
+            .withCounters(totals, period.length());
     // A follower's log shows a transfer like any election. The counters tell them apart, but they
     // also excuse one election for each restart, which may not have had one.
     boolean requested =
         totals.stream().anyMatch(each -> each.leaderMoves() != null && each.leaderMoves() > 0);
     boolean onlyTransfers =
         totals.size() == members && !has(counted, CountedProblem.Kind.ELECTIONS);
-    Observations judged = onlyTransfers && requested ? seen.withOnlyTransfers() : seen;
     // A history from the same evaluation as the findings already says which are open.
-    boolean upToDate = history.records().stream().anyMatch(each -> each.to().equals(now()));
+    boolean upToDate = history.own().records().stream().anyMatch(each -> each.to().equals(now()));
     Assessment assessment =
-        upToDate ? Assessment.of(judged, now()) : Assessment.of(judged, present, now());
+        OwnHarm.keep(history, recorded -> {
+          Observations seen =
+              logged.and(recorded).and(new Observations(replaced, List.of(), members));
+          Observations judged = onlyTransfers && requested ? seen.withOnlyTransfers() : seen;
+          return upToDate ? Assessment.of(judged, now()) : Assessment.of(judged, present, now());
+        });
     List<Incident> all =
         assessment.incidents().stream()
             .filter(each -> !(onlyTransfers && each.onlyLeaderChange()))

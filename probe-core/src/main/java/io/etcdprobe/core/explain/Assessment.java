@@ -46,9 +46,15 @@ import org.jspecify.annotations.Nullable;
  * @param notes the stalls that were too short to be incidents, oldest first
  * @param planned the restarts after a clean shutdown that did no harm, oldest first
  * @param timeline what clients lost, also outside of incidents
+ * @param alone the conclusion without what only one peer says ({@link OwnHarm}); null if no peer's
+ *     record was read
  */
 public record Assessment(
-    List<Incident> incidents, List<Incident> notes, List<Restart> planned, Timeline timeline) {
+    List<Incident> incidents,
+    List<Incident> notes,
+    List<Restart> planned,
+    Timeline timeline,
+    @Nullable Assessment alone) {
 
   /** An incident that begins this soon after another one may be its effect. */
   private static final Duration AFTEREFFECTS = Duration.ofMinutes(1);
@@ -61,12 +67,12 @@ public record Assessment(
 
   /** Concludes from a history and its latest report. */
   public static Assessment of(History history, WatchReport report) {
-    return of(Observations.of(history), report.findings(), report.time());
+    return OwnHarm.keep(history, seen -> of(seen, report.findings(), report.time()));
   }
 
   /** Concludes from a history alone. */
   public static Assessment of(History history) {
-    return of(Observations.of(history), history.time());
+    return OwnHarm.keep(history, seen -> of(seen, history.time()));
   }
 
   /** Concludes from observations, and from the findings that are open now. */
@@ -135,7 +141,12 @@ public record Assessment(
         incidents.stream().map(each -> aged(each, incidents)).toList(),
         all.getOrDefault(true, List.of()),
         planned,
-        timeline);
+        timeline,
+        null);
+  }
+
+  Assessment with(Assessment withoutPeers) {
+    return new Assessment(incidents, notes, planned, timeline, withoutPeers);
   }
 
   /**

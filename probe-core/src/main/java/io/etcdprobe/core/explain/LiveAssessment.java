@@ -51,8 +51,9 @@ public final class LiveAssessment {
       return latest;
     }
     List<Claim> earlier = latest == null ? List.of() : summary(latest, start);
-    Observations seen = Observations.of(history).and(new Observations(List.of(), earlier, 0));
-    Assessment assessment = Assessment.of(seen, report.findings(), now);
+    Observations older = new Observations(List.of(), earlier, 0);
+    Assessment assessment =
+        OwnHarm.keep(history, seen -> Assessment.of(seen.and(older), report.findings(), now));
     // After a restart, an incident can be older than anything that has been read.
     if (!starts(earlier).containsAll(starts(summary(assessment, start)))) {
       assessment = Assessment.of(recorder.snapshot(now, now.minus(History.WEEK)), report);

@@ -216,7 +216,7 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
                     && each.to().plus(POLLED).isAfter(change.time()));
   }
 
-  private static boolean same(LeaderChange one, LeaderChange other) {
+  static boolean same(LeaderChange one, LeaderChange other) {
     return one.from().equals(other.from())
         && one.to().equals(other.to())
         && Duration.between(one.time(), other.time()).abs().compareTo(POLLED) < 0;
