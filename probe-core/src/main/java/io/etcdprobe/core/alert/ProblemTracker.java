@@ -17,11 +17,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Returns a sidecar's {@link Problems}. It follows the cluster's ID and its last commit, and asks
- * {@link AlertDelays} which incidents are due. Not thread-safe.
+ * {@link DueProblems} which incidents are due. Not thread-safe.
  */
 public final class ProblemTracker {
 
-  private final AlertDelays delays = new AlertDelays();
+  private final DueProblems delays = new DueProblems();
   private String clusterId = "";
   private @Nullable Instant committed;
 
