@@ -89,7 +89,7 @@ class ControlPlanePluginIT {
     String address = "--sidecar=127.0.0.1:" + ports.get(sidecar);
     sidecars
         .get(sidecar)
-        .until(text, () -> ProbeProcess.inside("check", address).text().contains(text));
+        .until(text, () -> ProbeProcess.inside("check", "-v", address).text().contains(text));
   }
 
   @AfterEach
