@@ -17,6 +17,7 @@ import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.history.HistoryRecorder;
 import io.etcdprobe.core.watch.judge.Evaluation;
 import io.etcdprobe.core.watch.pod.PodFindings;
+import io.etcdprobe.core.watch.pod.PodReadings;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import io.etcdprobe.fsync.ProbeException;
@@ -455,17 +456,8 @@ public final class ClusterProbe implements AutoCloseable {
     }
     Evaluation evaluation = watch.evaluation();
     if (setup.pods != null && evaluation != null) {
-      setup.pods.requireTunnels();
-      ClusterWindow window = evaluation.facts().window();
-      report =
-          new PodFindings(
-                  setup.pods.readings(),
-                  window.now(),
-                  window,
-                  setup.podLookback.apply(window.now()))
-              .complete(report);
-    }
-    if (setup.assesses && evaluation != null) {
+      report = inPods(setup.pods, evaluation.facts().window(), report);
+    } else if (setup.assesses && evaluation != null) {
       history.add(evaluation.facts().window(), report);
       report = incidents.of(report).addTo(report);
       if (setup.asksSidecars && host != null) {
@@ -479,6 +471,19 @@ public final class ClusterProbe implements AutoCloseable {
     latest = report;
     hadStatus |= report.status() != Status.UNKNOWN;
     return report;
+  }
+
+  private WatchReport inPods(Pods pods, ClusterWindow window, WatchReport report) {
+    pods.requireTunnels();
+    Instant now = window.now();
+    PodReadings readings = pods.readings();
+    return new PodFindings(readings, now, window, setup.podLookback.apply(now))
+        .complete(
+            report,
+            (own, down) -> {
+              history.add(window, own);
+              return pods.sidecars(readings, now).assess(own, history.snapshot(now), down);
+            });
   }
 
   /** Returns a report whose steps are safe in its cluster, and run in an installation. */

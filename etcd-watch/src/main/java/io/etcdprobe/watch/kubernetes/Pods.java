@@ -3,12 +3,14 @@ package io.etcdprobe.watch.kubernetes;
 import com.fasterxml.jackson.core.type.TypeReference;
 import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.installation.Shell;
+import io.etcdprobe.core.explain.RemoteSidecars;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.pod.PodReadings;
 import io.etcdprobe.watch.discovery.LogSource;
 import io.etcdprobe.watch.trace.Input;
 import io.etcdprobe.watch.trace.Inputs;
 import java.net.URI;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +40,11 @@ public final class Pods {
   private final Inputs inputs;
 
   private @Nullable Workload workload;
+
+  private @Nullable History history;
+
+  /** The warnings for which {@link #history} was read. */
+  private List<?> readFor = List.of();
 
   /** Creates an instance, and calls {@code find} unless the inputs are replayed. */
   public <E extends Exception> Pods(Inputs inputs, Inputs.Reader<Workload, E> find) throws E {
@@ -85,7 +92,33 @@ public final class Pods {
 
   /** Returns the histories of all sidecars as one, or null if there is none. */
   public @Nullable History history() throws InterruptedException {
+    return history == null ? readHistory() : history;
+  }
+
+  private @Nullable History readHistory() throws InterruptedException {
     return inputs.readOrNull(HISTORY, () -> History.merge(workload().histories()).orElse(null));
+  }
+
+  /**
+   * Returns the sidecars' warnings and the records behind them. A history can have megabytes, so it
+   * is read only when the warnings have changed.
+   */
+  public RemoteSidecars sidecars(PodReadings readings, Instant now) {
+    List<?> warnings =
+        readings.warnings().stream()
+            .map(each -> List.of(each.observer(), each.finding().member(), each.finding().cause()))
+            .toList();
+    if (!warnings.equals(readFor)) {
+      try {
+        history = warnings.isEmpty() ? null : readHistory();
+        readFor = warnings;
+      } catch (InterruptedException stopping) {
+        // The warnings count without their records too.
+        Thread.currentThread().interrupt();
+      }
+    }
+    return new RemoteSidecars(
+        Objects.requireNonNullElse(history, History.empty(now)), readings.warnings());
   }
 
   /** See {@link Workload#installation}. */

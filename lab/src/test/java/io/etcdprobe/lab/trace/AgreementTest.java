@@ -20,6 +20,7 @@ import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.pod.PodReadings;
 import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
 import io.etcdprobe.core.watch.window.MemberWindow;
@@ -76,6 +77,7 @@ class AgreementTest {
 
   private static final Input<SidecarVerdict> SIDECAR =
       Input.of("report of sidecar", SidecarVerdict.class).as(Input.Role.STEP);
+  private static final Input<History> HISTORY = Input.of("history in pod", History.class);
   private static final Input<PodReadings> PODS = Input.of("pods", PodReadings.class);
 
   /** The findings that stand for an unknown cause, because they only state the harm. */
@@ -184,7 +186,12 @@ class AgreementTest {
       reported = recording.request(SIDECAR, () -> null).watch();
     }
     for (long i = count(trace, "[\"pods\","); i > 0; i--) {
-      reported = recording.request(PODS, () -> null).bestView().orElse(reported);
+      reported = recording.request(PODS, () -> null).overview().orElse(reported);
+    }
+    if (reported != null && count(trace, "[\"history in pod\",{") > 0) {
+      // This is what a node concludes if it has the records of all sidecars.
+      WatchReport open = reported.judgedAgain(reported.findings(), reported.doubts());
+      reported = Assessment.of(recording.request(HISTORY, () -> null), open).addTo(open);
     }
     if (reported == null || !recording.command().arguments().contains("check")) {
       // No sidecar has responded, or the command is can-stop, which names no incident.

@@ -20,7 +20,6 @@ import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.timing.ElectionTiming;
-import io.etcdprobe.core.explain.Assessment;
 import io.etcdprobe.core.explain.LookbackPeriod;
 import io.etcdprobe.core.explain.MemberLog;
 import io.etcdprobe.core.finding.Cause;
@@ -206,7 +205,7 @@ final class Check {
     }
     Pods pods = target.pods();
     PodReadings first = pods.readings();
-    boolean polls = first.bestView().isEmpty() || (request.duration() != null && !first.direct());
+    boolean polls = first.overview().isEmpty() || (request.duration() != null && !first.direct());
     CheckReport report =
         polls
             ? watch(target, PodText.place(first), past(target, first))
@@ -219,7 +218,7 @@ final class Check {
   private CheckReport fromSidecars(Target.InPods target, PodReadings first)
       throws UsageException, ProbeException, InterruptedException {
     Pods pods = target.pods();
-    WatchReport report = complete(first);
+    WatchReport report = assess(pods, first);
     // The reports may be older than the failure of a node that we have just waited for.
     boolean outdated = !first.silent().isEmpty();
     for (int repeat = 0; repeat < SIDECAR_REPEATS && (outdated || report.provisional()); repeat++) {
@@ -228,7 +227,7 @@ final class Check {
       }
       pods.askSidecars();
       PodReadings later = pods.readings();
-      report = later.bestView().isPresent() ? complete(later) : report;
+      report = later.overview().isPresent() ? assess(pods, later) : report;
       outdated = false;
     }
     report = ClusterProbe.withSteps(report, installation(target));
@@ -238,11 +237,13 @@ final class Check {
     return past == null ? present : past.lookBack(present, report, List.of(), "", false);
   }
 
-  private WatchReport complete(PodReadings readings) {
-    WatchReport view = readings.bestView().orElseThrow();
-    WatchReport all =
-        new PodFindings(readings, view.time(), null, request.recent(view.time())).complete(view);
-    return Assessment.of(History.empty(view.time()), all).addTo(all);
+  private WatchReport assess(Pods pods, PodReadings readings) {
+    WatchReport overview = readings.overview().orElseThrow();
+    Instant now = overview.time();
+    return new PodFindings(readings, now, null, request.recent(now))
+        .complete(
+            overview,
+            (own, down) -> pods.sidecars(readings, now).assess(own, History.empty(now), down));
   }
 
   private CheckReport onNode(Target.Running target, NodeSidecar sidecar)

@@ -96,7 +96,7 @@ public record Assessment(
                 .anyMatch(each -> each.to().plus(MergedClaims.STILL).isAfter(now)));
   }
 
-  private static Assessment of(Observations seen, @Nullable Instant now, boolean watched) {
+  static Assessment of(Observations seen, @Nullable Instant now, boolean watched) {
     Transfers transfers = Transfers.in(seen.claims());
     Timeline timeline = Timeline.of(transfers.withoutGaps(seen), seen.voters());
     List<Claim> claims = new ArrayList<>();

@@ -41,6 +41,41 @@ final class Witnesses {
   }
 
   /**
+   * Returns a sidecar's claim, unless a supervisor knows better why its member is down. A sidecar
+   * only misses that member, so its claim keeps its time and gets the supervisor's reason. A delay
+   * has ended with the process, but a member that only does not respond may still have the one that
+   * its own node measures.
+   *
+   * @param down the supervisor's findings, at most one for each member
+   */
+  static Claim overrule(Claim claim, List<Finding> down) {
+    Finding stated =
+        down.stream()
+            .filter(each -> claim.lasts() && each.member().equals(finding(claim).member()))
+            .findFirst()
+            .orElse(null);
+    if (stated == null) {
+      return claim;
+    }
+    RecordedFinding recorded = recorded(claim);
+    Cause cause = finding(claim).cause();
+    if (claim.firstHand() && recorded.explains() && stated.cause() == Cause.MEMBER_DOWN) {
+      return claim;
+    }
+    if (recorded.absent() || recorded.onlySymptom() || cause == Cause.NETWORK_PARTITION) {
+      Claim.Polled polled = Objects.requireNonNull(claim.polled());
+      return Observations.claim(
+          new Claim.Polled(
+              polled.record(),
+              polled.observer(),
+              new RecordedFinding(stated, recorded.from(), recorded.to()),
+              polled.ended(),
+              stated));
+    }
+    return cause.delays() ? claim.withOpen(null) : claim;
+  }
+
+  /**
    * Returns whether a peer says that another member has a problem now, and nobody else sees any.
    */
   private boolean isHearsay(Claim claim) {

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.pod;
 
+import io.etcdprobe.core.availability.ClusterAvailability;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.limit.Ranked;
@@ -12,6 +13,7 @@ import io.etcdprobe.core.finding.Doubt;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Impact;
+import io.etcdprobe.core.finding.Impairments;
 import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
@@ -24,6 +26,7 @@ import io.etcdprobe.core.timeline.MemberPeriod.State;
 import io.etcdprobe.core.timeline.Timeline;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.PeerReachability;
+import io.etcdprobe.core.watch.history.ReportedFinding;
 import io.etcdprobe.core.watch.pod.PodReadings.LoggedExit;
 import io.etcdprobe.core.watch.pod.PodState.Phase;
 import io.etcdprobe.core.watch.rule.ClusterSteps;
@@ -40,13 +43,15 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Completes a report that was measured through port-forwards with the state of the pods and with
- * their sidecars' findings (decision 0066).
+ * Completes a report that was measured through port-forwards with the state of the pods (decision
+ * 0066), and has it assessed together with the records of their sidecars (decision 0096).
  *
  * <p>A tunnel can delay or lose any response. So a finding that rests on our own timing counts only
  * if something inside the cluster confirms it. Otherwise it is a doubt.
@@ -79,41 +84,54 @@ public record PodFindings(
 
   private static final String SOURCE = "pod status";
 
-  /** Returns the completed report. */
-  public WatchReport complete(WatchReport measured) {
-    WatchReport report = readings.bestView().orElse(measured);
-    boolean tunneled = readings.bestView().isEmpty();
+  /**
+   * Returns the completed report, with its incidents.
+   *
+   * @param assessor adds the incidents to a report that has only our own warnings. It also gets the
+   *     findings for the members that Kubernetes knows to be down
+   */
+  public WatchReport complete(
+      WatchReport measured, BiFunction<WatchReport, List<Finding>, WatchReport> assessor) {
+    List<Finding> down = new ArrayList<>();
+    WatchReport own = observe(measured, down).at(now);
+    return withSteps(assessor.apply(withImpairments(withNotes(own, down)), down));
+  }
+
+  /**
+   * Returns a report with only what we and Kubernetes have found.
+   *
+   * @param down receives the findings for the members that Kubernetes knows to be down
+   */
+  private WatchReport observe(WatchReport measured, List<Finding> down) {
+    WatchReport report = readings.overview().orElse(measured);
+    boolean tunneled = readings.overview().isEmpty();
     List<Finding> findings = new ArrayList<>(report.findings());
+    findings.removeIf(each -> !tunneled && each.severity() != Severity.INFO);
+    List<Finding> reported = readings.warnings().stream().map(ReportedFinding::finding).toList();
     List<Doubt> doubts = new ArrayList<>(report.doubts());
     for (PodState pod : readings.pods()) {
       MemberWindow member = member(pod);
       String name = name(pod);
       List<Finding> own = take(findings, each -> each.member().equals(name));
+      List<Finding> all =
+          Stream.concat(own.stream(), reported.stream().filter(each -> each.member().equals(name)))
+              .toList();
       List<Doubt> open = take(doubts, each -> each.member().equals(name));
       Response response = tunneled ? Response.of(member) : Response.of(report, name);
-      if (down(pod, response, own)) {
-        findings.add(absent(pod, name, own, report));
+      if (down(pod, response, all)) {
+        down.add(absent(pod, name, all, report));
+        findings.add(down.getLast());
         continue;
       }
-      boolean explained = useSidecar(readings.sidecars().get(pod.name()), own);
-      if (window != null && member != null && !explained) {
+      if (window != null && member != null && all.stream().noneMatch(PodFindings::hasReason)) {
         throttled(pod, window, member, own);
       }
       if (window != null && member != null && tunneled) {
         discountTunnel(pod, window, member, own, open);
       }
       killedRecently(pod, name).ifPresent(own::add);
-      own.forEach(each ->
-          findings.add(
-              new PodAdvice(readings, pod).fit(tunneled ? withoutOurLatency(each) : each)));
+      own.forEach(each -> findings.add(tunneled ? withoutOurLatency(each) : each));
       doubts.addAll(open);
-    }
-    if (readings.direct()) {
-      for (SidecarVerdict sidecar : readings.sidecars().values()) {
-        List<Finding> own = take(findings, each -> each.member().equals(sidecar.member()));
-        useSidecar(sidecar, own);
-        findings.addAll(own);
-      }
     }
     if (tunneled
         && findings.removeIf(
@@ -122,7 +140,8 @@ public record PodFindings(
     }
     if (!readings.direct()
         && quorumLost(report)
-        && findings.stream().noneMatch(each -> each.cause() == Cause.NO_LEADER)) {
+        && Stream.concat(findings.stream(), reported.stream())
+            .noneMatch(each -> each.cause() == Cause.NO_LEADER)) {
       String text = "%d of %d members run".formatted(running(), voters(report));
       findings.add(
           new Finding(
@@ -136,21 +155,66 @@ public record PodFindings(
                   new Evidence(Measure.QUORUM, Majority.of(voters(report)), SOURCE)),
               List.of()));
     }
+    return report.judgedAgain(findings, doubts);
+  }
+
+  private static boolean hasReason(Finding finding) {
+    return finding.reason() != null && finding.severity() != Severity.INFO;
+  }
+
+  /** Returns what the sidecars say about their own members. */
+  private Stream<Finding> firstHand() {
+    return new TreeMap<>(readings.sidecars())
+        .values().stream().flatMap(each -> each.local().findings().stream());
+  }
+
+  /** Adds the notes of the running members' sidecars, because a history has few of them. */
+  private WatchReport withNotes(WatchReport own, List<Finding> down) {
+    Stream<Finding> notes =
+        firstHand()
+            .filter(each -> each.severity() == Severity.INFO)
+            .filter(each -> down.stream().noneMatch(other -> other.member().equals(each.member())));
+    return own.withFindings(
+        Stream.concat(notes, own.findings().stream())
+            .filter(
+                each -> each.cause() != Cause.VIEW_MISSING || !readings.hasReportOf(each.member()))
+            .sorted(Ranked.by(Finding::severity).reversed())
+            .toList());
+  }
+
+  /** A finding that the assessment overrules must still count against stopping another member. */
+  private WatchReport withImpairments(WatchReport own) {
+    ClusterAvailability cluster = own.availability();
+    Stream<Finding> overview =
+        readings.overview().stream().flatMap(each -> each.findings().stream());
+    List<Finding> all =
+        Stream.of(own.findings().stream(), overview, firstHand()).flatMap(each -> each).toList();
+    return cluster == null ? own : own.withAvailability(Impairments.addTo(cluster, all));
+  }
+
+  /** Gives the assessed findings the steps for someone who has only kubectl. */
+  private WatchReport withSteps(WatchReport report) {
+    List<Finding> findings = new ArrayList<>(report.findings());
+    for (PodState pod : readings.pods()) {
+      PodAdvice advice = new PodAdvice(readings, pod);
+      findings.replaceAll(each -> each.member().equals(name(pod)) ? advice.fit(each) : each);
+    }
     scaledDown(report, findings);
     leaveCompactionToApiServer(findings);
     findings.replaceAll(PodFindings::withAlarmSteps);
     findings.replaceAll(this::withoutKeys);
-    findings.sort(Ranked.by(Finding::severity).reversed());
-    return report.judgedAgain(findings, doubts);
+    return report.withFindings(findings);
   }
 
   /** Without credentials, the rule cannot see that the control plane's etcd serves Kubernetes. */
   private void leaveCompactionToApiServer(List<Finding> findings) {
     if (readings.statefulSet().isEmpty()) {
-      take(findings, each -> each.cause() == Cause.NOT_COMPACTED).stream()
-          .filter(each -> each.severity() != Severity.INFO)
-          .forEach(
-              each -> findings.add(each.withAdvice(List.of(ClusterSteps.apiServerCompacts()))));
+      findings.removeIf(
+          each -> each.cause() == Cause.NOT_COMPACTED && each.severity() == Severity.INFO);
+      findings.replaceAll(each ->
+          each.cause() == Cause.NOT_COMPACTED
+              ? each.withAdvice(List.of(ClusterSteps.apiServerCompacts()))
+              : each);
     }
   }
 
@@ -180,13 +244,16 @@ public record PodFindings(
             new Evidence(Measure.MEMBERS_RESPONDING, (double) running(), SOURCE),
             new Evidence(Measure.QUORUM, Majority.of(members), SOURCE));
     findings.removeIf(podless.and(_ -> outage));
-    for (Finding each :
-        take(findings, outage ? found -> found.cause() == Cause.NO_LEADER : podless)) {
+    Predicate<Finding> missing = outage ? each -> each.cause() == Cause.NO_LEADER : podless;
+    findings.replaceAll(each -> {
+      if (!missing.test(each)) {
+        return each;
+      }
       Finding explained =
           new Finding(
               each.member(), each.cause(), each.severity(), each.since(), text, evidence, scale);
-      findings.add(each.impact() == null ? explained : explained.withImpact(each.impact()));
-    }
+      return each.impact() == null ? explained : explained.withImpact(each.impact());
+    });
   }
 
   /** Replaces the general advice for a sidecar's alarm, which is to run a check on the node. */
@@ -443,27 +510,6 @@ public record PodFindings(
     return pod.restarts() > 1 ? " (" + pod.restarts() + " restarts)" : "";
   }
 
-  /**
-   * Adds the findings of a member's sidecar, which measures on the node. They replace ours.
-   *
-   * @return whether the sidecar knows the reason for a stall
-   */
-  private static boolean useSidecar(@Nullable SidecarVerdict sidecar, List<Finding> own) {
-    List<Finding> measured = sidecar == null ? List.of() : sidecar.local().findings();
-    own.removeIf(ours -> measured.stream().anyMatch(each -> replaces(each, ours)));
-    List<Cause> kept = own.stream().map(Finding::cause).toList();
-    measured.stream().filter(each -> !kept.contains(each.cause())).forEach(own::add);
-    return measured.stream()
-        .anyMatch(each -> each.reason() != null && each.severity() != Severity.INFO);
-  }
-
-  /** A sidecar's report can be a few seconds old, so it never makes a finding milder. */
-  private static boolean replaces(Finding measured, Finding ours) {
-    return measured.severity().atLeast(ours.severity())
-        && (measured.cause() == ours.cause()
-            || (measured.reason() != null && ours.cause().stalls()));
-  }
-
   /** Replaces a member's stalls, which include the wait for a CPU, if it uses up its CPU limit. */
   private void throttled(
       PodState pod, ClusterWindow window, MemberWindow member, List<Finding> own) {
@@ -510,7 +556,6 @@ public record PodFindings(
       List<Finding> own,
       List<Doubt> open) {
     SidecarVerdict sidecar = readings.sidecars().get(pod.name());
-    List<Finding> witnessed = sidecar == null ? List.of() : sidecar.local().findings();
     List<HealthReading> health =
         member.health().stream().flatMap(each -> Stream.ofNullable(each.answer())).toList();
     // To answer /health, a member makes a linearizable read, so that replaces our test requests.
@@ -521,8 +566,7 @@ public record PodFindings(
         || PeerReachability.of(member, window) == PeerReachability.UNREACHED) {
       return;
     }
-    List<Finding> dropped =
-        take(own, each -> Evidence.timed(each.evidence()) && !witnessed.contains(each));
+    List<Finding> dropped = take(own, each -> Evidence.timed(each.evidence()));
     List<Doubt> unsure =
         take(
             open,

@@ -9,9 +9,11 @@ import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.timeline.MemberPeriod;
 import io.etcdprobe.core.timeline.MemberPeriod.State;
+import io.etcdprobe.core.watch.history.ReportedFinding;
 import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,6 +22,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -81,10 +84,11 @@ public record PodReadings(
   }
 
   /**
-   * Returns the report of the sidecar that sees the most, if that is more than we can see. Without
-   * credentials, we cannot send test requests or read the alarms.
+   * Returns the report that stands in for our own readings of the members, if we lack credentials
+   * and so cannot send test requests or read the alarms. It gives the leader, the members' values,
+   * the doubts and the notes. The incidents come from the records of all sidecars.
    */
-  public Optional<WatchReport> bestView() {
+  public Optional<WatchReport> overview() {
     // Sorted, so that a replay chooses the same one among equals.
     return sidecars.entrySet().stream()
         .filter(_ -> !lacking.isEmpty())
@@ -96,6 +100,17 @@ public record PodReadings(
                 .thenComparingInt(WatchReport::respondingCount)
                 .thenComparing(each -> Finding.worst(each.findings()), Ranked.order())
                 .thenComparing(each -> each.doubts().isEmpty()));
+  }
+
+  /** Returns the warnings in the sidecars' reports, in the order of their pods. */
+  public List<ReportedFinding> warnings() {
+    return new TreeMap<>(sidecars)
+        .values().stream()
+            .flatMap(sidecar ->
+                sidecar.watch().findings().stream()
+                    .filter(each -> each.severity() != Severity.INFO)
+                    .map(each -> new ReportedFinding(sidecar.member(), each)))
+            .toList();
   }
 
   /**

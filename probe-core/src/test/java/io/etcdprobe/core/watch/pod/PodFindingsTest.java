@@ -2,18 +2,27 @@ package io.etcdprobe.core.watch.pod;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.availability.ClusterAvailability;
+import io.etcdprobe.core.availability.MemberAvailability;
+import io.etcdprobe.core.availability.MemberAvailability.Service;
+import io.etcdprobe.core.availability.ServingState;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.explain.RemoteSidecars;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Doubt;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.OngoingIncident;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.ReadError;
+import io.etcdprobe.core.watch.history.History;
+import io.etcdprobe.core.watch.history.HistoryRecord;
+import io.etcdprobe.core.watch.history.RecordedFinding;
 import io.etcdprobe.core.watch.judge.Samples;
 import io.etcdprobe.core.watch.pod.PodState.Limits;
 import io.etcdprobe.core.watch.pod.PodState.Phase;
@@ -28,12 +37,14 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PodFindingsTest {
 
@@ -44,8 +55,11 @@ class PodFindingsTest {
   private final Map<String, SidecarVerdict> sidecars = new HashMap<>();
   private final Map<String, PodReadings.LoggedExit> exits = new HashMap<>();
   private final Map<String, NodeState> nodes = new HashMap<>();
+  private final List<HistoryRecord> records = new ArrayList<>();
   private final List<String> silent = new ArrayList<>();
   private BiFunction<Samples, String, Samples> peers = (member, _) -> member.healthy(30);
+  private String lacking = "";
+  private ClusterAvailability availability = RecordBuilder.of(ClusterAvailability.class).build();
   private int initialMembers = 3;
   private String statefulSet = "etcd";
   private UnaryOperator<RecordBuilder<PodState>> m2Pod = pod -> pod;
@@ -101,14 +115,19 @@ class PodFindingsTest {
             sidecars,
             false,
             List.of(),
-            "",
+            lacking,
             List.of(),
             initialMembers,
             nodes,
             silent,
             "");
     return new PodFindings(readings, window.now(), window, Duration.ofHours(1))
-        .complete(report(measured));
+        .complete(
+            report(measured).withAvailability(availability),
+            (own, down) ->
+                new RemoteSidecars(
+                        new History(window.now(), List.of(), records), readings.warnings())
+                    .assess(own, History.empty(window.now()), down));
   }
 
   private static Finding only(WatchReport report) {
@@ -348,16 +367,135 @@ class PodFindingsTest {
   @Test
   void prefersTheReasonThatASidecarMeasured() {
     m2.healthy(30);
-    Finding measured =
-        finding(Cause.UNRESPONSIVE, "pause_seconds")
-            .withReason(
-                Cause.CPU_STARVED, new StallReason(WaitReason.CPU_LIMIT, null, 1, Map.of()));
+    Finding measured = cpuLimit();
     sidecars.put("m2", new SidecarVerdict("m2", report(measured)));
 
     Finding shown = only(judge(finding(Cause.DISK_SLOW, "p99_fsync_seconds")));
 
     assertThat(shown.reason()).isEqualTo(measured.reason());
     assertThat(commands(shown)).contains("--subresource resize").doesNotContain("tee");
+  }
+
+  private static Finding cpuLimit() {
+    return finding(Cause.UNRESPONSIVE, "pause_seconds")
+        .withReason(Cause.CPU_STARVED, new StallReason(WaitReason.CPU_LIMIT, null, 1, Map.of()));
+  }
+
+  private Instant ago(int seconds) {
+    return window().now().minusSeconds(seconds);
+  }
+
+  /** Adds a sidecar that has had one finding for some time, and has heard from no other. */
+  private void sidecar(String observer, Finding found, int seconds) {
+    sidecars.put(observer, new SidecarVerdict(observer, report(found)));
+    record("20270101T000000Z", observer, found, seconds);
+  }
+
+  private void record(String id, String observer, Finding found, int seconds) {
+    records.add(
+        new HistoryRecord(
+            id,
+            "",
+            observer,
+            ago(0),
+            false,
+            Map.of(),
+            List.of(),
+            List.of(new RecordedFinding(found, ago(seconds), ago(0))),
+            List.of(),
+            List.of(new HistoryRecord.Open(found.member(), found.cause(), found.severity()))));
+  }
+
+  private void assertOneIncident(WatchReport report, Status status, Cause cause, int seconds) {
+    assertThat(report.incidents())
+        .containsExactly(new OngoingIncident(status, "m2", cause, ago(seconds)));
+    assertThat(only(report).cause()).isEqualTo(cause);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void weighsSidecarsThatCannotReachEachOther(boolean credentials) {
+    m2.healthy(30);
+    lacking = credentials ? "" : "No certificate.";
+    sidecar("m1", finding(Cause.NETWORK_LOSS, "peers").withSeverity(Severity.CRITICAL), 100);
+    sidecar("m2", cpuLimit(), 95);
+    sidecar("m3", finding(Cause.DISK_SLOW, "p99_fsync_seconds"), 90);
+
+    WatchReport report = judge();
+
+    assertOneIncident(report, Status.CRITICAL, Cause.CPU_STARVED, 100);
+    assertThat(commands(only(report))).contains("--subresource resize");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void takesTheCauseFromTheOnlySidecarThatCanBeRead(boolean credentials) {
+    m2.healthy(30);
+    lacking = credentials ? "" : "No certificate.";
+    sidecars.put("m1", new SidecarVerdict("m1", report(cpuLimit())));
+    record("20270101T000000Z", "m1", finding(Cause.NETWORK_LOSS, "peers"), 100);
+    record("20270101T000000Z-b", "m2", cpuLimit(), 95);
+
+    assertOneIncident(judge(), Status.WARNING, Cause.CPU_STARVED, 100);
+  }
+
+  @Test
+  void usesRecordsWithoutAnObserver() {
+    m2.healthy(30);
+    sidecars.put("m2", new SidecarVerdict("m2", report(cpuLimit())));
+    record("20270101T000000Z", "", cpuLimit(), 95);
+    record("20270101T000001Z", "", finding(Cause.DISK_SLOW, "p99_fsync_seconds"), 90);
+
+    assertOneIncident(judge(), Status.WARNING, Cause.CPU_STARVED, 95);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, OUT_OF_MEMORY", "false, MEMBER_DOWN"})
+  void prefersThePodsStatusToSidecarsThatMissTheMember(boolean oom, Cause cause) {
+    m2.silent(ReadError.Kind.REFUSED, 30);
+    m2Pod =
+        pod -> pod.with("phase", Phase.EXITED).with("exit", new PodState.Exit(oom, 137, ago(5)));
+    sidecar("m1", finding(Cause.NETWORK_PARTITION, "peers"), 100);
+    sidecar("m2", finding(Cause.MEMBER_DOWN, "peers"), 95);
+    sidecar("m3", finding(Cause.NETWORK_LOSS, "peers"), 90);
+
+    WatchReport report = judge();
+
+    assertOneIncident(report, Status.WARNING, cause, 100);
+    assertThat(only(report).evidence()).extracting(Evidence::source).contains("pod status");
+    assertThat(commands(only(report)).contains("resize")).isEqualTo(oom);
+  }
+
+  @Test
+  void keepsTheStallThatTheNodeOfAnUnreadyMemberMeasures() {
+    m2.silent(ReadError.Kind.TIMEOUT, 30);
+    m2Pod = pod -> pod.with("phase", Phase.NOT_READY);
+    sidecar("m1", finding(Cause.MEMBER_DOWN, "peers"), 90);
+    sidecar("m2", cpuLimit(), 95);
+
+    assertThat(judge().incidents())
+        .containsExactly(new OngoingIncident(Status.WARNING, "m2", Cause.CPU_STARVED, ago(95)));
+  }
+
+  @Test
+  void countsAnOverruledFindingAgainstStoppingAnotherMember() {
+    m2.healthy(30);
+    MemberAvailability member =
+        RecordBuilder.of(MemberAvailability.class)
+            .with("name", "m2")
+            .with("service", new Service(ServingState.SERVING, Instant.EPOCH, null))
+            .build();
+    availability =
+        RecordBuilder.of(ClusterAvailability.class).with("members", List.of(member)).build();
+    StallReason limit = new StallReason(WaitReason.CPU_LIMIT, null, 1, Map.of());
+    sidecar("m2", finding(Cause.CPU_STARVED, "peers").withReason(Cause.CPU_STARVED, limit), 95);
+
+    WatchReport report = judge(finding(Cause.NETWORK_LOSS, "peers"));
+
+    assertThat(only(report).cause()).isEqualTo(Cause.CPU_STARVED);
+    assertThat(member.keepsUp()).isTrue();
+    assertThat(Objects.requireNonNull(report.availability()).members())
+        .noneMatch(MemberAvailability::keepsUp);
   }
 
   @ParameterizedTest
