@@ -1,6 +1,5 @@
 package io.etcdprobe.logs.log;
 
-import io.etcdprobe.core.explain.OwnHarm;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import io.etcdprobe.core.common.json.Tool;
@@ -13,6 +12,7 @@ import io.etcdprobe.core.explain.Explanation.Working;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.LookbackPeriod;
 import io.etcdprobe.core.explain.Observations;
+import io.etcdprobe.core.explain.OwnHarm;
 import io.etcdprobe.core.explain.ShortDelays;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventStore;

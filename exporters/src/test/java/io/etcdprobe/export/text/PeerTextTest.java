@@ -1,7 +1,5 @@
 package io.etcdprobe.export.text;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.stall.LimitOwner;
@@ -32,6 +30,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A peer puts a command and control characters into every text of a finding about its own node. */
 class PeerTextTest {
@@ -82,9 +82,7 @@ class PeerTextTest {
     return Stream.of(WaitReason.values())
         .flatMap(kind ->
             Stream.of(
-                hostile(kind, HOSTILE, false),
-                hostile(kind, "1", false),
-                hostile(kind, "1", true)))
+                hostile(kind, HOSTILE, false), hostile(kind, "1", false), hostile(kind, "1", true)))
         .map(PeerTextTest::assess)
         .toList();
   }

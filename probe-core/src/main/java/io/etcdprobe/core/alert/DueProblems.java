@@ -19,7 +19,11 @@ final class DueProblems {
 
   private static final Set<Kind> PAGES =
       Set.of(
-          Kind.UNAVAILABLE, Kind.WRITES_REFUSED, Kind.REQUESTS_FAILING, Kind.CUT_OFF, Kind.IN_DANGER);
+          Kind.UNAVAILABLE,
+          Kind.WRITES_REFUSED,
+          Kind.REQUESTS_FAILING,
+          Kind.CUT_OFF,
+          Kind.IN_DANGER);
 
   private final AlertDelays withPeers = new AlertDelays();
   private final AlertDelays withoutPeers = new AlertDelays();

@@ -1,6 +1,5 @@
 package io.etcdprobe.core.check;
 
-import io.etcdprobe.core.explain.OwnHarm;
 import io.etcdprobe.core.check.PastReport.Coverage;
 import io.etcdprobe.core.check.PastReport.Source;
 import io.etcdprobe.core.common.limit.Ranked;
@@ -15,6 +14,7 @@ import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.LookbackPeriod;
 import io.etcdprobe.core.explain.MemberLog;
 import io.etcdprobe.core.explain.Observations;
+import io.etcdprobe.core.explain.OwnHarm;
 import io.etcdprobe.core.explain.Verdict;
 import io.etcdprobe.core.explain.evidence.ProcessTotals;
 import io.etcdprobe.core.finding.Cause;
@@ -118,12 +118,16 @@ public record Retrospect(
     // A history from the same evaluation as the findings already says which are open.
     boolean upToDate = history.own().records().stream().anyMatch(each -> each.to().equals(now()));
     Assessment assessment =
-        OwnHarm.keep(history, recorded -> {
-          Observations seen =
-              logged.and(recorded).and(new Observations(replaced, List.of(), members));
-          Observations judged = onlyTransfers && requested ? seen.withOnlyTransfers() : seen;
-          return upToDate ? Assessment.of(judged, now()) : Assessment.of(judged, present, now());
-        });
+        OwnHarm.keep(
+            history,
+            recorded -> {
+              Observations seen =
+                  logged.and(recorded).and(new Observations(replaced, List.of(), members));
+              Observations judged = onlyTransfers && requested ? seen.withOnlyTransfers() : seen;
+              return upToDate
+                  ? Assessment.of(judged, now())
+                  : Assessment.of(judged, present, now());
+            });
     List<Incident> all =
         assessment.incidents().stream()
             .filter(each -> !(onlyTransfers && each.onlyLeaderChange()))

@@ -1,6 +1,5 @@
 package io.etcdprobe.core.explain;
 
-import java.util.IdentityHashMap;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.finding.Finding;
@@ -15,6 +14,7 @@ import io.etcdprobe.core.watch.history.RecordedFinding;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -133,8 +133,7 @@ public final class OwnHarm {
    * @param states the times of periods and leader changes
    * @param findings the times of findings
    */
-  private History confirmed(
-      List<TimeRange> states, List<TimeRange> findings) {
+  private History confirmed(List<TimeRange> states, List<TimeRange> findings) {
     return new History(
         history.time(),
         history.intervals(),
@@ -143,9 +142,7 @@ public final class OwnHarm {
   }
 
   private HistoryRecord confirmed(
-      HistoryRecord record,
-      List<TimeRange> states,
-      List<TimeRange> findings) {
+      HistoryRecord record, List<TimeRange> states, List<TimeRange> findings) {
     // A record can begin a moment after the trouble in the others has ended.
     Instant from = start(record).minus(REACH);
     Instant to = record.to().plus(REACH);
@@ -182,7 +179,8 @@ public final class OwnHarm {
   }
 
   private static boolean isIn(List<TimeRange> times, Instant from, Instant to) {
-    return times.stream().anyMatch(each -> each.gapNanos(TimeRange.of(from, to)) <= REACH.toNanos());
+    return times.stream()
+        .anyMatch(each -> each.gapNanos(TimeRange.of(from, to)) <= REACH.toNanos());
   }
 
   private Instant start(HistoryRecord record) {
@@ -195,8 +193,8 @@ public final class OwnHarm {
         && told.is(State.DOWN, State.STOPPED, State.BOOTED, State.SPARED, State.UPGRADED)
         && periodsOf(told.member(), own)
             .filter(each -> each.is(State.DOWN, State.HUNG, State.NOT_SERVING))
-            .anyMatch(
-                each -> each.overlaps(told.from().minus(Timeline.GAP), told.to().plus(Timeline.GAP)));
+            .anyMatch(each ->
+                each.overlaps(told.from().minus(Timeline.GAP), told.to().plus(Timeline.GAP)));
   }
 
   /** Returns the parts of a period in which a second peer saw commits through the same member. */

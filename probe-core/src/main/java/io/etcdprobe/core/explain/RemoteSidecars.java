@@ -69,7 +69,11 @@ public record RemoteSidecars(History history, List<ReportedFinding> reported) {
         .map(each ->
             Observations.claim(
                 new Claim.Polled(
-                    "", each.observer(), RecordedFinding.of(each.finding(), now), false, each.finding())));
+                    "",
+                    each.observer(),
+                    RecordedFinding.of(each.finding(), now),
+                    false,
+                    each.finding())));
   }
 
   /**
@@ -89,16 +93,15 @@ public record RemoteSidecars(History history, List<ReportedFinding> reported) {
             was.record(),
             was.observer(),
             new RecordedFinding(
-                recorded.finding(),
-                recorded.from(),
-                Collections.max(List.of(recorded.to(), to))),
+                recorded.finding(), recorded.from(), Collections.max(List.of(recorded.to(), to))),
             was.ended(),
             latest.orElse(null)));
   }
 
   /** Returns a finding as the member's own node reports it, with the worst severity of all. */
   private Optional<Finding> latest(Finding open) {
-    List<ReportedFinding> same = reported.stream().filter(each -> each.finding().isSameAs(open)).toList();
+    List<ReportedFinding> same =
+        reported.stream().filter(each -> each.finding().isSameAs(open)).toList();
     Severity worst =
         Stream.concat(Stream.of(open), same.stream().map(ReportedFinding::finding))
             .map(Finding::severity)

@@ -1,6 +1,5 @@
 package io.etcdprobe.core.alert;
 
-import io.etcdprobe.core.timeline.Timeline;
 import static io.etcdprobe.core.finding.Finding.CLUSTER;
 import static io.etcdprobe.core.finding.Severity.CRITICAL;
 import static io.etcdprobe.core.finding.Severity.INFO;
@@ -25,6 +24,7 @@ import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.core.timeline.MemberPeriod;
 import io.etcdprobe.core.timeline.MemberPeriod.State;
+import io.etcdprobe.core.timeline.Timeline;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.HistoryRecord;
 import io.etcdprobe.core.watch.history.LeaderChange;
@@ -78,17 +78,15 @@ class WrongPeerTest {
             .found("m3", Cause.MEMBER_DOWN, CRITICAL)
             .found(CLUSTER, Cause.NO_LEADER, CRITICAL)),
     STALLED_WRITES(own ->
-        own.all(State.STALLED)
-            .all(State.FAILING)
-            .found(CLUSTER, Cause.WRITES_STALLED, CRITICAL)),
+        own.all(State.STALLED).all(State.FAILING).found(CLUSTER, Cause.WRITES_STALLED, CRITICAL)),
     OUR_DISK(own -> own.saw("m2", State.FAILING).found("m2", Cause.DISK_STALL, CRITICAL)),
     OUR_REQUESTS(own -> own.saw("m2", State.FAILING).found("m2", Cause.REQUESTS_FAIL, WARNING)),
     SLOW_M1(own -> own.saw("m1", State.FAILING).found("m1", Cause.DISK_SLOW, WARNING)),
     LOSSY_M3(own -> own.saw("m3", State.FAILING).found("m3", Cause.NETWORK_LOSS, CRITICAL)),
     HUNG_M3(own -> own.saw("m3", State.HUNG).found("m3", Cause.UNRESPONSIVE, CRITICAL)),
     CRASHED_M3(own -> own.saw("m3", State.DOWN).found("m3", Cause.MEMBER_DOWN, WARNING)),
-    ELECTION(own ->
-        own.saw("m3", State.SLOW).found("m3", Cause.DISK_SLOW, WARNING).elected(102, false)),
+    ELECTION(
+        own -> own.saw("m3", State.SLOW).found("m3", Cause.DISK_SLOW, WARNING).elected(102, false)),
     ALARM(own -> own.all(State.REFUSING).found(CLUSTER, Cause.ALARM, CRITICAL));
 
     @SuppressWarnings("ImmutableEnumChecker")

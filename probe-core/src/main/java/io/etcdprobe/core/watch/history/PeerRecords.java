@@ -1,13 +1,11 @@
 package io.etcdprobe.core.watch.history;
 
-import io.etcdprobe.core.common.stall.WaitDetail;
-import io.etcdprobe.core.common.stall.StallReason;
-import io.etcdprobe.core.finding.Evidence;
-import io.etcdprobe.core.common.text.OneLine;
-import org.jspecify.annotations.Nullable;
-import java.util.regex.Pattern;
 import io.etcdprobe.core.common.limit.Ranked;
+import io.etcdprobe.core.common.stall.StallReason;
+import io.etcdprobe.core.common.stall.WaitDetail;
+import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.timeline.MemberPeriod;
 import io.etcdprobe.core.timeline.MemberPeriod.State;
@@ -22,7 +20,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The records of the other sidecars (decision 0096). A peer may add harm and explain its own node,
