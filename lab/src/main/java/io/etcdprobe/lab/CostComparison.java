@@ -1,5 +1,7 @@
 package io.etcdprobe.lab;
 
+import static org.awaitility.Awaitility.await;
+
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.etcdprobe.lab.bench.parts.ProcessUsage;
 import io.etcdprobe.lab.campaign.Answer;
@@ -132,7 +134,7 @@ public final class CostComparison implements Callable<Integer> {
             .redirectOutput(site.directory.resolve(node.name()).toFile()));
   }
 
-  private static List<Long> startSidecars(Site site, String build)
+  private List<Long> startSidecars(Site site, String build)
       throws IOException, InterruptedException {
     List<Long> pids = new ArrayList<>();
     for (Member node : site.cluster.members()) {
@@ -147,8 +149,12 @@ public final class CostComparison implements Callable<Integer> {
                       "--probe-dir=" + node.disk().mount()))
               .pid());
       node.group().shareDisk(pids.getLast());
-      // A start needs much CPU time, and more in a larger cluster.
-      TimeUnit.SECONDS.sleep(site.cluster.members().size());
+      // A start needs much CPU time, so the sidecars start in turn.
+      await("the sidecar on " + node.name() + " responds")
+          .atMost(Duration.ofMinutes(2))
+          .pollInterval(Duration.ofSeconds(3))
+          .ignoreExceptionsInstanceOf(IOException.class)
+          .until(() -> !get(node, "/metrics", "gzip").isEmpty());
     }
     return pids;
   }
