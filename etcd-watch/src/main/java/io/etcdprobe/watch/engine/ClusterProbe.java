@@ -5,6 +5,7 @@ import io.etcdprobe.core.attribution.keys.KeyEvidence;
 import io.etcdprobe.core.availability.ClusterAvailability;
 import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.explain.Assessment;
 import io.etcdprobe.core.explain.LiveAssessment;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Doubt;
@@ -14,7 +15,10 @@ import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.ReadResult;
+import io.etcdprobe.core.watch.history.History;
+import io.etcdprobe.core.watch.history.HistoryRecord;
 import io.etcdprobe.core.watch.history.HistoryRecorder;
+import io.etcdprobe.core.watch.history.Roster;
 import io.etcdprobe.core.watch.judge.Evaluation;
 import io.etcdprobe.core.watch.pod.PodFindings;
 import io.etcdprobe.core.watch.pod.PodReadings;
@@ -247,6 +251,9 @@ public final class ClusterProbe implements AutoCloseable {
   /** The latest report before its steps and this machine's readings were completed. */
   private WatchReport judged;
 
+  /** The records from {@link #recall}. */
+  private List<HistoryRecord> recalled = List.of();
+
   private boolean portTaken;
   private boolean hadStatus;
   private long due;
@@ -459,10 +466,12 @@ public final class ClusterProbe implements AutoCloseable {
       report = inPods(setup.pods, evaluation.facts().window(), report);
     } else if (setup.assesses && evaluation != null) {
       history.add(evaluation.facts().window(), report);
-      report = incidents.of(report).addTo(report);
+      report = assess(report).addTo(report);
       if (setup.asksSidecars && host != null) {
         Route route = routeToSidecars(false, WorkloadFinder.SIDECAR_PORT, false);
-        peers.update(route, evaluation.facts().window(), report, null);
+        Roster roster = Roster.of(evaluation.facts().window(), report).orElse(null);
+        peers.update(route, roster, report, null);
+        report = peers.addNotes(report);
       }
     }
     report = withSteps(report, installation(report));
@@ -471,6 +480,30 @@ public final class ClusterProbe implements AutoCloseable {
     latest = report;
     hadStatus |= report.status() != Status.UNKNOWN;
     return report;
+  }
+
+  private Assessment assess(WatchReport report) {
+    if (recalled.isEmpty()) {
+      return incidents.of(report);
+    }
+    // Our own intervals would say that the sidecar was restarted, which ends its records.
+    List<HistoryRecord> own = history.snapshot(report.time()).records();
+    return Assessment.of(
+        new History(
+            report.time(), List.of(), Stream.concat(recalled.stream(), own.stream()).toList()),
+        report);
+  }
+
+  /**
+   * Concludes again, with the delays that this node's sidecar and its peers have reported in the
+   * last minute. Returns the new report.
+   *
+   * @param saved the sidecar's history
+   */
+  public WatchReport recall(History saved) {
+    String cluster = judged.cluster().id();
+    recalled = saved.at(judged.time()).of(cluster).presentDelays();
+    return recalled.isEmpty() ? latest : publish(judged);
   }
 
   private WatchReport inPods(Pods pods, ClusterWindow window, WatchReport report) {

@@ -7,6 +7,7 @@ import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.HistoryInterval;
 import io.etcdprobe.core.watch.history.HistoryRecord;
 import io.etcdprobe.core.watch.history.HistoryRecorder;
+import io.etcdprobe.core.watch.history.Roster;
 import io.etcdprobe.fsync.host.ForeignFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -71,6 +72,21 @@ public record HistoryFiles(Path directory) {
 
   Path incident(String incidentId) {
     return directory.resolve("incident-" + incidentId + ".json");
+  }
+
+  Path roster() {
+    return directory.resolve("members");
+  }
+
+  /** Returns the saved member list, or null if there is none or it is damaged. */
+  @Nullable Roster readRoster() {
+    try {
+      Roster saved =
+          Json.mapper().readValue(ForeignFiles.read(roster(), (int) INCIDENT_BYTES), Roster.class);
+      return saved != null && saved.usable() ? saved : null;
+    } catch (IOException | RuntimeException missingOrDamaged) {
+      return null;
+    }
   }
 
   Path latency(Instant time) {

@@ -12,6 +12,7 @@ import io.etcdprobe.core.watch.history.HistoryRecord;
 import io.etcdprobe.core.watch.history.HistoryRecorder;
 import io.etcdprobe.core.watch.history.LongestStalls;
 import io.etcdprobe.core.watch.history.PeerView;
+import io.etcdprobe.core.watch.history.Roster;
 import io.etcdprobe.core.watch.history.WriteTimes;
 import io.etcdprobe.core.watch.sidecar.DiskSample;
 import io.etcdprobe.core.watch.window.WatchReadings;
@@ -36,6 +37,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -87,6 +89,8 @@ public final class HistoryStore implements AutoCloseable {
 
   private volatile Map<String, Path> traces = Map.of();
 
+  private final AtomicReference<@Nullable Roster> roster = new AtomicReference<>();
+
   // Guarded by this.
   private final Deque<WatchReadings> lead = new ArrayDeque<>();
   private final Set<String> everTraced = new HashSet<>();
@@ -98,6 +102,7 @@ public final class HistoryStore implements AutoCloseable {
 
   // Only the store's thread uses these.
   private @Nullable HistoryWriter writer;
+  private @Nullable Roster savedRoster;
   private boolean loaded;
   private boolean marked;
   private boolean everMarked;
@@ -164,6 +169,23 @@ public final class HistoryStore implements AutoCloseable {
   /** Notes that a member's sidecar no longer responds. What it has said is kept. */
   public synchronized void lost(String memberId) {
     recorder.lost(memberId);
+  }
+
+  /** Keeps a member list for the next start, if it is {@linkplain Roster#usable usable}. */
+  public void keep(Roster current) {
+    if (current.usable() && !current.equals(roster.getAndSet(current))) {
+      work.release();
+    }
+  }
+
+  /** Returns the member list that was last kept, also by an earlier process, or null. */
+  public @Nullable Roster roster() {
+    return roster.get();
+  }
+
+  /** See {@link HistoryRecorder#assume}. */
+  public void assume(Roster saved) {
+    recorder.assume(saved);
   }
 
   /** Returns this sidecar's view for its peers. See {@link HistoryRecorder#view}. */
@@ -330,6 +352,7 @@ public final class HistoryStore implements AutoCloseable {
       }
       open.serve(response);
       mark(open);
+      saveRoster(open);
       boolean wrote = saveRecords(open);
       boolean ended = saveTraces(open);
       if (loaded && (opened || failure != null || wrote || ended)) {
@@ -377,6 +400,7 @@ public final class HistoryStore implements AutoCloseable {
 
   private void load(HistoryFiles target) throws IOException {
     if (!loaded && Files.isDirectory(target.directory())) {
+      roster.compareAndSet(null, target.readRoster());
       HistoryFiles.Content content = target.read(clock.instant());
       recorder.restore(content.history());
       synchronized (this) {
@@ -392,6 +416,14 @@ public final class HistoryStore implements AutoCloseable {
       }
       traces = target.traces();
       loaded = true;
+    }
+  }
+
+  private void saveRoster(HistoryWriter open) throws IOException {
+    Roster current = roster.get();
+    if (current != null && !current.equals(savedRoster)) {
+      open.write(current);
+      savedRoster = current;
     }
   }
 
@@ -452,6 +484,7 @@ public final class HistoryStore implements AutoCloseable {
     HistoryWriter open = writer;
     writer = null;
     marked = false;
+    savedRoster = null;
     // A new writer would replace what has been written of this trace.
     brokenTrace = openTrace;
     if (open != null) {

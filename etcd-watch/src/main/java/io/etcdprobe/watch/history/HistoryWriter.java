@@ -1,8 +1,10 @@
 package io.etcdprobe.watch.history;
 
+import io.etcdprobe.core.common.json.Json;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.HistoryInterval;
 import io.etcdprobe.core.watch.history.HistoryRecord;
+import io.etcdprobe.core.watch.history.Roster;
 import io.etcdprobe.core.watch.window.WatchReadings;
 import io.etcdprobe.fsync.host.ForeignFiles;
 import io.etcdprobe.watch.trace.TraceEncoder;
@@ -238,10 +240,18 @@ final class HistoryWriter implements Closeable {
   /** Replaces an incident's file atomically, and flushes it to the disk. */
   void write(HistoryRecord record) throws IOException {
     byte[] line = HistoryFiles.line(new History(record.to(), List.of(), List.of(record)));
+    replace(files.incident(record.id()), line);
+  }
+
+  /** Replaces the member list atomically, and flushes it to the disk. */
+  void write(Roster roster) throws IOException {
+    replace(files.roster(), Json.mapper().writeValueAsBytes(roster));
+  }
+
+  private void replace(Path target, byte[] line) throws IOException {
     if (line.length > HistoryFiles.INCIDENT_BYTES) {
       return;
     }
-    Path target = files.incident(record.id());
     Path fresh = Path.of(target + ".new");
     Files.deleteIfExists(fresh);
     try (FileChannel file = open(fresh, StandardOpenOption.CREATE_NEW)) {

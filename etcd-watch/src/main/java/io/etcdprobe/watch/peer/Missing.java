@@ -8,8 +8,9 @@ import java.util.List;
 /** Why a peer's view is missing. */
 enum Missing {
   NOT_LISTENING(
-      "is not running, or listens on another address",
-      "Run a sidecar on % that listens on the node's address and on port PORT."),
+      "is not running, or does not listen on that address",
+      "Start the sidecar on %. If it is running, set listen to the node's address and"
+          + " port PORT."),
   BLOCKED("timed out", "Open TCP port PORT on % for the other members' nodes."),
   UNKNOWN_HOST("has a name that does not resolve", "Check DNS for the peer URL of %."),
   HANGS("does not respond in time", "Check the load of %, and the log of its sidecar."),

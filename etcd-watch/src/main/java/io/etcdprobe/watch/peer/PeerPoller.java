@@ -26,8 +26,15 @@ final class PeerPoller implements AutoCloseable {
    */
   record Failure(ClientUrl address, Missing reason, Instant since) {
 
-    String text() {
-      return "its sidecar at " + address.authority() + " " + reason.text();
+    /** Describes it. {@code check} shows no step for a note, so this names a port to open. */
+    String text(boolean memberResponds) {
+      return "its sidecar at "
+          + address.authority()
+          + " "
+          + reason.text()
+          + (memberResponds && reason == Missing.BLOCKED
+              ? " (open TCP port " + address.port() + " on its node)"
+              : "");
     }
   }
 
@@ -84,9 +91,15 @@ final class PeerPoller implements AutoCloseable {
     return page;
   }
 
-  synchronized void ownTrouble(boolean trouble) {
+  /**
+   * Adapts the rate to our side of the exchange.
+   *
+   * @param serving whether we serve a view, so that the peer can tell us when it has news
+   */
+  synchronized void update(boolean trouble, boolean serving) {
     schedule.ownTrouble(trouble, System.nanoTime());
-    if (trouble) {
+    schedule.serving(serving);
+    if (trouble || !serving) {
       notifyAll();
     }
   }
@@ -173,7 +186,7 @@ final class PeerPoller implements AutoCloseable {
     }
     listener.lost(target.member().id());
     if (!found.equals(failure)) {
-      log(found.text());
+      log(found.text(false));
     }
     failure = found;
   }

@@ -1,20 +1,21 @@
 package io.etcdprobe.watch.peer;
 
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.watch.history.HistoryRecorder;
 import io.etcdprobe.core.watch.history.PeerView;
-import io.etcdprobe.core.watch.window.ClusterWindow;
-import io.etcdprobe.core.watch.window.MemberWindow;
+import io.etcdprobe.core.watch.history.Roster;
 import io.etcdprobe.watch.client.access.ClientUrl;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -54,14 +55,12 @@ public final class PeerViews implements AutoCloseable {
    */
   record Self(Route route, String memberId, boolean news) {}
 
-  /** Everything that decides who is polled. */
-  private record Cluster(
-      @Nullable Route route, String id, String ownId, List<MemberInfo> members) {}
-
   private final Listener listener;
   private final Instant since;
   private final Map<String, PeerPoller> pollers = new ConcurrentHashMap<>();
-  private Cluster cluster = new Cluster(null, "", "", List.of());
+  private @Nullable Route route;
+  private Roster roster = new Roster("", "", "", List.of());
+  private @Nullable Instant loopbackSince;
   private volatile @Nullable Self self;
 
   /**
@@ -94,64 +93,41 @@ public final class PeerViews implements AutoCloseable {
   /**
    * Follows the member list, and adapts the polling rate. Call this after each evaluation.
    *
-   * @param route how to reach the peers; null to exchange nothing
+   * @param way how to reach the peers; null to exchange nothing
+   * @param known the members; null keeps the previous ones, as for a moment after a reload
    * @param report the latest report, with the peers' findings
    * @param own our current view; null if we serve none
    */
   public void update(
-      @Nullable Route route, ClusterWindow window, WatchReport report, @Nullable PeerView own) {
-    String ownId = window.localMember().map(MemberWindow::id).orElse("");
-    update(route, ownId, members(window), report, own);
-  }
-
-  void update(
-      @Nullable Route route,
-      String ownId,
-      List<MemberInfo> members,
-      WatchReport report,
-      @Nullable PeerView own) {
-    // After a reload, it takes a moment until the cluster is known again.
-    Cluster now =
-        report.cluster().id().isEmpty()
-            ? new Cluster(route, cluster.id(), cluster.ownId(), cluster.members())
-            : new Cluster(route, report.cluster().id(), ownId, members);
+      @Nullable Route way, @Nullable Roster known, WatchReport report, @Nullable PeerView own) {
+    Roster now = known == null ? roster : known;
     boolean news = own != null && PollSchedule.inTrouble(own);
     self =
-        route == null || own == null || now.ownId().isEmpty()
+        way == null || own == null || now.memberId().isEmpty()
             ? null
-            : new Self(route, now.ownId(), news);
-    if (!now.equals(cluster)) {
-      cluster = now;
-      follow(route == null ? List.of() : targets(route));
+            : new Self(way, now.memberId(), news);
+    if (!now.equals(roster) || !Objects.equals(way, route)) {
+      roster = now;
+      route = way;
+      follow(way == null ? List.of() : targets(way));
     }
     boolean trouble = news || !report.trouble().isEmpty();
-    pollers.values().forEach(each -> each.ownTrouble(trouble));
+    pollers.values().forEach(each -> each.update(trouble, self != null));
   }
 
-  /** Without the permission to list the members, only the watched ones are known. */
-  private static List<MemberInfo> members(ClusterWindow window) {
-    return window.membership().listed().isEmpty()
-        ? window.members().stream()
-            .filter(each -> !each.id().isEmpty())
-            .map(each ->
-                new MemberInfo(each.id(), each.name(), List.of(each.endpoint()), List.of(), false))
-            .toList()
-        : window.membership().listed();
+  private List<String> ownHosts() {
+    return roster.own().map(Route::hosts).orElse(List.of());
   }
 
-  private List<PeerPoller.Target> targets(Route route) {
-    List<String> ownHosts =
-        cluster.members().stream()
-            .filter(each -> each.id().equals(cluster.ownId()))
-            .flatMap(each -> Route.hosts(each).stream())
-            .toList();
-    return cluster.members().stream()
+  private List<PeerPoller.Target> targets(Route way) {
+    List<String> ownHosts = ownHosts();
+    return roster.members().stream()
         .filter(each -> !each.neverStarted())
         .map(each ->
             new PeerPoller.Target(
-                new ViewClient.Member(cluster.id(), each.id(), each.name()),
-                route,
-                route.addresses(each, ownHosts)))
+                new ViewClient.Member(roster.clusterId(), each.id(), each.name()),
+                way,
+                way.addresses(each, ownHosts)))
         .filter(each -> !each.addresses().isEmpty())
         .limit(MAX_PEERS)
         .toList();
@@ -175,7 +151,12 @@ public final class PeerViews implements AutoCloseable {
 
   /** Returns a report with a note for each missing view. */
   public WatchReport addNotes(WatchReport report) {
+    // Without a sidecar on any node, a firewall that blocks their port is no problem.
+    if (self == null && pages().isEmpty()) {
+      return report;
+    }
     List<Finding> notes = new ArrayList<>();
+    loopbackNote(report.time()).ifPresent(notes::add);
     for (PeerPoller poller : pollers.values()) {
       PeerPoller.Failure failure = poller.failure();
       String member = poller.target().member().name();
@@ -192,7 +173,7 @@ public final class PeerViews implements AutoCloseable {
                 Cause.VIEW_MISSING,
                 Severity.INFO,
                 failure.since().isAfter(report.time()) ? report.time() : failure.since(),
-                failure.text(),
+                failure.text(reachable),
                 List.of(),
                 failure.reason().steps(member, failure.address().port(), reachable)));
       }
@@ -201,6 +182,41 @@ public final class PeerViews implements AutoCloseable {
     return notes.isEmpty()
         ? report
         : report.withFindings(Stream.concat(report.findings().stream(), notes.stream()).toList());
+  }
+
+  /** Returns one note for all peers if they are on other machines, and cannot connect to us. */
+  private Optional<Finding> loopbackNote(Instant now) {
+    Route way = route;
+    if (way == null
+        || !way.loopback()
+        || roster.members().stream()
+            .filter(each -> !each.neverStarted() && !each.id().equals(roster.memberId()))
+            .allMatch(each -> Route.remoteHosts(Route.hosts(each)).isEmpty())) {
+      return Optional.empty();
+    }
+    loopbackSince = loopbackSince == null || loopbackSince.isAfter(now) ? now : loopbackSince;
+    // A host name may resolve to a loopback address on its own node.
+    String address =
+        Route.remoteHosts(ownHosts()).stream()
+            .map(host -> new ClientUrl(false, host, way.port()))
+            .filter(ClientUrl::numeric)
+            .map(ClientUrl::authority)
+            .findFirst()
+            .orElse("NODE_ADDRESS:" + way.port());
+    return Optional.of(
+        new Finding(
+            Finding.CLUSTER,
+            Cause.VIEW_MISSING,
+            Severity.INFO,
+            loopbackSince,
+            "this node's sidecar listens only on loopback, so it shares nothing with the others"
+                + " (set listen to %s)".formatted(address),
+            List.of(),
+            List.of(
+                Step.of(
+                    "Set listen to %s, and restart the sidecar. The package has that setting in"
+                            .formatted(Step.name(address))
+                        + " /etc/etcd-probe/probe.yaml."))));
   }
 
   /** Returns our side of the exchange, or null while we have no view to serve. */

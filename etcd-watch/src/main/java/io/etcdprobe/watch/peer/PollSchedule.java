@@ -32,6 +32,7 @@ final class PollSchedule {
   private boolean peerTrouble;
   private long troubleSinceNanos;
   private boolean announced;
+  private boolean serving = true;
   private boolean polled;
   private long polledNanos;
   private int failures;
@@ -72,6 +73,11 @@ final class PollSchedule {
     return begins;
   }
 
+  /** Sets whether we serve a view. If not, the peer cannot announce its news, so we ask often. */
+  void serving(boolean now) {
+    serving = now;
+  }
+
   /** Notes that the peer has news. In trouble, the next request is soon enough. */
   void announce() {
     announced = !ownTrouble && !peerTrouble;
@@ -110,7 +116,7 @@ final class PollSchedule {
     if (announced) {
       return SHORTEST;
     }
-    return failures == 0 || failures == MAX_FAILURES
+    return (failures == 0 && serving) || failures == MAX_FAILURES
         ? QUIET
         : IN_TROUBLE.multipliedBy(1L << Math.max(0, failures - FAILURES + 1));
   }

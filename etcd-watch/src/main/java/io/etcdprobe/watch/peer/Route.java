@@ -29,7 +29,7 @@ public record Route(
   List<ClientUrl> addresses(MemberInfo member, List<String> own) {
     List<String> hosts = hosts(member);
     // A member on another machine may advertise a loopback address too.
-    boolean here = hosts.stream().allMatch(Route::isLoopback);
+    boolean here = remoteHosts(hosts).isEmpty();
     return hosts.stream()
         .filter(host -> !own.contains(host) && isLoopback(host) == here && (here || !loopback))
         .limit(MAX_ADDRESSES)
@@ -45,6 +45,11 @@ public record Route(
         .map(host -> host.equals("localhost") ? "127.0.0.1" : host)
         .distinct()
         .toList();
+  }
+
+  /** Returns the hosts at which another machine can be reached. */
+  static List<String> remoteHosts(List<String> hosts) {
+    return hosts.stream().filter(host -> !isLoopback(host)).toList();
   }
 
   private static boolean isLoopback(String host) {

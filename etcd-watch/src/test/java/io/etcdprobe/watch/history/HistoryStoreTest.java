@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.within;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.RiskFinder;
+import io.etcdprobe.core.watch.history.Roster;
 import io.etcdprobe.core.watch.history.WatchedCluster;
 import io.etcdprobe.core.watch.history.WeekBuilder;
 import io.etcdprobe.core.watch.window.WatchReadings;
@@ -67,6 +69,34 @@ class HistoryStoreTest {
     Waits.await("the history is saved")
         .ignoreException(NoSuchFileException.class)
         .until(() -> read().history().equals(store.snapshot()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "null", "{}", "[1]", "{\"cluster_id\":", "a1>zz", "\"m2\">null", "c1>../x"})
+  void ignoresADamagedMemberListAndReplacesIt(String damage) throws IOException {
+    Roster roster =
+        new Roster(
+            "c1",
+            "a1",
+            "http://10.0.0.1:2379",
+            List.of(
+                new MemberInfo("a1", "m1", List.of(), List.of("http://10.0.0.1:2380"), false),
+                new MemberInfo("a2", "m2", List.of(), List.of("http://10.0.0.2:2380"), false)));
+    HistoryFiles files = new HistoryFiles(directory());
+    try (HistoryWriter writer = new HistoryWriter(files)) {
+      writer.write(roster);
+    }
+    assertThat(files.readRoster()).isEqualTo(roster);
+    String[] change = damage.split(">", 2);
+    Files.writeString(
+        files.roster(),
+        change.length == 1 ? damage : Files.readString(files.roster()).replace(change[0], change[1]));
+
+    assertThat(files.readRoster()).isNull();
+    open(directory()).keep(roster);
+
+    Waits.await("the list is saved").until(() -> roster.equals(files.readRoster()));
+    assertThat(notices).isEmpty();
   }
 
   /** Waits until a store can lock the directory. */

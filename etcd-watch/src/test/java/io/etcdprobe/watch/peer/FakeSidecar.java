@@ -7,12 +7,14 @@ import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.watch.history.HistoryRecord;
 import io.etcdprobe.core.watch.history.PeerView;
 import io.etcdprobe.core.watch.history.RecordedFinding;
+import io.etcdprobe.core.watch.history.Roster;
 import io.etcdprobe.core.watch.sidecar.PeerEndpoint;
 import io.etcdprobe.testing.RecordBuilder;
 import io.etcdprobe.watch.client.access.ClientUrl;
@@ -41,7 +43,11 @@ final class FakeSidecar implements AutoCloseable {
   private volatile HttpHandler handler = exchange -> send(exchange, 200, json(Instant.now()));
 
   FakeSidecar() throws IOException {
-    server = HttpServer.create(new InetSocketAddress("127.0.0.2", 0), 0);
+    this("127.0.0.2", 0);
+  }
+
+  FakeSidecar(String host, int port) throws IOException {
+    server = HttpServer.create(new InetSocketAddress(host, port), 0);
     server.createContext(
         PeerEndpoint.PATH,
         exchange -> {
@@ -74,6 +80,11 @@ final class FakeSidecar implements AutoCloseable {
   static MemberInfo member(String id, String name, String host) {
     return new MemberInfo(
         id, name, List.of("http://" + host + ":2379"), List.of("http://" + host + ":2380"), false);
+  }
+
+  /** Returns the member list of cluster c1, as m1's sidecar has it. */
+  static Roster roster(MemberInfo... members) {
+    return new Roster("c1", "a1", "http://127.0.0.1:2379", List.of(members));
   }
 
   static void send(HttpExchange exchange, int status, String body) throws IOException {
@@ -117,6 +128,13 @@ final class FakeSidecar implements AutoCloseable {
         .with("cluster", new WatchReport.Cluster("c1", 1, "m1", 2, 0, 2, 0))
         .build()
         .withFindings(Stream.of(causes).map(each -> finding(each, now)).toList());
+  }
+
+  /** Returns a copy of a report in which m2 responds. */
+  static WatchReport withRespondingM2(WatchReport report) {
+    MemberReport m2 =
+        RecordBuilder.of(MemberReport.class).with("name", "m2").with("reachable", true).build();
+    return RecordBuilder.from(report).with("members", List.of(m2)).build();
   }
 
   private static Finding finding(Cause cause, Instant since) {

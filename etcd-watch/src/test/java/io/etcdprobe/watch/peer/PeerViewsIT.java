@@ -5,23 +5,34 @@ import static io.etcdprobe.watch.peer.FakeSidecar.M1;
 import static io.etcdprobe.watch.peer.FakeSidecar.M2;
 import static io.etcdprobe.watch.peer.FakeSidecar.json;
 import static io.etcdprobe.watch.peer.FakeSidecar.report;
+import static io.etcdprobe.watch.peer.FakeSidecar.roster;
 import static io.etcdprobe.watch.peer.FakeSidecar.send;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.watch.history.PeerView;
+import io.etcdprobe.core.watch.history.Roster;
 import io.etcdprobe.testing.Concurrent;
 import io.etcdprobe.watch.client.access.Credentials;
+import io.etcdprobe.watch.client.http.ViewHttp;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.channels.SocketChannel;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the polling threads in real time. */
 class PeerViewsIT {
@@ -110,6 +121,94 @@ class PeerViewsIT {
 
   @Concurrent
   @Test
+  void givesOneNoteWithTheSettingIfItListensOnLoopback() {
+    update(
+        FakeSidecar.member("a1", "m1", "192.0.2.1"),
+        FakeSidecar.member("a2", "m2", "192.0.2.2"),
+        FakeSidecar.member("a3", "m3", "192.0.2.3"));
+
+    assertThat(views.addNotes(report()).findings())
+        .singleElement()
+        .returns(Finding.CLUSTER, Finding::member)
+        .returns(Severity.INFO, Finding::severity)
+        .extracting(Finding::text, STRING)
+        .contains("listen to 192.0.2.1:" + peer.port())
+        .doesNotContain("open");
+  }
+
+  @Concurrent
+  @Test
+  void givesOneNoteWithThePortIfConnectionsTimeOut() throws IOException {
+    List<SocketChannel> waiting = new ArrayList<>();
+    // Once its queue is full, a listener drops new connections as a firewall does.
+    try (ServerSocket full = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.2"))) {
+      for (int i = 0; i < 4; i++) {
+        waiting.add(SocketChannel.open());
+        waiting.getLast().configureBlocking(false);
+        waiting.getLast().connect(full.getLocalSocketAddress());
+      }
+      int port = full.getLocalPort();
+      views.update(
+          new Route(Credentials.offline(), false, false, port, true),
+          roster(M1, M2),
+          report(),
+          FakeSidecar.view(Instant.now()));
+      WatchReport healthy = FakeSidecar.withRespondingM2(report());
+
+      await("the note").until(() -> !views.addNotes(healthy).findings().isEmpty());
+
+      assertThat(views.addNotes(healthy).findings())
+          .singleElement()
+          .extracting(Finding::text, STRING)
+          .contains("open TCP port " + port);
+      assertThat(views.addNotes(report()).findings().getFirst().text())
+          .as("the node may be off")
+          .doesNotContain("open");
+    } finally {
+      for (SocketChannel each : waiting) {
+        each.close();
+      }
+    }
+  }
+
+  /** Each kind of response has its own test in {@link ViewClientTest}. */
+  @Concurrent
+  @ParameterizedTest
+  @ValueSource(strings = {"dead", "hangs", "version", "clock", "cluster", "flood"})
+  void keepsPollingTheOthersBesideABadPeer(String fault) throws IOException {
+    String good = json(Instant.now(), Cause.DISK_SLOW);
+    switch (fault) {
+      case "dead" -> peer.close();
+      case "hangs" -> peer.respond(_ -> {});
+      case "version" -> sends(good.replace("view/v1", "view/v2"));
+      case "clock" -> sends(good.replaceFirst("\"clock\":\"[^\"]*", "\"clock\":\"" + Instant.MAX));
+      case "cluster" -> sends(good.replace("c1", "c2"));
+      default -> sends(" ".repeat(ViewHttp.MAX_BYTES + 1));
+    }
+    try (FakeSidecar other = new FakeSidecar("127.0.0.3", peer.port())) {
+      other.respond(exchange -> send(exchange, 200, json(Instant.now()).replace("a2", "a3")));
+      Roster three = roster(M1, M2, FakeSidecar.member("a3", "m3", "127.0.0.3"));
+      WatchReport slow = report(Cause.DISK_SLOW);
+
+      await("the note")
+          .until(() -> {
+            views.update(route, three, slow, FakeSidecar.view(Instant.now()));
+            return views.addNotes(slow).findings().size() > 1;
+          });
+      int before = other.queries.size();
+      await("m3 is still polled").until(() -> other.queries.size() > before);
+
+      assertThat(views.addNotes(slow).findings()).extracting(Finding::member).containsOnly("m2");
+      assertThat(events).contains("add a3 0", "lost a2").doesNotContain("lost a3");
+    }
+  }
+
+  private void sends(String body) {
+    peer.respond(exchange -> send(exchange, 200, body));
+  }
+
+  @Concurrent
+  @Test
   void losesAMemberThatHasLeft() {
     update(M1, M2);
     await("the first view").until(() -> !views.pages().isEmpty());
@@ -121,6 +220,6 @@ class PeerViewsIT {
   }
 
   private void update(MemberInfo... members) {
-    views.update(route, "a1", List.of(members), report(), FakeSidecar.view(Instant.now()));
+    views.update(route, roster(members), report(), FakeSidecar.view(Instant.now()));
   }
 }

@@ -35,6 +35,13 @@ class PollScheduleTest {
   }
 
   @Test
+  void pollsEveryTwoSecondsIfThePeerCannotAnnounceItsNews() {
+    schedule.serving(false);
+
+    assertThat(secondsAfterPollAt(0)).isEqualTo(2);
+  }
+
+  @Test
   void followsNewsAtMostOncePerSecond() {
     schedule.start(0);
     schedule.announce();

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.watch.history.HistoryRecorder;
 import io.etcdprobe.core.watch.history.PeerView;
+import io.etcdprobe.core.watch.history.Roster;
 import io.etcdprobe.core.watch.sidecar.PeerEndpoint;
 import io.etcdprobe.core.watch.sidecar.PeerEndpoint.Request;
 import io.etcdprobe.core.watch.sidecar.PeerEndpoint.Response;
@@ -189,7 +190,7 @@ class SignedViewsIT {
     PeerViews alone =
         PeerViews.into(new HistoryRecorder(HistoryRecorder.Listener.NONE), Instant.EPOCH);
     alone.update(
-        route(own), "a2", List.of(), FakeSidecar.report(), FakeSidecar.view(Instant.now()));
+        route(own), new Roster("c1", "a2", "", List.of()), FakeSidecar.report(), FakeSidecar.view(Instant.now()));
     return new ViewServer(
         _ -> FakeSidecar.view(Instant.now(), Cause.DISK_SLOW),
         alone,

@@ -23,6 +23,7 @@ import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.explain.LookbackPeriod;
 import io.etcdprobe.core.explain.MemberLog;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.pod.PodFindings;
@@ -158,8 +159,16 @@ final class Check {
 
   private CheckReport watch(Target target, String place, @Nullable PastCheck past)
       throws UsageException, ProbeException, InterruptedException {
+    return watch(target, place, past, NodeSidecar.none(environment));
+  }
+
+  /** Measures the cluster. If this node's sidecar was only slow, what it knows still counts. */
+  private CheckReport watch(
+      Target target, String place, @Nullable PastCheck past, NodeSidecar sidecar)
+      throws UsageException, ProbeException, InterruptedException {
     StopSignals.handle(stop::countDown, () -> {});
     List<URI> given = target.settings().endpoints();
+    NodeReport known;
     try (ClusterProbe probe =
         cluster.start(
             target,
@@ -168,14 +177,25 @@ final class Check {
             builder ->
                 (request.keys() ? builder.nameKeys() : builder).reportKillsFor(request::recent))) {
       running = probe;
-      probe.awaitVerdict(request.duration(), interrupt::requested);
-      if (request.keys()) {
-        probe.explainSpace(interrupt::requested);
+      WatchReport measured =
+          probe.awaitVerdict(
+              request.duration(), () -> interrupt.requested() || sidecar.caughtUp(target));
+      NodeSidecar.Late late = sidecar.late(history, past == null ? null : past.history());
+      known = late == null ? null : late.report();
+      if (known == null || Finding.worst(measured.findings()).above(known.watch().status())) {
+        if (late != null && !probe.recall(late.saved()).equals(measured)) {
+          remark = "This node's sidecar is slow, so the result includes its saved history";
+        }
+        if (request.keys()) {
+          probe.explainSpace(interrupt::requested);
+        }
+        CheckReport present =
+            new ClusterChecklist(report(probe)).report(tool(), place).withRemark(remark);
+        return past == null ? present : past.lookBack(present, probe);
       }
-      CheckReport present =
-          new ClusterChecklist(report(probe)).report(tool(), place).withRemark(remark);
-      return past == null ? present : past.lookBack(present, probe);
     }
+    running = null;
+    return from(known, target, past);
   }
 
   private WatchReport report(ClusterProbe probe) {
@@ -252,9 +272,7 @@ final class Check {
       PastCheck past = past(target);
       NodeReport known = ask(sidecar, target);
       CheckReport report =
-          known != null
-              ? from(known, target, target.local().label(), past)
-              : watch(target, place(target), past);
+          known != null ? from(known, target, past) : watch(target, place(target), past, sidecar);
       if (Objects.requireNonNull(report.watch()).respondingCount() > 0 || !hasExited(target)) {
         return report.status() == Status.OK || request.monitors()
             ? report
@@ -276,6 +294,12 @@ final class Check {
     NodeSidecar.Response response = sidecar.about(target, interrupt);
     remark = response.remark();
     return response.report();
+  }
+
+  private CheckReport from(NodeReport sidecar, Target target, @Nullable PastCheck past)
+      throws UsageException, ProbeException, InterruptedException {
+    return from(
+        sidecar, target, target instanceof Target.Running own ? own.local().label() : "", past);
   }
 
   /** Gives the result of this node's sidecar, with our own steps (decision 0078). */
@@ -477,10 +501,10 @@ final class Check {
     // In a sidecar's pod, the member is on this node although its process is not visible.
     NodeReport known = ask(sidecar, target);
     if (known != null) {
-      return from(known, target, "", past(target));
+      return from(known, target, past(target));
     }
     try {
-      return watch(target, place(target), past(target));
+      return watch(target, place(target), past(target), sidecar);
     } catch (ProbeException unreachable) {
       ClientUrl first = ClientUrl.of(target.settings().endpoints().getFirst());
       if (request.monitors()
@@ -492,7 +516,7 @@ final class Check {
       // In a sidecar's pod, only the sidecar still knows the other members.
       NodeReport last = sidecar.asked() ? null : ask(NodeSidecar.ask(history, environment), target);
       if (last != null && last.has(Cause.MEMBER_DOWN)) {
-        return from(last, target, "", past(target));
+        return from(last, target, past(target));
       }
       if (!target.endpointFromShell()) {
         throw unreachable;

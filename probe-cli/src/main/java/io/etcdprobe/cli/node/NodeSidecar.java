@@ -10,6 +10,7 @@ import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.member.CertificateChain;
 import io.etcdprobe.core.member.FlagsReading;
+import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.fsync.host.EtcdProcess;
 import io.etcdprobe.watch.client.access.ClientUrl;
 import io.etcdprobe.watch.client.start.StartSettings;
@@ -30,6 +31,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +40,15 @@ import org.jspecify.annotations.Nullable;
 public final class NodeSidecar {
   private static final Input<Response> INPUT =
       Input.of("response of sidecar", Response.class).as(Input.Role.OPTIONAL);
+
+  private static final Input<Boolean> CAUGHT_UP =
+      Input.of("sidecar caught up", Boolean.class).as(Input.Role.OPTIONAL);
+
+  private static final Input<Late> LATE =
+      Input.of("late response of sidecar", Late.class).as(Input.Role.OPTIONAL);
+
+  /** How long a request stays open. A command waits only for {@link SidecarSocket#LIMIT}. */
+  private static final Duration OPEN = Duration.ofSeconds(30);
 
   /** The age at which a report of trouble is stale. A sidecar then makes one every second. */
   private static final Duration STALE = Duration.ofSeconds(5);
@@ -59,6 +70,8 @@ public final class NodeSidecar {
    */
   public record Response(@Nullable NodeReport report, String obstacle) {
     static final Response NONE = without("");
+    static final Response SILENT = without("did not respond");
+    static final Response OUTDATED = without("has no current report");
 
     static Response without(String obstacle) {
       return new Response(null, obstacle);
@@ -70,10 +83,24 @@ public final class NodeSidecar {
     }
   }
 
+  /**
+   * What a slow sidecar has to add to a command's own measurement.
+   *
+   * @param report its latest report, if that has trouble; otherwise null
+   * @param saved the records in its history that may go on
+   */
+  public record Late(@Nullable NodeReport report, History saved) {}
+
   private final Environment environment;
   private final boolean asked;
   private final @Nullable Path directory;
   private CompletableFuture<Response> response;
+  private long sentNanos = System.nanoTime();
+
+  /** The endpoints that a slow sidecar is still asked about; empty if it is not. */
+  private List<URI> awaited = List.of();
+
+  private @Nullable NodeReport late;
 
   private NodeSidecar(Environment environment, boolean asked, @Nullable Path directory) {
     this.asked = asked;
@@ -104,19 +131,18 @@ public final class NodeSidecar {
       return CompletableFuture.completedFuture(Response.NONE);
     }
     Instant sent = Instant.now();
-    return SidecarSocket.ask(directory, SidecarSocket.LIMIT)
+    return SidecarSocket.ask(directory, OPEN)
         .handle((json, failure) -> json == null ? failed(failure) : parse(json, sent));
   }
 
   private static Response failed(Throwable failure) {
-    return Response.without(
-        switch (failure instanceof CompletionException ? failure.getCause() : failure) {
-          case NoSuchFileException _ -> "";
-          case TimeoutException _ -> "did not respond";
-          case AccessDeniedException _ -> "answers only root";
-          case SocketException _ -> "is not running";
-          case null, default -> "has a directory that is not trusted";
-        });
+    return switch (failure instanceof CompletionException ? failure.getCause() : failure) {
+      case NoSuchFileException _ -> Response.NONE;
+      case TimeoutException _ -> Response.SILENT;
+      case AccessDeniedException _ -> Response.without("answers only root");
+      case SocketException _ -> Response.without("is not running");
+      case null, default -> Response.without("has a directory that is not trusted");
+    };
   }
 
   /** Accepts a report from this build and network. Without trouble, it must follow the request. */
@@ -130,7 +156,7 @@ public final class NodeSidecar {
     }
     Instant oldest = NodeReport.trouble(report.watch()).isEmpty() ? asked : asked.minus(STALE);
     if (report.watch().time().isBefore(oldest)) {
-      return Response.without("has no current report");
+      return Response.OUTDATED;
     }
     return switch (report.state()) {
       case SETTLED, UNSETTLED -> new Response(report, "");
@@ -168,6 +194,7 @@ public final class NodeSidecar {
       Response latest = latest(target, endpoints);
       NodeReport report = latest.report();
       if (report == null || report.state() == NodeReport.State.SETTLED) {
+        awaited = isSlow(latest) ? endpoints : List.of();
         return latest;
       }
       boolean ok = report.watch().status() == Status.OK;
@@ -176,7 +203,63 @@ public final class NodeSidecar {
         return ok ? Response.without("has not confirmed that the delays are over") : latest;
       }
       response = send();
+      sentNanos = System.nanoTime();
     }
+  }
+
+  private static boolean isSlow(Response response) {
+    return response.equals(Response.SILENT) || response.equals(Response.OUTDATED);
+  }
+
+  /**
+   * Returns whether a sidecar that was too slow for {@link #about} has since confirmed a problem.
+   * Call this regularly while measuring, because it also asks again. It does not wait.
+   */
+  public boolean caughtUp(Target target) {
+    return asked && Boolean.TRUE.equals(
+        environment.inputs().readOrNull(CAUGHT_UP, () -> askAgain(target)));
+  }
+
+  private boolean askAgain(Target target) {
+    if (!awaited.isEmpty() && response.isDone()) {
+      Response latest = latest(target, awaited);
+      NodeReport report = latest.report();
+      if (!isSlow(latest)) {
+        late = report == null || NodeReport.trouble(report.watch()).isEmpty() ? null : report;
+      }
+      response =
+          CompletableFuture.supplyAsync(
+                  this::send,
+                  CompletableFuture.delayedExecutor(PAUSE.toMillis(), TimeUnit.MILLISECONDS))
+              .thenCompose(sent -> sent);
+    }
+    return late != null && late.state() == NodeReport.State.SETTLED;
+  }
+
+  /**
+   * Returns what a sidecar that was too slow for {@link #about} knows now, or null if it was not.
+   *
+   * @param files reads the sidecar's history; null if that has not been started
+   */
+  public @Nullable Late late(HistoryOption history, HistoryOption.@Nullable Reading files)
+      throws UsageException, InterruptedException {
+    if (!asked) {
+      return null;
+    }
+    HistoryOption.Reading reading = files != null || awaited.isEmpty() ? files : history.start();
+    return environment
+        .inputs()
+        .readOrNull(
+            LATE,
+            () -> {
+              if (awaited.isEmpty() || reading == null) {
+                return null;
+              }
+              Instant now = Instant.now();
+              History saved = reading.await(now).history();
+              History all = late == null ? saved : saved.updatedBy(late.unsaved());
+              return new Late(late, new History(now, List.of(), all.presentDelays()));
+            });
   }
 
   private Response latest(Target target) throws UsageException {
@@ -190,7 +273,9 @@ public final class NodeSidecar {
         || !target.isLocal(endpoints.getFirst(), environment.machine())) {
       return Response.NONE;
     }
-    Response latest = response.join();
+    long left = sentNanos + SidecarSocket.LIMIT.toNanos() - System.nanoTime();
+    Response latest =
+        response.copy().completeOnTimeout(Response.SILENT, left, TimeUnit.NANOSECONDS).join();
     NodeReport report = latest.report();
     if (report == null) {
       return latest;

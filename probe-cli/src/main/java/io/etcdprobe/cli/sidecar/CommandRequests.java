@@ -90,7 +90,8 @@ final class CommandRequests {
     long now = last.window().nowNanos();
     readings.addLast(last);
     readings.removeIf(each -> now - each.window().nowNanos() > RebuiltSteps.READINGS_NANOS);
-    if (report.findings().isEmpty()) {
+    // No rule makes the note on a missing view, so it needs no readings.
+    if (report.findings().stream().allMatch(each -> each.cause() == Cause.VIEW_MISSING)) {
       readings.clear();
     }
     if (cluster.watch().quiet()) {

@@ -301,7 +301,7 @@ public final class Sidecar implements AutoCloseable {
 
   /** Evaluates the cluster, records the result, and returns it with its incidents. */
   private WatchReport assess(ClusterProbe cluster) {
-    WatchReport found = followed.credible(cluster.evaluate());
+    WatchReport found = followed.credible(components.evaluate());
     WatchReadings readings = Objects.requireNonNull(cluster.watch().readings());
     if (!cluster.starting() || latest == null) {
       components.history().add(readings, found);

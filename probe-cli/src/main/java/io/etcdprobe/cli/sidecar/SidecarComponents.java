@@ -13,9 +13,11 @@ import io.etcdprobe.core.common.installation.ControlPlane;
 import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.installation.Shell;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.watch.history.Roster;
 import io.etcdprobe.core.watch.sidecar.DiskSample;
 import io.etcdprobe.core.watch.sidecar.SidecarReport;
 import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.MemberWindow;
 import io.etcdprobe.export.log.LineSink;
 import io.etcdprobe.export.prometheus.SidecarMetrics;
 import io.etcdprobe.export.server.HttpListener;
@@ -197,11 +199,36 @@ final class SidecarComponents implements AutoCloseable {
     }
   }
 
+  /**
+   * Returns the saved member list if it may be that of the first endpoint. Another scheme or port
+   * means another member, or that views would no longer be signed.
+   */
+  private Optional<Roster> savedRoster() {
+    ClientUrl own = ClientUrl.of(cluster.endpoint());
+    return Optional.ofNullable(history.roster())
+        .filter(saved -> cluster.onNode() && ClientUrl.unusable(saved.endpoint()) == null)
+        .filter(saved -> ClientUrl.of(saved.endpoint()).secure() == own.secure())
+        .filter(saved -> ClientUrl.of(saved.endpoint()).port() == own.port());
+  }
+
+  /** Evaluates the cluster. A member that has been down since the start gets its saved name. */
+  WatchReport evaluate() {
+    cluster.watch().remember(savedRoster().flatMap(Roster::own).orElse(null));
+    return cluster.evaluate();
+  }
+
   /** Keeps the exchange with the other sidecars going, and adds a note for each missing view. */
   WatchReport exchange(ClusterWindow window, WatchReport report) {
+    Optional<Roster> roster = Roster.of(window, report);
+    roster.ifPresent(history::keep);
+    if (roster.isEmpty()) {
+      String ownId = window.localMember().map(MemberWindow::id).orElse("");
+      roster = savedRoster().filter(saved -> saved.memberId().equals(ownId));
+      roster.ifPresent(history::assume);
+    }
     peers.update(
         listener == null ? null : listener.route(cluster),
-        window,
+        roster.orElse(null),
         report,
         history.view(report.time()));
     return peers.addNotes(report);

@@ -282,10 +282,10 @@ public enum Cause implements Keyed {
       Step.of("For the other member, follow \"other-cluster\" in docs/runbook.md.")),
   /**
    * This sidecar gets no view from the member's own sidecar, so it sees the member only from
-   * outside.
+   * outside. As a finding about the cluster, it listens on loopback and exchanges no views.
    */
   VIEW_MISSING(
-      "no view from its sidecar",
+      "sidecar view missing",
       Step.of(
           "Run a sidecar on % that listens on the node's address, and open its TCP port (9579 by"
               + " default) for the other members' nodes.")),

@@ -107,6 +107,7 @@ public record Headline(String title, Optional<Finding> finding) {
     boolean unheard =
         report.findings().stream()
             .filter(each -> each.cause() == Cause.VIEW_MISSING)
+            .filter(each -> !each.member().equals(Finding.CLUSTER))
             .anyMatch(each -> each.member().equals(finding.member()));
     Cause cause = finding.cause();
     return unheard

@@ -43,6 +43,12 @@ final class ClusterMembers {
 
   private NodeReading node = NodeReading.NONE;
 
+  /** The member that was at the first endpoint before this process started, or null. */
+  private @Nullable MemberInfo remembered;
+
+  /** Whether the first endpoint has its ID and name only from {@link #remembered}. */
+  private boolean assumed;
+
   /**
    * Starts polling the configured endpoints.
    *
@@ -65,6 +71,7 @@ final class ClusterMembers {
   /** Takes over the member list, the discovered endpoints and the identity of each member. */
   void continueFrom(ClusterMembers earlier) {
     list = earlier.list;
+    assumed = earlier.assumed;
     for (WatchedMember known : earlier.watched()) {
       // The first member may have changed its address.
       URI endpoint = known == earlier.first() ? first().endpoint : known.endpoint;
@@ -73,6 +80,11 @@ final class ClusterMembers {
       }
       Optional.ofNullable(samplers.get(endpoint)).ifPresent(now -> now.member.continueFrom(known));
     }
+  }
+
+  /** Sets the member that the first endpoint is named after while nothing else identifies it. */
+  void remember(@Nullable MemberInfo member) {
+    remembered = member;
   }
 
   /** Returns the {@link MemberSampler} that polls each watched endpoint. */
@@ -183,6 +195,10 @@ final class ClusterMembers {
    * @param local the latest reading of this node's flags, files and peer ports
    */
   void update(long now, NodeReading local) {
+    if (assumed) {
+      first().id = "";
+      first().name = "";
+    }
     node = named(local);
     detectProxies();
     ReadResult<List<MemberInfo>> led = latestList(true);
@@ -196,6 +212,24 @@ final class ClusterMembers {
       follow(now);
       tracker.see(listed(), list.endNanos());
     }
+    assumed = assumeRemembered();
+  }
+
+  /** Returns whether the first endpoint got the remembered ID and name. Any reading overrules them. */
+  private boolean assumeRemembered() {
+    MemberInfo saved = remembered;
+    WatchedMember first = first();
+    NodeReading.Stopped files = node.stopped();
+    if (saved == null
+        || list != null
+        || first.unwatched != null
+        || !first.id.isEmpty()
+        || (files != null && !files.id().isEmpty() && !files.id().equals(saved.id()))) {
+      return false;
+    }
+    first.id = saved.id();
+    first.name = saved.name();
+    return true;
   }
 
   /**

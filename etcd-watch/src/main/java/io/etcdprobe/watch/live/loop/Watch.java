@@ -277,6 +277,16 @@ public final class Watch implements AutoCloseable {
   }
 
   /**
+   * Names the first endpoint after a member until a reading identifies it. No other member is polled
+   * or judged because of it. Call this from the thread that calls {@link #judge}.
+   *
+   * @param member the member that was there before this process started; null if none is known
+   */
+  public void remember(@Nullable MemberInfo member) {
+    members.remember(member);
+  }
+
+  /**
    * Accepts whichever cluster the local member is in now. Otherwise it is a critical finding if the
    * member leaves the cluster in which it was first seen.
    */

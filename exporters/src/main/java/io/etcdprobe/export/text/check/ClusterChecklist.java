@@ -270,7 +270,11 @@ public record ClusterChecklist(WatchReport watch, String machine) {
   private boolean explainsProblem(Finding note) {
     return note.cause() == Cause.NOT_SERVING
         || (note.cause() == Cause.VIEW_MISSING
-            && watch.trouble().stream().anyMatch(each -> each.member().equals(note.member())));
+            && watch.trouble().stream()
+                .anyMatch(each ->
+                    note.member().equals(Finding.CLUSTER)
+                        ? each.reason() == null && (each.cause().stalls() || each.cause().ofLink())
+                        : each.member().equals(note.member())));
   }
 
   /** Says so if a row about each member's machine covers only some of the members. */

@@ -48,6 +48,9 @@ public record History(
   /** The age of a record that goes on, which a sidecar saves at least once per interval. */
   public static final Duration CONTINUED = HistoryInterval.LENGTH.plusMinutes(1);
 
+  /** Twice the longest time after which the record of changing trouble is saved again. */
+  private static final Duration PRESENT = Duration.ofMinutes(1);
+
   /** Copies and sorts the lists. */
   public History {
     intervals = intervals.stream().sorted(Comparator.comparing(HistoryInterval::from)).toList();
@@ -256,6 +259,17 @@ public record History(
         time,
         intervals.stream().filter(each -> each.from().isAfter(from)).toList(),
         records.stream().filter(each -> each.from().isAfter(from)).toList());
+  }
+
+  /**
+   * Returns the records that went on in the last minute, for a command that measures by itself.
+   * Only their delays stay open, because that command reads states such as an alarm itself.
+   */
+  public List<HistoryRecord> presentDelays() {
+    return last(PRESENT).records.stream()
+        .filter(each -> !each.ended())
+        .map(each -> each.withOpen(open -> open.cause().delays()))
+        .toList();
   }
 
   /** Returns the part about one cluster. An empty ID is unknown, and matches every cluster. */

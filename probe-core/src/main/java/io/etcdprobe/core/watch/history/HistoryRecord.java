@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -124,8 +125,14 @@ public record HistoryRecord(
 
   /** Returns a copy without open findings, because its sidecar no longer says that they go on. */
   HistoryRecord cut() {
+    return withOpen(_ -> false);
+  }
+
+  /** Returns a copy in which only some of the findings stay open. */
+  HistoryRecord withOpen(Predicate<Open> stays) {
+    List<Open> kept = open == null ? List.of() : open.stream().filter(stays).toList();
     return new HistoryRecord(
-        id, clusterId, observer, to, ended, names, periods, findings, leaderChanges, List.of());
+        id, clusterId, observer, to, ended, names, periods, findings, leaderChanges, kept);
   }
 
   /** Returns when its trouble began. */

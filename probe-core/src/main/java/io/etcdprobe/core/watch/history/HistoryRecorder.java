@@ -8,6 +8,7 @@ import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.UnwatchedMember;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.EtcdMetric;
+import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.timeline.MemberPeriod;
 import io.etcdprobe.core.timeline.MemberPeriod.State;
@@ -115,6 +116,10 @@ public final class HistoryRecorder {
   private long latestNanos;
   private String clusterId = "";
   private String observer = MemberPeriod.POLLED;
+
+  /** The members' names from a saved list, while no member has named its cluster. */
+  private List<String> assumedNames = List.of();
+
   private String leader = "";
   private String leaderId = "";
 
@@ -155,6 +160,7 @@ public final class HistoryRecorder {
         writes.tested(elapsed);
       }
     }
+    assumedNames = report.cluster().id().isEmpty() ? assumedNames : List.of();
     observer = window.localMember().map(MemberWindow::name).orElse(MemberPeriod.POLLED);
     addInterval(window, report);
     addLeader(window, report);
@@ -175,14 +181,22 @@ public final class HistoryRecorder {
     WatchReport last = latest;
     if (last != null && view.clusterId().equals(clusterId) && !view.member().equals(observer)) {
       Set<String> names =
-          Stream.concat(
+          Stream.of(
+                  assumedNames.stream(),
                   last.members().stream().map(MemberReport::name),
                   last.unwatched().stream()
                       .filter(UnwatchedMember::isMember)
                       .map(UnwatchedMember::name))
+              .flatMap(each -> each)
               .collect(Collectors.toSet());
       peers.add(memberId, view, names);
     }
+  }
+
+  /** Takes the cluster and its members from a saved list, until a member names its cluster. */
+  public synchronized void assume(Roster saved) {
+    clusterId = saved.clusterId();
+    assumedNames = saved.members().stream().map(MemberInfo::name).toList();
   }
 
   /** Notes that a member's sidecar no longer responds. What it has said is kept. */
