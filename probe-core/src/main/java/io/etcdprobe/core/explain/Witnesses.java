@@ -9,10 +9,10 @@ import io.etcdprobe.core.watch.history.RecordedFinding;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Weighs what several sidecars say about the same time (decision 0096). Once trouble has ended, no
@@ -63,14 +63,7 @@ final class Witnesses {
       return claim;
     }
     if (recorded.absent() || recorded.onlySymptom() || cause == Cause.NETWORK_PARTITION) {
-      Claim.Polled polled = Objects.requireNonNull(claim.polled());
-      return Observations.claim(
-          new Claim.Polled(
-              polled.record(),
-              polled.observer(),
-              new RecordedFinding(stated, recorded.from(), recorded.to()),
-              polled.ended(),
-              stated));
+      return restated(claim, stated, stated);
     }
     return cause.delays() ? claim.withOpen(null) : claim;
   }
@@ -155,20 +148,25 @@ final class Witnesses {
   }
 
   private static Claim symptom(Claim claim, String member) {
+    String observer = observer(claim);
+    Finding open = Objects.requireNonNull(claim.polled()).open();
+    return restated(
+        claim,
+        symptom(finding(claim), member, observer),
+        open == null ? null : symptom(open, member, observer));
+  }
+
+  /** Returns a claim with the same observer and time, but with another finding. */
+  private static Claim restated(Claim claim, Finding finding, @Nullable Finding open) {
     Claim.Polled polled = Objects.requireNonNull(claim.polled());
     RecordedFinding recorded = recorded(claim);
     return Observations.claim(
         new Claim.Polled(
             polled.record(),
             polled.observer(),
-            new RecordedFinding(
-                symptom(recorded.finding(), member, polled.observer()),
-                recorded.from(),
-                recorded.to()),
+            new RecordedFinding(finding, recorded.from(), recorded.to()),
             polled.ended(),
-            Optional.ofNullable(polled.open())
-                .map(open -> symptom(open, member, polled.observer()))
-                .orElse(null)));
+            open));
   }
 
   private static Finding symptom(Finding guess, String member, String observer) {
