@@ -7,6 +7,8 @@ import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Measure;
+import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.timeline.MemberPeriod;
 import io.etcdprobe.core.timeline.MemberPeriod.State;
 import io.etcdprobe.core.timeline.Restart;
@@ -152,13 +154,17 @@ final class PeerRecords {
       HistoryRecord record, String memberId, PeerView view, Set<String> members) {
     String peer = view.member();
     Instant last = record.to().plus(AHEAD);
+    boolean alone = record.findings().stream().anyMatch(each -> isAlone(each.finding(), peer));
     return new HistoryRecord(
         record.id() + "-" + memberId,
         view.clusterId(),
         peer,
         record.to(),
         record.ended(),
-        members.containsAll(record.names().values()) ? record.names() : Map.of(),
+        // The names give the cluster's size, which has at least the peer's member and ours.
+        record.names().size() > 1 && members.containsAll(record.names().values())
+            ? record.names()
+            : Map.of(),
         record.periods().stream()
             .filter(each -> members.contains(each.member()) && !excusesOther(each, peer))
             // A sidecar that rebooted with its node has a period up to its next start.
@@ -171,13 +177,47 @@ final class PeerRecords {
             .filter(each -> each.finding().member().equals(peer) || isHarmToOthers(each, members))
             .limit(RecordBuffer.MOST_FINDINGS)
             .map(each -> withoutClaims(each, peer))
+            .map(each -> isAlone(each.finding(), peer) ? asWarning(each) : each)
             .toList(),
         record.leaderChanges().stream()
             .filter(each -> members.contains(each.from()) && members.contains(each.to()))
             .filter(each -> each.time().isBefore(last))
             .limit(RecordBuffer.MAX_LEADER_CHANGES)
             .toList(),
-        open(record).stream().limit(RecordBuffer.MOST_FINDINGS).toList());
+        open(record).stream()
+            .limit(RecordBuffer.MOST_FINDINGS)
+            .map(each ->
+                alone && each.member().equals(peer) && each.cause() == Cause.MEMBER_DOWN
+                    ? new HistoryRecord.Open(peer, Cause.MEMBER_DOWN, Severity.WARNING)
+                    : each)
+            .toList());
+  }
+
+  /**
+   * Returns whether a peer says that its member is down, and sees no other that serves. It does so
+   * if it started while its member was down. We measure the quorum ourselves.
+   */
+  private static boolean isAlone(Finding finding, String peer) {
+    return finding.member().equals(peer)
+        && finding.cause() == Cause.MEMBER_DOWN
+        && finding.severity() == Severity.CRITICAL
+        && Measure.MEMBERS_RESPONDING.isIn(finding.evidence())
+        && Measure.MEMBERS_RESPONDING.of(finding.evidence()) == 0;
+  }
+
+  private static RecordedFinding asWarning(RecordedFinding recorded) {
+    Finding told = recorded.finding();
+    return new RecordedFinding(
+        new Finding(
+            told.member(),
+            told.cause(),
+            Severity.WARNING,
+            told.since(),
+            "its own node gets no response from it",
+            List.of(),
+            List.of()),
+        recorded.from(),
+        recorded.to());
   }
 
   private static List<HistoryRecord.Open> open(HistoryRecord record) {

@@ -10,8 +10,10 @@ import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.explain.Assessment;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
+import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.OngoingIncident;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
@@ -220,6 +222,19 @@ class PeerRecordsTest {
 
     own.add(found("m1", Cause.UNRESPONSIVE, Severity.CRITICAL));
     assertThat(report().lead()).map(Finding::cause).contains(Cause.CPU_STARVED);
+  }
+
+  @Test
+  void takesNoOutageFromAPeerThatStartedWhileItsMemberWasDown() {
+    says(
+        "m3",
+        found("m3", Cause.MEMBER_DOWN, Severity.CRITICAL)
+            .withMore("", List.of(new Evidence(Measure.MEMBERS_RESPONDING, 0, ""))));
+    own.add(found("m3", Cause.MEMBER_DOWN, Severity.WARNING));
+
+    assertThat(report().lead().orElseThrow())
+        .returns("m3", Finding::member)
+        .returns(Severity.WARNING, Finding::severity);
   }
 
   @Test
