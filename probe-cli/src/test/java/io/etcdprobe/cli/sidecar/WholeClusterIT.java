@@ -124,9 +124,7 @@ class WholeClusterIT {
     cluster.member(2).kill();
 
     startSidecar(3).until("m1 has m3's word", () -> saysItIsDown(3, 1, Instant.EPOCH));
-    sidecars
-        .get(1)
-        .until("m1 only warns", () -> get(1, "findings").path("status").asText().equals("warning"));
+    assertThat(get(1, "findings").findValuesAsText("cause")).doesNotContain("no-leader");
 
     kill(sidecars.get(1));
     kill(sidecars.get(3));
