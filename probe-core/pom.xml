@@ -62,6 +62,7 @@
               <includes>
                 <include>io/etcdprobe/testing/**</include>
                 <include>io/etcdprobe/core/watch/judge/Samples*</include>
+                <include>io/etcdprobe/core/watch/judge/Outages*</include>
                 <include>io/etcdprobe/core/watch/history/PeerCopies*</include>
                 <include>io/etcdprobe/core/watch/history/WatchedCluster*</include>
                 <include>io/etcdprobe/core/watch/history/WeekBuilder*</include>

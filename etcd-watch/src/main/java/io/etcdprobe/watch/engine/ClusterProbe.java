@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.engine;
 
+import io.etcdprobe.core.finding.QuorumSteps;
 import io.etcdprobe.core.attribution.host.LoadCulprits;
 import io.etcdprobe.core.attribution.keys.KeyEvidence;
 import io.etcdprobe.core.availability.ClusterAvailability;
@@ -522,9 +523,13 @@ public final class ClusterProbe implements AutoCloseable {
   /** Returns a report whose steps are safe in its cluster, and run in an installation. */
   public static WatchReport withSteps(WatchReport report, Installation installation) {
     ClusterAvailability cluster = report.availability();
+    WatchReport safe =
+        cluster == null ? report : report.withFindings(new SafeSteps(report, cluster).findings());
     return report.withFindings(
-        (cluster == null ? report.findings() : new SafeSteps(report, cluster).findings())
-            .stream().map(found -> found.withAdvice(installation.fit(found.advice()))).toList());
+        new QuorumSteps(safe, installation)
+            .findings().stream()
+                .map(found -> found.withAdvice(installation.fit(found.advice())))
+                .toList());
   }
 
   /** Returns how etcd is installed, with what the latest report adds to that. */

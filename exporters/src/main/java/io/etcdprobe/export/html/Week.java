@@ -101,9 +101,7 @@ public final class Week {
         && Stream.concat(
                 Stream.ofNullable(last()),
                 cards.stream().filter(card -> card.ongoing() && !card.minor()))
-            .anyMatch(card ->
-                card.incident().findings().stream()
-                    .anyMatch(each -> each.finding().equals(near.stall().finding())));
+            .anyMatch(card -> card.incident().hasStall(risk.member(), near.stall().nanos()));
   }
 
   /** Returns the leading incident of those that have ended, or null if there is none. */

@@ -91,7 +91,7 @@ public record WeekEntry(String id, Incident incident, @Nullable Path trace, Inst
     return incident
         .main()
         .filter(_ -> counts() || minor())
-        .map(main -> IncidentSummary.longestStall(incident).orElse(main).withLoadOf(main))
+        .map(main -> incident.longestStall().orElse(main).withLoadOf(main))
         .map(each ->
             HistoryText.facts(new RecordedFinding(each.finding(), time.from(), time.to()), now))
         .orElse("at " + HistoryText.time(time.from(), now));

@@ -1,5 +1,6 @@
 package io.etcdprobe.export.prometheus;
 
+import java.util.Objects;
 import io.etcdprobe.core.alert.Problem;
 import io.etcdprobe.core.alert.Problems;
 import io.etcdprobe.core.common.installation.Installation;
@@ -13,27 +14,30 @@ import java.util.Optional;
 /**
  * Exports the open problems with their texts as labels. Each new text is a new series in
  * Prometheus, so a text is kept until its problem is a tenth older, or for an hour. It is replaced
- * at once if it would name the wrong member or cause. Thread-safe.
+ * at once if it would name the wrong member or cause, or misstate which members are left.
+ * Thread-safe.
  */
 final class ProblemSeries {
 
   private static final Duration OLDEST_TEXT = Duration.ofHours(1);
 
   /** Each open problem as it was when its text was last renewed. */
-  private Map<Problem.Id, Problem> described = Map.of();
+  private Map<Problem.Id, ProblemText> described = Map.of();
 
   private Problems latest = Problems.NONE;
   private Installation installation = Installation.UNKNOWN;
   private long updatedNanos;
 
   synchronized void update(Problems problems, Installation installed, long nowNanos) {
-    Map<Problem.Id, Problem> next = new HashMap<>();
+    Map<Problem.Id, ProblemText> next = new HashMap<>();
     for (Problem problem : problems.open()) {
-      Problem before = described.getOrDefault(problem.id(), problem);
+      ProblemText now = new ProblemText(problem, writesFail(problems));
+      ProblemText kept = described.getOrDefault(problem.id(), now);
+      Problem before = kept.problem();
       Duration age = problem.length().minus(before.length()).abs();
       boolean fresh =
           age.compareTo(before.length().dividedBy(10)) < 0 && age.compareTo(OLDEST_TEXT) < 0;
-      next.put(problem.id(), fresh && blame(before).equals(blame(problem)) ? before : problem);
+      next.put(problem.id(), fresh && kept.claims().equals(now.claims()) ? kept : now);
     }
     described = next;
     latest = problems;
@@ -41,10 +45,10 @@ final class ProblemSeries {
     updatedNanos = nowNanos;
   }
 
-  private static Optional<Map.Entry<String, Cause>> blame(Problem problem) {
-    return problem.report().findings().stream()
-        .findFirst()
-        .map(lead -> Map.entry(lead.member(), lead.cause()));
+  private static boolean writesFail(Problems problems) {
+    return problems.open().stream()
+        .map(each -> each.id().kind())
+        .anyMatch(kind -> kind == Problem.Kind.UNAVAILABLE || kind == Problem.Kind.WRITES_REFUSED);
   }
 
   synchronized void put(MetricFamilies families, String local, long nowNanos) {
@@ -63,7 +67,7 @@ final class ProblemSeries {
       if (latest.clusterId().isEmpty() && id.kind() != Problem.Kind.UNAVAILABLE) {
         continue;
       }
-      ProblemText text = new ProblemText(described.getOrDefault(id, problem));
+      ProblemText text = Objects.requireNonNull(described.get(id));
       families.put(
           MetricCatalog.PROBLEM,
           problem.length().toSeconds(),

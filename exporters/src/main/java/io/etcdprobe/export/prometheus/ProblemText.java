@@ -1,5 +1,7 @@
 package io.etcdprobe.export.prometheus;
 
+import io.etcdprobe.core.finding.QuorumSteps;
+import io.etcdprobe.core.finding.Impact;
 import io.etcdprobe.core.alert.Problem;
 import io.etcdprobe.core.alert.ProblemSanitizer;
 import io.etcdprobe.core.common.installation.Installation;
@@ -28,8 +30,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The words of a notification. It is read later, without other context, and away from the node. */
-record ProblemText(Problem problem) {
+/**
+ * The words of a notification. It is read later, without other context, and away from the node.
+ *
+ * @param writesFail whether the sidecar sees no write succeed now
+ */
+record ProblemText(Problem problem, boolean writesFail) {
 
   private static final int IMPACT_LENGTH = 700;
 
@@ -42,7 +48,29 @@ record ProblemText(Problem problem) {
 
   /** Returns the headline of {@code check}, for this problem's findings. It has no final period. */
   String headline() {
-    return title() + (leavesNoSpare() ? ". One more failure stops all writes" : "");
+    return title() + margin();
+  }
+
+  private String margin() {
+    if (!leavesNoSpare()) {
+      return "";
+    }
+    // A node that is cut off cannot see whether the others fail later.
+    if (problem.id().kind() == Problem.Kind.CUT_OFF) {
+      return ". If the others work, one more failure stops all writes";
+    }
+    return writesFail || problem.report().cluster().leader().isEmpty()
+        ? ""
+        : ". One more failure stops all writes";
+  }
+
+  /** Returns the parts of the texts that must not be out of date, without their measurements. */
+  List<?> claims() {
+    return List.of(
+        lead().map(each -> List.of(each.member(), each.cause())),
+        lead().map(Finding::impact).map(Impact::effect).filter(Impact.Effect::countsMembers),
+        margin(),
+        recovery(Installation.UNKNOWN));
   }
 
   /** Returns whether the problem's member is lost, and the other voters are just a quorum. */
@@ -106,7 +134,7 @@ record ProblemText(Problem problem) {
     if (problem.id().kind() == Problem.Kind.AT_RISK) {
       effect = "";
     } else if (loss == null) {
-      effect = lead().map(FindingImpactText::of).orElse("");
+      effect = lead().map(this::withPresentImpact).map(FindingImpactText::of).orElse("");
     } else if (loss.members().isEmpty()) {
       effect = "No write has succeeded for " + LatencyText.span(loss.time()) + ".";
     } else {
@@ -130,9 +158,23 @@ record ProblemText(Problem problem) {
             OneLine.cut(effect + " " + measured, IMPACT_LENGTH));
   }
 
+  private Finding withPresentImpact(Finding finding) {
+    Impact impact = finding.impact();
+    return impact != null && writesFail && impact.effect() != Impact.Effect.QUORUM_LOST
+        ? finding.withImpact(impact.withoutCount())
+        : finding;
+  }
+
+  private List<Step> recovery(Installation installation) {
+    return problem.id().kind() == Problem.Kind.UNAVAILABLE
+        ? new QuorumSteps(problem.report(), installation).harmless()
+        : List.of();
+  }
+
   /**
    * Returns the step that looks at the problem again, with its command and its node. The finding's
-   * own steps are left out, because their conditions can expire (decision 0085).
+   * own steps are left out, because their conditions can expire (decision 0085). In an outage,
+   * starting the missing members comes first.
    *
    * @param local the name of the sidecar's member; empty if it has none
    */
@@ -155,7 +197,7 @@ record ProblemText(Problem problem) {
             : problem.id().kind() == Problem.Kind.AT_RISK
                 ? installation.during(Set.of(), false)
                 : problem.report().limit(installation);
-    return OneLine.of(StepText.line(limited.fit(List.of(step))));
+    return OneLine.of(StepText.line(limited.fit(Step.concat(recovery(installation), List.of(step)))));
   }
 
   /** Returns the member whose node shows most, or else the local one. */

@@ -79,6 +79,7 @@ public final class FindingImpactText {
       case QUORUM_UNKNOWN -> "Clients of " + name + " need another member.";
       case QUORUM_LOST -> "Too few members are available to commit writes. " + withoutLeader();
       case NO_SPARE_MEMBER -> "One more member failure stops all writes.";
+      case MEMBER_BACK -> name + " responds again.";
       case SPARE_MEMBER ->
           "Clients can use the other members, and the cluster survives another failure.";
     };
@@ -204,7 +205,8 @@ public final class FindingImpactText {
   }
 
   private String absentApiServer() {
-    if (finding.cause() != Cause.MEMBER_DOWN && finding.cause() != Cause.NOT_SERVING) {
+    if ((finding.cause() != Cause.MEMBER_DOWN && finding.cause() != Cause.NOT_SERVING)
+        || impact.effect() == Impact.Effect.MEMBER_BACK) {
       return "";
     }
     return switch (impact.apiServer()) {

@@ -1,5 +1,6 @@
 package io.etcdprobe.export.prometheus;
 
+import io.etcdprobe.core.watch.judge.Outages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.alert.Problem;
@@ -51,7 +52,7 @@ class ProblemTextTest {
       Problem.Kind kind, String member, Problem.@Nullable Loss loss, Finding... findings) {
     WatchReport report = WatchReport.unknown(NOW).withFindings(List.of(findings));
     return new ProblemText(
-        new Problem(new Problem.Id(kind, member, null), LENGTH, 1, report, loss));
+        new Problem(new Problem.Id(kind, member, null), LENGTH, 1, report, loss), false);
   }
 
   private static String next(ProblemText text, String local) {
@@ -261,7 +262,7 @@ class ProblemTextTest {
             .withFindings(List.of(finding("m1", cause, Severity.WARNING)));
     Problem problem = new Problem(new Problem.Id(kind, "m1", null), LENGTH, 1, report, null);
 
-    assertThat(new ProblemText(problem).headline().endsWith(". One more failure stops all writes"))
+    assertThat(new ProblemText(problem, false).headline().endsWith("ne more failure stops all writes"))
         .isEqualTo(said);
 
     MemberAvailability learner =
@@ -270,8 +271,10 @@ class ProblemTextTest {
         report.withAvailability(
             RecordBuilder.of(ClusterAvailability.class).with("members", List.of(learner)).build());
 
-    assertThat(new ProblemText(new Problem(problem.id(), LENGTH, 1, withLearner, null)).headline())
-        .doesNotContain("One more failure");
+    Problem ofLearner = new Problem(problem.id(), LENGTH, 1, withLearner, null);
+
+    assertThat(new ProblemText(ofLearner, false).headline()).doesNotContain("more failure");
+    assertThat(new ProblemText(problem, true).headline()).doesNotContain("One more failure");
   }
 
   @Test
@@ -282,5 +285,15 @@ class ProblemTextTest {
 
     assertThat(text.impact()).doesNotContain("\n", "`");
     assertThat(next(text, name)).doesNotContain("\nRun", "`true`");
+  }
+
+  @Test
+  void beginsALostQuorumWithStartingTheMemberWhoseNodeIsUp() {
+    WatchReport report = Outages.of(ReadError.Kind.NO_CONNECTION, ReadError.Kind.REFUSED);
+    Problem.Id id = new Problem.Id(Problem.Kind.UNAVAILABLE, Finding.CLUSTER, null);
+    ProblemText text = new ProblemText(new Problem(id, LENGTH, 1, report, null), true);
+
+    assertThat(text.next("m1", Outages.systemd("m1", "etcd")))
+        .matches("[\\w ]+ \\(on m3\\): `sudo systemctl start --no-block etcd`.*");
   }
 }

@@ -1,5 +1,6 @@
 package io.etcdprobe.export.prometheus;
 
+import io.etcdprobe.core.finding.MemberReport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.alert.Problem;
@@ -542,5 +543,45 @@ class SidecarMetricsTest {
         .contains("# TYPE etcd_probe_host_pressure_seconds counter\n")
         .contains("# UNIT etcd_probe_host_pressure_seconds seconds\n")
         .contains("etcd_probe_host_pressure_seconds_total{resource=\"io\"} 5630.0\n");
+  }
+
+  @Test
+  void replacesAnOldTextAtOnceWhenTheMembersThatAreLeftChange() throws IOException {
+    String warning = "One more failure stops all writes";
+    metrics.update(SidecarReports.healthy());
+
+    assertThat(scrape(down("m3"))).contains(warning);
+    assertThat(scrape(down("m2", "m3"))).doesNotContain(warning);
+    assertThat(scrape(down("m3"))).contains(warning);
+    assertThat(scrape(down("m3"), outage(20).open().getFirst())).doesNotContain(warning);
+    assertThat(scrape(down("m3"))).contains(warning);
+    assertThat(scrape(down())).doesNotContain(warning);
+  }
+
+  private String scrape(Problem... open) throws IOException {
+    metrics.updateProblems(new Problems("ab", null, List.of(open)), Installation.UNKNOWN);
+    return Scrape.of(metrics).text();
+  }
+
+  /** Returns the ticket for m3, which is an hour old. */
+  private static Problem down(String... silent) {
+    Finding finding =
+        new Finding(
+            "m3", Cause.MEMBER_DOWN, Severity.WARNING, Instant.EPOCH, "down", List.of(), List.of());
+    WatchReport report =
+        RecordBuilder.from(WatchReport.unknown(Instant.EPOCH))
+            .with("cluster", new WatchReport.Cluster("ab", 1, "m1", 3, 0, 2, 0))
+            .build()
+            .withMembers(
+                Stream.of("m1", "m2", "m3")
+                    .map(name ->
+                        RecordBuilder.of(MemberReport.class)
+                            .with("name", name)
+                            .with("reachable", !List.of(silent).contains(name))
+                            .build())
+                    .toList())
+            .withFindings(List.of(finding));
+    Problem.Id id = new Problem.Id(Problem.Kind.MEMBER_DOWN, "m3", null);
+    return new Problem(id, Duration.ofHours(1), 1, report, null);
   }
 }

@@ -1,5 +1,8 @@
 package io.etcdprobe.core.alert;
 
+import io.etcdprobe.core.watch.history.RiskFinder;
+import java.util.Objects;
+import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.alert.Problem.Kind;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.timing.ClientDeadlines;
@@ -441,14 +444,30 @@ final class AlertDelays {
       return Optional.empty();
     }
     Instant worst =
-        incident.main().map(RecordedFinding::longestStallAt).orElse(incident.time().from());
+        incident.longestStall().or(incident::main).map(RecordedFinding::longestStallAt).orElse(incident.time().from());
     return Optional.of(
         new Problem(
             new Problem.Id(Kind.AT_RISK, member, null),
             length(incident),
             1,
-            with(findings).at(worst),
+            with(List.of(withLongestStall(findings.getFirst(), incident))).at(worst),
             null));
+  }
+
+  /** Adds the stall that {@code check} shows, because a slow disk's finding has only an average. */
+  private Finding withLongestStall(Finding lead, Incident incident) {
+    long longest = incident.longestStall().map(each -> each.finding().stallNanos()).orElse(0L);
+    if (longest > lead.stallNanos()) {
+      return lead.withMore(". The longest stall took " + LatencyText.of(longest), List.of());
+    }
+    return report.members().stream()
+        .filter(each -> longest == 0 && lead.cause().stalls() && each.name().equals(lead.member()))
+        .filter(each -> Objects.requireNonNullElse(each.headroom(), 1.0) <= 1 - RiskFinder.NEAR_MISS)
+        .flatMap(each -> Stream.ofNullable(each.longestStallNanos()))
+        .findFirst()
+        .map(nanos -> ". The longest stall in the last day took " + LatencyText.of(nanos))
+        .map(more -> lead.withMore(more, List.of()))
+        .orElse(lead);
   }
 
   /** Returns whether a member was slow in an incident, and not away or just hit by another's. */

@@ -345,9 +345,7 @@ public record Retrospect(
                     each.member().equals(risk.member())
                         ? warnings.contains(each)
                         : each.cause() == Cause.NETWORK_PARTITION)
-                .flatMap(each -> each.findings().stream())
-                .filter(each -> each.finding().member().equals(risk.member()))
-                .noneMatch(each -> each.finding().stallNanos() >= near.stall().nanos()));
+                .noneMatch(each -> each.hasStall(risk.member(), near.stall().nanos())));
   }
 
   private List<Coverage> coverage(List<ProcessTotals> totals) {

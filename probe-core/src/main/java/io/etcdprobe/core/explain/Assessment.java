@@ -1,5 +1,8 @@
 package io.etcdprobe.core.explain;
 
+import io.etcdprobe.core.finding.Impact.Effect;
+import io.etcdprobe.core.finding.Impact;
+import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
@@ -223,7 +226,32 @@ public record Assessment(
             .map(each ->
                 new OngoingIncident(each.status(), each.member(), each.cause(), each.time().from()))
             .toList(),
-        findings);
+        withPresentCount(findings, report));
+  }
+
+  /**
+   * Lets only the present report say how many members are left. A peer's finding is from its worst
+   * moment. No finding speaks of a further failure while another one reports an outage.
+   */
+  private static List<Finding> withPresentCount(List<Finding> findings, WatchReport report) {
+    boolean outage = Headline.worstOutage(report.withFindings(findings)).isPresent();
+    return findings.stream().map(each -> withPresentCount(each, report, outage)).toList();
+  }
+
+  private static Finding withPresentCount(Finding finding, WatchReport report, boolean outage) {
+    Impact told = finding.impact();
+    if (told == null || !(told.effect().countsMembers() || told.effect() == Effect.QUORUM_UNKNOWN)) {
+      return finding;
+    }
+    Impact present =
+        report.findings().stream()
+            .filter(finding::isSameAs)
+            .flatMap(each -> Stream.ofNullable(each.impact()))
+            .findFirst()
+            .orElseGet(told::withoutCount);
+    boolean spares =
+        present.effect() == Effect.NO_SPARE_MEMBER || present.effect() == Effect.SPARE_MEMBER;
+    return finding.withImpact(outage && spares ? present.withoutCount() : present);
   }
 
   /**

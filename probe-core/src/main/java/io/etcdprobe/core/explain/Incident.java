@@ -398,6 +398,10 @@ public record Incident(
 
   /** Describes the culprit's cause, as precisely as a sidecar did at the time. */
   public String why(Culprit culprit) {
+    if (culprit.cause() == Cause.STOPPED) {
+      // Only a log shows the request, so the other outputs have just the first words.
+      return Cause.MEMBER_DOWN.text() + ", " + culprit.why();
+    }
     return main()
         .map(RecordedFinding::finding)
         .filter(each -> each.cause() == culprit.cause() && each.member().equals(culprit.member()))
@@ -419,6 +423,21 @@ public record Incident(
             .map(RecordedFinding::finding)
             .filter(each -> each.member().equals(member))
             .allMatch(Finding::isolated);
+  }
+
+  /** Returns the finding with the longest stall of the member that is blamed, if it had one. */
+  public Optional<RecordedFinding> longestStall() {
+    String member = main().map(each -> each.finding().member()).orElse("");
+    return findings().stream()
+        .filter(each -> each.stalled() && each.finding().member().equals(member))
+        .max(Comparator.comparingLong(each -> each.finding().stallNanos()));
+  }
+
+  /** Returns whether a finding has a member's stall of at least this many nanoseconds. */
+  public boolean hasStall(String member, long nanos) {
+    return findings().stream()
+        .map(RecordedFinding::finding)
+        .anyMatch(each -> each.member().equals(member) && each.stallNanos() >= nanos);
   }
 
   /** Returns whether this incident began after another one had ended. */

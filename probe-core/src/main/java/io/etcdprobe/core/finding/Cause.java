@@ -297,9 +297,9 @@ public enum Cause implements Keyed {
       Step.of("Synchronize the clocks of all members with NTP.")
           .then(Step.run("To turn it on", HostCommand.TIME_SYNC))
           .on("%")),
-  /** The member's process was stopped by an external signal. */
+  /** The member's process shut down on SIGTERM or SIGINT, as from systemctl stop. */
   STOPPED(
-      "stopped by a signal",
+      "stopped on request",
       Step.of(
           "etcd on % did not crash. To find the person or supervisor that stopped it, follow"
               + " \"stopped\" in docs/runbook.md.")),

@@ -57,14 +57,31 @@ public record Impact(
     CLUSTER_UNKNOWN,
     /** No member serves requests. */
     NONE_SERVING,
-    /** The member is unavailable, and the size of the quorum is unknown. */
+    /** The member is unavailable, and it is unknown how many others are left. */
     QUORUM_UNKNOWN,
     /** Too few members are available. */
     QUORUM_LOST,
     /** One more failure loses the quorum. */
     NO_SPARE_MEMBER,
     /** The cluster survives another failure. */
-    SPARE_MEMBER
+    SPARE_MEMBER,
+    /** The member responds again, and its finding is about to end. */
+    MEMBER_BACK;
+
+    /** Returns whether this says how many members are left, which holds only for the moment. */
+    public boolean countsMembers() {
+      return this == QUORUM_LOST
+          || this == NO_SPARE_MEMBER
+          || this == SPARE_MEMBER
+          || this == MEMBER_BACK;
+    }
+  }
+
+  /** Returns a copy that does not say how many members are left. */
+  public Impact withoutCount() {
+    return effect.countsMembers()
+        ? new Impact(Effect.QUORUM_UNKNOWN, 0, apiServer, kubernetes, requestTimeoutNanos, patroni)
+        : this;
   }
 
   /** The state of the API server on a member's node. */

@@ -597,4 +597,17 @@ class AlertDelaysTest {
 
     assertThat(problems()).containsExactly("maintenance m1 disk-slow 1000-1100");
   }
+
+  @Test
+  void givesTheLongestStallInTheTicketForASlowDiskThatHasRecovered() {
+    found("m2", Cause.DISK_SLOW, CRITICAL, 100, 130);
+    found("m2", Cause.DISK_STALL, WARNING, 110, 112, new Evidence("longest_fsync_seconds", 2, ""));
+
+    assertThat(due(new AlertDelays(), 200))
+        .singleElement()
+        .satisfies(ticket -> {
+          assertThat(ticket.id().kind()).isEqualTo(Problem.Kind.AT_RISK);
+          assertThat(ticket.report().findings().getFirst().text()).endsWith("stall took 2s");
+        });
+  }
 }

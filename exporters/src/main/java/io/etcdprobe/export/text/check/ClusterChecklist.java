@@ -375,6 +375,8 @@ public record ClusterChecklist(WatchReport watch, String machine) {
     }
     boolean last =
         watch.unwatched().isEmpty()
+            && Headline.worstOutage(watch).isEmpty()
+            && !watch.cluster().leader().isEmpty()
             && watch.cluster().learners() == 0
             && watch.respondingCount() == watch.cluster().quorum();
     return "; no response from "

@@ -1,5 +1,6 @@
 package io.etcdprobe.export.text.check;
 
+import io.etcdprobe.core.finding.QuorumSteps;
 import io.etcdprobe.core.availability.ClusterAvailability;
 import io.etcdprobe.core.availability.MemberAvailability;
 import io.etcdprobe.core.check.CheckReport;
@@ -56,6 +57,9 @@ public record SupervisionText(CheckReport present, Supervision node, Installatio
   /** The causes whose advice is only to find out why a member is missing. */
   private static final Set<Cause> MISSING =
       EnumSet.of(Cause.MEMBER_DOWN, Cause.NOT_STARTED, Cause.NO_LEADER);
+
+  /** The ends of a process that say nothing against starting it again. */
+  private static final Set<How> OUTSIDE = EnumSet.of(How.ON_REQUEST, How.CLEANLY, How.KILLED);
 
   /** Returns the result for a running member, with its failures since a time, and its limits. */
   public CheckReport running(Instant from) {
@@ -200,6 +204,17 @@ public record SupervisionText(CheckReport present, Supervision node, Installatio
 
   private List<Step> steps(Unit unit) {
     Exit exit = unit.exit();
+    WatchReport watch = present.watch();
+    // Who ended it can wait. A kill at a memory limit would only happen again.
+    if (watch != null
+        && !new QuorumSteps(watch, installation).harmless().isEmpty()
+        && moreMemory(unit).isEmpty()
+        && (exit == null || OUTSIDE.contains(exit.how()))) {
+      return List.of(
+          start("Start etcd to restore the quorum", unit),
+          Step.of("Then start the other members that are down."),
+          Step.readLog("If it does not start, see why", null));
+    }
     if (exit == null) {
       return List.of(start("If it should run, start it", unit));
     }

@@ -245,14 +245,6 @@ public final class IncidentSummary {
         .anyMatch(each -> each.member().equals(member) && each.cause().endsProcess());
   }
 
-  /** Returns the finding with the longest stall of the member that is blamed, if it had one. */
-  public static Optional<RecordedFinding> longestStall(Incident incident) {
-    String member = incident.main().map(each -> each.finding().member()).orElse("");
-    return incident.findings().stream()
-        .filter(each -> each.stalled() && each.finding().member().equals(member))
-        .max(Comparator.comparingLong(each -> each.finding().stallNanos()));
-  }
-
   /** Describes an incident in which a member was only down for a while. */
   public static String absence(Incident incident) {
     Restart restart = Objects.requireNonNull(incident.recorded()).restart();

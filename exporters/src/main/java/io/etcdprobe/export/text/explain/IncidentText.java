@@ -1,5 +1,10 @@
 package io.etcdprobe.export.text.explain;
 
+import io.etcdprobe.core.watch.history.RecordedFinding;
+import io.etcdprobe.core.finding.Headline;
+import io.etcdprobe.core.explain.event.TimeRange;
+import java.time.Duration;
+import io.etcdprobe.core.finding.QuorumSteps;
 import static io.etcdprobe.export.text.explain.ScreenLayout.row;
 
 import io.etcdprobe.core.common.latency.LatencyText;
@@ -85,9 +90,19 @@ record IncidentText(
         culprit.cause() == Cause.MEMBER_DOWN
             ? IncidentSummary.culprits(incident, culprit)
             : List.of(culprit.member());
+    // The other commands say "m1 responds slowly" or "m1 is not responding".
+    String cause =
+        incident
+            .main()
+            .map(RecordedFinding::finding)
+            .filter(each -> each.member().equals(culprit.member()) && each.cause() == culprit.cause())
+            .filter(_ -> incident.why(culprit).equals(Cause.UNRESPONSIVE.text()))
+            .map(Headline::title)
+            .filter(title -> title.startsWith(culprit.member() + " "))
+            .map(title -> title.substring(culprit.member().length()))
+            .orElse(": " + incident.why(culprit));
     return members.stream().map(layout::name).collect(Collectors.joining(", "))
-        + ": "
-        + incident.why(culprit)
+        + cause
         + " "
         + IncidentSummary.confidence(culprit.confidence());
   }
@@ -157,14 +172,17 @@ record IncidentText(
     if (recorded == null) {
       return "";
     }
-    return IncidentSummary.longestStall(incident)
+    TimeRange time = incident.time();
+    return incident.longestStall()
             .map(stall ->
                 ", longest stall "
                     + LatencyText.of(stall.finding().stallNanos())
                     + " at about "
                     + times.second(stall.longestStallAt().toEpochMilli() * 1_000_000))
             .orElse("")
-        + (recorded.ended() ? "" : " (its end is not in the history)");
+        + (incident.ongoing()
+            ? " (ongoing for " + LatencyText.span(Duration.between(time.from(), time.to())) + ")"
+            : recorded.ended() ? "" : " (its end is not in the history)");
   }
 
   private void optional(Priority priority, String label, String text) {
@@ -266,9 +284,9 @@ record IncidentText(
             .toList();
     return down.containsAll(outage.members())
         ? List.of(
-            Step.of(
-                "Start %s first, to restore the quorum."
-                    .formatted(layout.name(WordList.of(MissingText.safeNames(outage.members()))))))
+            QuorumSteps.start(
+                MissingText.safeNames(outage.members()).stream().map(layout::name).toList(),
+                layout.installation()))
         : List.of();
   }
 

@@ -1,5 +1,6 @@
 package io.etcdprobe.export.text.explain;
 
+import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.export.text.Page;
@@ -127,6 +128,10 @@ final class ScreenLayout {
     variants.add(
         limited(first.text(), 5, (to, text) -> to.footer("Next", List.of(first.withText(text)))));
     add(Priority.NEXT_STEP, variants);
+  }
+
+  Installation installation() {
+    return page.style().installation();
   }
 
   void blank() {

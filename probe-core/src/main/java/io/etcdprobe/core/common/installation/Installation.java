@@ -399,6 +399,25 @@ public record Installation(
         : step;
   }
 
+  /** Returns whether Kubernetes starts the members, or the reader has no shell on their nodes. */
+  public boolean inKubernetes() {
+    return kind == InstallationKind.POD || shell.remote();
+  }
+
+  /**
+   * Returns a step that starts etcd on any member's node, and changes nothing if it runs there. It
+   * is empty unless a unit runs etcd, with a name that the other nodes are likely to share. Without
+   * --no-block, systemctl would wait for a quorum.
+   */
+  public Optional<Step> startIfStopped(String text, String nodes) {
+    String unit = service.text();
+    boolean shared = !unit.contains("@") && (member.isEmpty() || !unit.contains(member));
+    return kind == InstallationKind.SYSTEMD && !unit.isEmpty() && shared
+        ? Optional.of(
+            run(Step.of(text).on(nodes), "sudo systemctl start --no-block SERVICE", member))
+        : Optional.empty();
+  }
+
   private Step start(Step step) {
     Step command = step.withText(step.text().replaceFirst("\\.$", "")).as(null);
     if (isInPod(step)) {

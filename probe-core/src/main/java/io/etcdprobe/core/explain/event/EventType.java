@@ -181,7 +181,7 @@ public enum EventType implements Keyed {
   /** The member started without data although it had run before and was not replaced. */
   DATA_LOST(Weight.ANCHOR, "had run before, but started without data{times}"),
   /** The member's process received a signal to stop. */
-  STOPPED(Weight.ANCHOR, "was stopped by a signal"),
+  STOPPED(Weight.ANCHOR, "was stopped on request"),
   /** The member's process exited with an error. */
   DIED(Weight.ANCHOR, "exited with an error{times}"),
   /**

@@ -77,13 +77,19 @@ public record RecordedFinding(Finding finding, Instant from, Instant to) {
   /** The time over which a culprit's rate is measured. */
   private static final Duration RATE_SPAN = Duration.ofSeconds(5);
 
+  /** Leaves out how many members were left, because a record is read later. */
+  public RecordedFinding {
+    Impact impact = finding.impact();
+    finding = impact == null ? finding : finding.withImpact(impact.withoutCount());
+  }
+
   /** Returns the record of a finding that is open at a time. */
   public static RecordedFinding of(Finding found, Instant now) {
     StallPeriod stall = found.latestStall();
     // A finding can be older than its stall, because it began with something else, such as steal.
     Instant from =
-        stall != null && (found.stallNanos() > 0 || stall.from().isBefore(found.since()))
-            ? stall.from()
+        stall != null && (found.stallNanos() > 0 || stall.began().isBefore(found.since()))
+            ? stall.began()
             : found.since();
     // A finding stays open for a while after its stall has ended.
     Instant to = stall == null ? now : stall.to();
@@ -183,7 +189,7 @@ public record RecordedFinding(Finding finding, Instant from, Instant to) {
     // A period can hold many stalls. The finding was kept when its longest one had just ended.
     return period == null
         ? from
-        : Collections.max(List.of(period.from(), period.to().minusNanos(finding.stallNanos())));
+        : Collections.max(List.of(period.began(), period.to().minusNanos(finding.stallNanos())));
   }
 
   /** Returns whether the stalls overlap. A process is never blamed for another stall. */

@@ -306,6 +306,13 @@ final class ImpactJudge {
 
   private Effect redundancy() {
     // A finding stays open for some seconds after its member is back.
+    if (cause == Cause.MEMBER_DOWN
+        && member != null
+        && Lookback.fresh(member.raft(), cluster.nowNanos()) != null
+        && Lookback.failures(member.raft()) == 0) {
+      return Effect.MEMBER_BACK;
+    }
+    // A member that is starting responds, but is no spare yet.
     int absent = member == null || member.learner() ? 0 : 1;
     int margin =
         Math.min(
@@ -320,7 +327,7 @@ final class ImpactJudge {
     if (!facts.quorum().known()) {
       return Effect.QUORUM_UNKNOWN;
     }
-    if (cause == Cause.MEMBER_DOWN && margin == 0 && clusterStalls()) {
+    if (margin == 0 && clusterStalls()) {
       return Effect.NO_COMMITS;
     }
     // Members that respond are no quorum if they cannot elect a leader.

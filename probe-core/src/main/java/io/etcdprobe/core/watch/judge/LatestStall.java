@@ -43,8 +43,13 @@ final class LatestStall {
    * A period on the monotonic clock.
    *
    * @param waitedNanos how long the member was blocked during the period
+   * @param seenNanos the time by which the stall has certainly begun
    */
-  private record Period(long fromNanos, long toNanos, double waitedNanos) {
+  private record Period(long fromNanos, long toNanos, double waitedNanos, long seenNanos) {
+    Period(long fromNanos, long toNanos, double waitedNanos) {
+      this(fromNanos, toNanos, waitedNanos, fromNanos);
+    }
+
     /** Returns the fraction of the period that the member waited. If unknown, it is one half. */
     double lost() {
       return waitedNanos == 0 ? 0.5 : Math.min(1, waitedNanos / (toNanos - fromNanos));
@@ -70,7 +75,11 @@ final class LatestStall {
         Finding dated =
             finding.withLatestStall(
                 new StallPeriod(
-                    cluster.instantAt(latest.fromNanos), cluster.instantAt(latest.toNanos)));
+                    cluster.instantAt(latest.fromNanos),
+                    cluster.instantAt(latest.toNanos),
+                    latest.seenNanos == latest.fromNanos
+                        ? null
+                        : cluster.instantAt(latest.seenNanos)));
         return StallReasons.explain(
             dated,
             reason(
@@ -154,9 +163,13 @@ final class LatestStall {
       if (events.mean() >= slow || longest >= stall / 2) {
         // etcd counts an fsync only when it ends. So the fsync may have started before this step,
         // and the period must start earlier by its duration.
+        long from = step.fromNanos() - Math.round(longest * 1e9);
+        // The calls run one after the other, so the slow ones began at least this long ago.
+        double fast = (events.count() - events.surelyOver(slow)) * slow;
+        long took = Math.round(Math.max(longest, events.sum() - fast) * 1e9);
         periods.add(
             new Period(
-                step.fromNanos() - Math.round(longest * 1e9), step.toNanos(), events.sum() * 1e9));
+                from, step.toNanos(), events.sum() * 1e9, Math.max(from, step.toNanos() - took)));
       }
     }
   }
@@ -199,7 +212,8 @@ final class LatestStall {
             new Period(
                 run.fromNanos,
                 Math.max(run.toNanos, next.toNanos),
-                run.waitedNanos + next.waitedNanos));
+                run.waitedNanos + next.waitedNanos,
+                Math.min(run.seenNanos, next.seenNanos)));
       }
     }
     double longest = runs.stream().mapToDouble(Period::waitedNanos).max().orElse(0);

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.rule;
 
+import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.WordList;
@@ -53,7 +54,8 @@ public final class Absence {
                   Step.of("Start etcd on " + Step.name(down) + ".")
                       .then(Step.check("To see why it is down", down)))
               : findReason(down, member);
-      return absent.advice(Step.concat(first, giveUp(id, facts, false)));
+      return needsSetup(absent, member != null && member.neverStarted())
+          .advice(Step.concat(first, giveUp(id, facts, false)));
     }
     List<Step> steps = new ArrayList<>();
     String text = absent.text();
@@ -79,7 +81,14 @@ public final class Absence {
       }
       steps.add(Step.start("If it should run, start it.", null));
     }
-    return absent.text(text).advice(Step.concat(steps, giveUp(id, facts, true)));
+    return needsSetup(absent, !text.equals(absent.text()))
+        .text(text)
+        .advice(Step.concat(steps, giveUp(id, facts, true)));
+  }
+
+  /** Marks a member that cannot simply be started. */
+  private static Suspicion needsSetup(Suspicion absent, boolean applies) {
+    return applies ? absent.evidence(Measure.NEEDS_SETUP, 1, "Cluster.MemberList") : absent;
   }
 
   /** Returns this node's stopped member if the cluster has removed it and not added it again. */

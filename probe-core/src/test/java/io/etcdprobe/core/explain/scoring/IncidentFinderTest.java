@@ -400,6 +400,7 @@ class IncidentFinderTest {
     assertThat(incident.noQuorum().orElseThrow().members()).containsExactlyInAnyOrder("b", "c");
     assertThat(incident.time().nanos()).isEqualTo(600e9);
     assertThat(incident.culprit().map(Culprit::cause)).hasValue(Cause.STOPPED);
+    assertThat(incident.why(incident.culprit().orElseThrow())).startsWith(Cause.MEMBER_DOWN.text());
   }
 
   @Test

@@ -1,5 +1,10 @@
 package io.etcdprobe.core.watch.judge;
 
+import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.watch.history.RecordedFinding;
+import io.etcdprobe.core.watch.history.History;
+import io.etcdprobe.core.explain.Assessment;
+import java.util.stream.Stream;
 import static io.etcdprobe.core.watch.judge.Samples.MS;
 import static io.etcdprobe.core.watch.judge.Samples.SECOND;
 import static io.etcdprobe.core.watch.judge.Samples.cluster;
@@ -767,7 +772,7 @@ class ClusterJudgeTest {
   }
 
   @Test
-  void doesNotPromiseASpareMemberWhileTheFindingOfOneThatIsBackLingers() {
+  void countsNoMembersWhileTheFindingOfOneThatIsBackLingers() {
     ClusterJudge judge = new ClusterJudge(() -> {});
     Samples m1 = leader().healthy(10);
     Samples m2 = follower("m2").healthy(10);
@@ -779,7 +784,7 @@ class ClusterJudgeTest {
     assertThat(judge.evaluate(cluster(m1.healthy(1), m2.healthy(1), m3.healthy(1))).findings())
         .extracting(each -> each.cause(), each -> each.impact().effect())
         .containsExactly(
-            org.assertj.core.groups.Tuple.tuple(Cause.MEMBER_DOWN, Impact.Effect.NO_SPARE_MEMBER));
+            org.assertj.core.groups.Tuple.tuple(Cause.MEMBER_DOWN, Impact.Effect.MEMBER_BACK));
   }
 
   @Test
@@ -1092,5 +1097,46 @@ class ClusterJudgeTest {
         .filteredOn(each -> each.cause() == Cause.MEMBER_DOWN)
         .extracting(each -> each.impact().effect())
         .containsExactly(Impact.Effect.QUORUM_LOST);
+  }
+
+  @Test
+  void letsOnlyThePresentReportSayHowManyMembersAreLeft() {
+    ClusterWindow window =
+        cluster(
+            leader().healthy(20),
+            follower("m2").healthy(20),
+            follower("m3").healthy(10).silent(ReadError.Kind.REFUSED, 10));
+    Finding down = new ClusterJudge(() -> {}).evaluate(window).findings().getFirst();
+    Finding noLeader =
+        new Finding(
+            Finding.CLUSTER, Cause.NO_LEADER, Severity.CRITICAL, window.now(), "", List.of(), List.of());
+
+    assertThat(down.impact().effect()).isEqualTo(Impact.Effect.NO_SPARE_MEMBER);
+    assertThat(RecordedFinding.of(down, window.now()).finding().impact().effect().countsMembers())
+        .isFalse();
+    assertThat(effects(window, down)).containsExactly(Impact.Effect.NO_SPARE_MEMBER);
+    assertThat(effects(window, down, noLeader)).containsExactly(Impact.Effect.QUORUM_UNKNOWN);
+  }
+
+  private static Stream<Impact.Effect> effects(ClusterWindow window, Finding... open) {
+    WatchReport report = WatchReport.unknown(window.now()).withFindings(List.of(open));
+    return Assessment.of(History.empty(window.now()), report).addTo(report).findings().stream()
+        .flatMap(each -> Stream.ofNullable(each.impact()))
+        .map(Impact::effect);
+  }
+
+  @Test
+  void doesNotDateAStallFromThePollBeforeIt() {
+    // The stall takes the last two seconds before a poll.
+    ClusterWindow window =
+        cluster(
+            leader().healthy(30),
+            follower("m2").healthy(29).fsync(2).healthy(1).polledEvery(5),
+            follower("m3").healthy(30));
+    Finding stall = new ClusterJudge(() -> {}).evaluate(window).findings().getFirst();
+
+    assertThat(stall.cause()).isEqualTo(Cause.DISK_STALL);
+    assertThat(RecordedFinding.of(stall, window.now()).from())
+        .isBetween(window.now().minusMillis(2200), window.now().minusMillis(1800));
   }
 }
