@@ -91,7 +91,7 @@ class ExplainMembershipTest {
             + campaign(10)
             + campaign(14);
 
-    assertThat(explain(log)).containsPattern("Next +Start .* and .* first");
+    assertThat(explain(log)).containsPattern("Next +Start etcd on \\w+ and \\w+ to restore");
   }
 
   @Test
