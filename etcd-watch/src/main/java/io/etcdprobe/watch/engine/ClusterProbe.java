@@ -1,6 +1,5 @@
 package io.etcdprobe.watch.engine;
 
-import io.etcdprobe.core.finding.QuorumSteps;
 import io.etcdprobe.core.attribution.host.LoadCulprits;
 import io.etcdprobe.core.attribution.keys.KeyEvidence;
 import io.etcdprobe.core.availability.ClusterAvailability;
@@ -11,6 +10,7 @@ import io.etcdprobe.core.explain.LiveAssessment;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Doubt;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.QuorumSteps;
 import io.etcdprobe.core.finding.SafeSteps;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.MetricsReading;

@@ -72,7 +72,8 @@ class HistoryStoreTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "null", "{}", "[1]", "{\"cluster_id\":", "a1>zz", "\"m2\">null", "c1>../x"})
+  @ValueSource(
+      strings = {"", "null", "{}", "[1]", "{\"cluster_id\":", "a1>zz", "\"m2\">null", "c1>../x"})
   void ignoresADamagedMemberListAndReplacesIt(String damage) throws IOException {
     Roster roster =
         new Roster(
@@ -90,7 +91,9 @@ class HistoryStoreTest {
     String[] change = damage.split(">", 2);
     Files.writeString(
         files.roster(),
-        change.length == 1 ? damage : Files.readString(files.roster()).replace(change[0], change[1]));
+        change.length == 1
+            ? damage
+            : Files.readString(files.roster()).replace(change[0], change[1]));
 
     assertThat(files.readRoster()).isNull();
     open(directory()).keep(roster);

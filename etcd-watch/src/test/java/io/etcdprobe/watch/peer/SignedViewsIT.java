@@ -190,7 +190,10 @@ class SignedViewsIT {
     PeerViews alone =
         PeerViews.into(new HistoryRecorder(HistoryRecorder.Listener.NONE), Instant.EPOCH);
     alone.update(
-        route(own), new Roster("c1", "a2", "", List.of()), FakeSidecar.report(), FakeSidecar.view(Instant.now()));
+        route(own),
+        new Roster("c1", "a2", "", List.of()),
+        FakeSidecar.report(),
+        FakeSidecar.view(Instant.now()));
     return new ViewServer(
         _ -> FakeSidecar.view(Instant.now(), Cause.DISK_SLOW),
         alone,

@@ -1,6 +1,5 @@
 package io.etcdprobe.export.prometheus;
 
-import java.util.Objects;
 import io.etcdprobe.core.alert.Problem;
 import io.etcdprobe.core.alert.Problems;
 import io.etcdprobe.core.common.installation.Installation;
@@ -9,6 +8,7 @@ import io.etcdprobe.core.finding.Cause;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**

@@ -1,7 +1,5 @@
 package io.etcdprobe.export.prometheus;
 
-import io.etcdprobe.core.finding.QuorumSteps;
-import io.etcdprobe.core.finding.Impact;
 import io.etcdprobe.core.alert.Problem;
 import io.etcdprobe.core.alert.ProblemSanitizer;
 import io.etcdprobe.core.common.installation.Installation;
@@ -15,8 +13,10 @@ import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
+import io.etcdprobe.core.finding.Impact;
 import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.MemberReport;
+import io.etcdprobe.core.finding.QuorumSteps;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.export.text.CulpritText;
@@ -197,7 +197,8 @@ record ProblemText(Problem problem, boolean writesFail) {
             : problem.id().kind() == Problem.Kind.AT_RISK
                 ? installation.during(Set.of(), false)
                 : problem.report().limit(installation);
-    return OneLine.of(StepText.line(limited.fit(Step.concat(recovery(installation), List.of(step)))));
+    return OneLine.of(
+        StepText.line(limited.fit(Step.concat(recovery(installation), List.of(step)))));
   }
 
   /** Returns the member whose node shows most, or else the local one. */

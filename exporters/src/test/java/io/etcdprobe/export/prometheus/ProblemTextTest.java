@@ -1,6 +1,5 @@
 package io.etcdprobe.export.prometheus;
 
-import io.etcdprobe.core.watch.judge.Outages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.alert.Problem;
@@ -20,6 +19,7 @@ import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.watch.judge.ClusterJudge;
+import io.etcdprobe.core.watch.judge.Outages;
 import io.etcdprobe.core.watch.judge.Samples;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.testing.Generated;
@@ -262,7 +262,8 @@ class ProblemTextTest {
             .withFindings(List.of(finding("m1", cause, Severity.WARNING)));
     Problem problem = new Problem(new Problem.Id(kind, "m1", null), LENGTH, 1, report, null);
 
-    assertThat(new ProblemText(problem, false).headline().endsWith("ne more failure stops all writes"))
+    assertThat(
+            new ProblemText(problem, false).headline().endsWith("ne more failure stops all writes"))
         .isEqualTo(said);
 
     MemberAvailability learner =

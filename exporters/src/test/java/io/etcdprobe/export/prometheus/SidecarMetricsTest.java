@@ -1,6 +1,5 @@
 package io.etcdprobe.export.prometheus;
 
-import io.etcdprobe.core.finding.MemberReport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.alert.Problem;
@@ -12,6 +11,7 @@ import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.CertificateExpiry;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Protection;
 import io.etcdprobe.core.finding.ProtectionEvent;
 import io.etcdprobe.core.finding.Severity;

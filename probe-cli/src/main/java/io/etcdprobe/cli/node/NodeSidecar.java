@@ -216,8 +216,8 @@ public final class NodeSidecar {
    * Call this regularly while measuring, because it also asks again. It does not wait.
    */
   public boolean caughtUp(Target target) {
-    return asked && Boolean.TRUE.equals(
-        environment.inputs().readOrNull(CAUGHT_UP, () -> askAgain(target)));
+    return asked
+        && Boolean.TRUE.equals(environment.inputs().readOrNull(CAUGHT_UP, () -> askAgain(target)));
   }
 
   private boolean askAgain(Target target) {

@@ -204,7 +204,8 @@ class WholeClusterIT {
     return new HistoryFiles(history(1))
         .read(Instant.now()).history().records().stream()
             .flatMap(each -> each.findings().stream())
-            .anyMatch(each -> each.finding().member().equals("m3") && each.finding().reason() != null);
+            .anyMatch(
+                each -> each.finding().member().equals("m3") && each.finding().reason() != null);
   }
 
   /** Returns whether one sidecar has another's own record of its member's absence. */
@@ -219,7 +220,11 @@ class WholeClusterIT {
   }
 
   private static boolean hasReasonOfM3(JsonNode result) {
-    return result.findPath("findings").valueStream().limit(1).anyMatch(about("m3").and(each -> each.hasNonNull("reason")));
+    return result
+        .findPath("findings")
+        .valueStream()
+        .limit(1)
+        .anyMatch(about("m3").and(each -> each.hasNonNull("reason")));
   }
 
   private static boolean has(JsonNode result, String member, String cause) {

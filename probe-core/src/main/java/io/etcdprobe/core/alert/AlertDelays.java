@@ -1,9 +1,7 @@
 package io.etcdprobe.core.alert;
 
-import io.etcdprobe.core.watch.history.RiskFinder;
-import java.util.Objects;
-import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.alert.Problem.Kind;
+import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.timing.ClientDeadlines;
 import io.etcdprobe.core.explain.Assessment;
@@ -19,6 +17,7 @@ import io.etcdprobe.core.timeline.Restart;
 import io.etcdprobe.core.timeline.Timeline;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.RecordedFinding;
+import io.etcdprobe.core.watch.history.RiskFinder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,6 +27,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -444,7 +444,11 @@ final class AlertDelays {
       return Optional.empty();
     }
     Instant worst =
-        incident.longestStall().or(incident::main).map(RecordedFinding::longestStallAt).orElse(incident.time().from());
+        incident
+            .longestStall()
+            .or(incident::main)
+            .map(RecordedFinding::longestStallAt)
+            .orElse(incident.time().from());
     return Optional.of(
         new Problem(
             new Problem.Id(Kind.AT_RISK, member, null),
@@ -462,7 +466,8 @@ final class AlertDelays {
     }
     return report.members().stream()
         .filter(each -> longest == 0 && lead.cause().stalls() && each.name().equals(lead.member()))
-        .filter(each -> Objects.requireNonNullElse(each.headroom(), 1.0) <= 1 - RiskFinder.NEAR_MISS)
+        .filter(
+            each -> Objects.requireNonNullElse(each.headroom(), 1.0) <= 1 - RiskFinder.NEAR_MISS)
         .flatMap(each -> Stream.ofNullable(each.longestStallNanos()))
         .findFirst()
         .map(nanos -> ". The longest stall in the last day took " + LatencyText.of(nanos))

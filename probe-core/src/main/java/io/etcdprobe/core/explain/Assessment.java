@@ -1,14 +1,14 @@
 package io.etcdprobe.core.explain;
 
-import io.etcdprobe.core.finding.Impact.Effect;
-import io.etcdprobe.core.finding.Impact;
-import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Headline;
+import io.etcdprobe.core.finding.Impact;
+import io.etcdprobe.core.finding.Impact.Effect;
 import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.OngoingIncident;
 import io.etcdprobe.core.finding.Remedies;
@@ -240,7 +240,8 @@ public record Assessment(
 
   private static Finding withPresentCount(Finding finding, WatchReport report, boolean outage) {
     Impact told = finding.impact();
-    if (told == null || !(told.effect().countsMembers() || told.effect() == Effect.QUORUM_UNKNOWN)) {
+    if (told == null
+        || !(told.effect().countsMembers() || told.effect() == Effect.QUORUM_UNKNOWN)) {
       return finding;
     }
     Impact present =

@@ -215,7 +215,9 @@ final class ClusterMembers {
     assumed = assumeRemembered();
   }
 
-  /** Returns whether the first endpoint got the remembered ID and name. Any reading overrules them. */
+  /**
+   * Returns whether the first endpoint got the remembered ID and name. Any reading overrules them.
+   */
   private boolean assumeRemembered() {
     MemberInfo saved = remembered;
     WatchedMember first = first();

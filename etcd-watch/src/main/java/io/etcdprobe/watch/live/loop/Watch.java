@@ -277,8 +277,8 @@ public final class Watch implements AutoCloseable {
   }
 
   /**
-   * Names the first endpoint after a member until a reading identifies it. No other member is polled
-   * or judged because of it. Call this from the thread that calls {@link #judge}.
+   * Names the first endpoint after a member until a reading identifies it. No other member is
+   * polled or judged because of it. Call this from the thread that calls {@link #judge}.
    *
    * @param member the member that was there before this process started; null if none is known
    */

@@ -1,6 +1,5 @@
 package io.etcdprobe.export.text.check;
 
-import io.etcdprobe.core.finding.QuorumSteps;
 import io.etcdprobe.core.availability.ClusterAvailability;
 import io.etcdprobe.core.availability.MemberAvailability;
 import io.etcdprobe.core.check.CheckReport;
@@ -32,6 +31,7 @@ import io.etcdprobe.core.explain.event.KnownError;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.finding.Measure;
+import io.etcdprobe.core.finding.QuorumSteps;
 import io.etcdprobe.core.finding.Remedies;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.export.text.WaitText;

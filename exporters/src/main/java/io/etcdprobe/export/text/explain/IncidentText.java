@@ -1,10 +1,5 @@
 package io.etcdprobe.export.text.explain;
 
-import io.etcdprobe.core.watch.history.RecordedFinding;
-import io.etcdprobe.core.finding.Headline;
-import io.etcdprobe.core.explain.event.TimeRange;
-import java.time.Duration;
-import io.etcdprobe.core.finding.QuorumSteps;
 import static io.etcdprobe.export.text.explain.ScreenLayout.row;
 
 import io.etcdprobe.core.common.latency.LatencyText;
@@ -20,12 +15,17 @@ import io.etcdprobe.core.explain.MissingInput.Kind;
 import io.etcdprobe.core.explain.Suspect;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventText;
+import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Headline;
+import io.etcdprobe.core.finding.QuorumSteps;
 import io.etcdprobe.core.timeline.Harm;
+import io.etcdprobe.core.watch.history.RecordedFinding;
 import io.etcdprobe.export.text.Page;
 import io.etcdprobe.export.text.StepText;
 import io.etcdprobe.export.text.explain.ScreenLayout.Priority;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -95,7 +95,8 @@ record IncidentText(
         incident
             .main()
             .map(RecordedFinding::finding)
-            .filter(each -> each.member().equals(culprit.member()) && each.cause() == culprit.cause())
+            .filter(
+                each -> each.member().equals(culprit.member()) && each.cause() == culprit.cause())
             .filter(_ -> incident.why(culprit).equals(Cause.UNRESPONSIVE.text()))
             .map(Headline::title)
             .filter(title -> title.startsWith(culprit.member() + " "))
@@ -173,7 +174,8 @@ record IncidentText(
       return "";
     }
     TimeRange time = incident.time();
-    return incident.longestStall()
+    return incident
+            .longestStall()
             .map(stall ->
                 ", longest stall "
                     + LatencyText.of(stall.finding().stallNanos())

@@ -1,9 +1,9 @@
 package io.etcdprobe.core.watch.rule;
 
-import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.WordList;
+import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.member.StatusReading;

@@ -1,10 +1,5 @@
 package io.etcdprobe.core.watch.judge;
 
-import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.watch.history.RecordedFinding;
-import io.etcdprobe.core.watch.history.History;
-import io.etcdprobe.core.explain.Assessment;
-import java.util.stream.Stream;
 import static io.etcdprobe.core.watch.judge.Samples.MS;
 import static io.etcdprobe.core.watch.judge.Samples.SECOND;
 import static io.etcdprobe.core.watch.judge.Samples.cluster;
@@ -12,11 +7,13 @@ import static io.etcdprobe.core.watch.judge.Samples.follower;
 import static io.etcdprobe.core.watch.judge.Samples.leader;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.explain.Assessment;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Impact;
 import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.Alarm;
 import io.etcdprobe.core.member.Buckets;
 import io.etcdprobe.core.member.EtcdMetric;
@@ -24,6 +21,8 @@ import io.etcdprobe.core.member.RaftReading;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.history.History;
+import io.etcdprobe.core.watch.history.RecordedFinding;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.MemberWindow;
@@ -36,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
@@ -1109,7 +1109,13 @@ class ClusterJudgeTest {
     Finding down = new ClusterJudge(() -> {}).evaluate(window).findings().getFirst();
     Finding noLeader =
         new Finding(
-            Finding.CLUSTER, Cause.NO_LEADER, Severity.CRITICAL, window.now(), "", List.of(), List.of());
+            Finding.CLUSTER,
+            Cause.NO_LEADER,
+            Severity.CRITICAL,
+            window.now(),
+            "",
+            List.of(),
+            List.of());
 
     assertThat(down.impact().effect()).isEqualTo(Impact.Effect.NO_SPARE_MEMBER);
     assertThat(RecordedFinding.of(down, window.now()).finding().impact().effect().countsMembers())

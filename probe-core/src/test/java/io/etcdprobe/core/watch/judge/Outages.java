@@ -4,10 +4,10 @@ import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.installation.InstallationKind;
 import io.etcdprobe.core.common.installation.Shell;
 import io.etcdprobe.core.common.text.Argument.Trusted;
+import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.watch.window.ClusterWindow;
-import io.etcdprobe.core.finding.MemberReport;
 import java.util.List;
 import java.util.Map;
 

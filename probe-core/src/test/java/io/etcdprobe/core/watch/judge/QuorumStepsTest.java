@@ -56,7 +56,9 @@ class QuorumStepsTest {
             .map(each -> each.member().equals("m2") ? each.withMore("", setup) : each)
             .toList();
 
-    assertThat(new QuorumSteps(report.withFindings(findings), Outages.systemd("m1", "etcd")).findings())
+    assertThat(
+            new QuorumSteps(report.withFindings(findings), Outages.systemd("m1", "etcd"))
+                .findings())
         .allMatch(each ->
             each.member().equals("m2")
                 ? findings.contains(each)
