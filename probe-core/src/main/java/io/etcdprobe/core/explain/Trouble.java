@@ -254,7 +254,7 @@ final class Trouble {
     // A symptom early in long trouble must not tie another fault to that trouble's end.
     return gap <= Grouping.NEAR_NANOS
         || claims.stream()
-            .filter(each -> each.time().gapNanos(next.time()) <= recurs)
+            .filter(each -> each.time().gapNanos(next.time()) <= recurs && !isMinorBesideLink(each))
             .anyMatch(
                 each -> alike(cause(each), cause) || measures(each, next) || measures(next, each));
   }
@@ -356,9 +356,12 @@ final class Trouble {
         .toList();
   }
 
+  /** Returns whether a log states the cause, or a sidecar confirms the exit that it suggests. */
   private boolean stated() {
-    return best != null
-        && best.culprit().filter(each -> each.confidence() == Confidence.HIGH).isPresent();
+    return (best != null
+            && best.culprit().filter(each -> each.confidence() == Confidence.HIGH).isPresent())
+        || (family() == Family.EXIT
+            && !found(each -> each.finding().cause() == Cause.MEMBER_DOWN).isEmpty());
   }
 
   /** Returns whether this trouble can account for harm or an election at a time. */
@@ -524,6 +527,18 @@ final class Trouble {
             .anyMatch(each -> each.member().equals(found.finding().member()));
   }
 
+  /** A disk that is only slow delays no packets, so a critical link beside it is the cause. */
+  private boolean isMinorBesideLink(Claim claim) {
+    RecordedFinding found = claim.finding();
+    return found != null
+        && found.finding().cause() == Cause.DISK_SLOW
+        && found.finding().severity() != Severity.CRITICAL
+        && found(each -> each.explains() && each.finding().cause().ofLink()).stream()
+            .filter(each -> each.time().gapNanos(claim.time()) <= Grouping.NEAR_NANOS)
+            .flatMap(each -> Stream.ofNullable(each.finding()))
+            .anyMatch(each -> each.finding().severity() == Severity.CRITICAL);
+  }
+
   /**
    * Returns whether a claim is a hang that was only inferred while the member's link lost packets.
    * For example, m1's acknowledgments are lost, which looks to m2 as if m1 could not write.
@@ -610,7 +625,7 @@ final class Trouble {
                         each.culprit()
                             .filter(blamed -> missing.contains(blamed.member()))
                             .isPresent())
-                    .thenComparing(each -> !secondary.test(each) && !isRefuted(each))
+                    .thenComparing(each -> !secondary.test(each) && !isRefuted(each) && !isMinorBesideLink(each))
                     .thenComparing(BEST_FOUNDED)
                     .reversed())
             .toList();

@@ -342,6 +342,55 @@ class AssessmentTest {
   }
 
   @Test
+  void keepsTheExitsOfAnOutageThatALogAlsoShowsBesideASurvivorsSlowDisk() {
+    found("m1", Cause.DISK_SLOW, 130, 170);
+    allAreWarnings();
+    for (String member : List.of("m2", "m3")) {
+      polled(member, DOWN, 100, 160);
+      found(member, Cause.MEMBER_DOWN, 100, 165);
+    }
+    Event lost = about("m2", EventType.STREAM_LOST, 100);
+    logged(
+        0, List.of(new Suspect("m2", Cause.MEMBER_DOWN, Confidence.MEDIUM, List.of(lost))), lost);
+
+    List<Incident> incidents = assess(300).incidents();
+
+    assertThat(incidents).extracting(each -> each.time().from()).containsExactly(at(100), at(130));
+    assertThat(incidents.getFirst().suspects())
+        .extracting(Suspect::member)
+        .containsExactlyInAnyOrder("m2", "m3");
+  }
+
+  private void measuredSlowDiskDuring(Cause link) {
+    found("m1", Cause.DISK_SLOW, 105, 178);
+    allAreWarnings();
+    StallReason device = new StallReason(WaitReason.DISK, null, 10, Map.of());
+    findings.replaceAll(each ->
+        new RecordedFinding(
+            each.finding().withReason(Cause.DISK_SLOW, device), each.from(), each.to()));
+    found("m1", link, 100, 180);
+    polled("m1", FAILING, 100, 180);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"NETWORK_PARTITION", "NETWORK_LOSS"})
+  void blamesACriticalLinkAndNotASlightlySlowDiskAtTheSameTime(Cause link) {
+    measuredSlowDiskDuring(link);
+
+    assertThat(only(400).cause()).isEqualTo(link);
+  }
+
+  @Test
+  void keepsALaterDiskStallApartFromACutWithASlightlySlowDisk() {
+    measuredSlowDiskDuring(Cause.NETWORK_PARTITION);
+    found("m1", Cause.DISK_STALL, 205, 235);
+
+    assertThat(assess(400).incidents())
+        .extracting(Incident::cause)
+        .containsExactly(Cause.NETWORK_PARTITION, Cause.DISK_STALL);
+  }
+
+  @Test
   void doesNotBlameAMemberForHarmThatBeganLongBeforeItWasSlow() {
     found("m2", Cause.UNRESPONSIVE, 141, 155);
     allAreWarnings();
