@@ -46,8 +46,8 @@
       @for(var card : listed)
         <li>@template.watch.incidentLine(card)</li>
       @endfor
-      @for(var line : week.planned())
-        <li><span class="muted">Planned</span> <bdi>${line}</bdi></li>
+      @for(var restart : week.restarts())
+        <li><span class="muted">${restart.kind().ofMembership() ? "Planned" : "Restart"}</span> <bdi>${week.text(restart)}</bdi></li>
       @endfor
       @if(listed.size() < week.size())
         <li><a href="?${Week.ALL}#week">List all ${week.size()}, including short stalls</a></li>

@@ -1,5 +1,6 @@
 package io.etcdprobe.export.html;
 
+import io.etcdprobe.core.timeline.Restart;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.text.Plural;
 import io.etcdprobe.core.common.text.WordList;
@@ -130,12 +131,16 @@ public final class Week {
         : cards.stream().filter(card -> card.ongoing() || latest.contains(card)).toList();
   }
 
-  /** Returns a line for each of the latest planned restarts, or for all if the URL says so. */
-  public List<String> planned() {
+  /** Returns the latest harmless restarts and changes of members, or all if the URL says so. */
+  public List<Restart> restarts() {
     return assessment.planned().reversed().stream()
         .limit(query.equals(ALL) ? Long.MAX_VALUE : LISTED)
-        .map(each -> HistoryText.restart(each, now()))
         .toList();
+  }
+
+  /** Describes one of the {@link #restarts}. */
+  public String text(Restart restart) {
+    return HistoryText.restart(restart, now());
   }
 
   /** Returns the number of incidents and short stalls. */
@@ -147,14 +152,11 @@ public final class Week {
   public String summary() {
     long minor = assessment.notes().size();
     long major = cards.stream().filter(WeekEntry::counts).count();
-    long restarts = cards.size() - minor - major;
+    long restarts = cards.size() - minor - major + assessment.planned().size();
     List<String> parts = new ArrayList<>();
     parts.add(major == 0 ? "No incident" : Plural.of(major, "incident"));
     if (restarts > 0) {
       parts.add(Plural.of(restarts, "restart"));
-    }
-    if (!assessment.planned().isEmpty()) {
-      parts.add(Plural.of(assessment.planned().size(), "planned restart"));
     }
     if (minor > 0) {
       parts.add(Plural.of(minor, "short stall"));

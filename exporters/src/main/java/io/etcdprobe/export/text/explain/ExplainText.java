@@ -177,24 +177,28 @@ public final class ExplainText {
         Priority.INPUT, times.zoned(all) + (watched.size() == 1 ? "" : gaps), 3, 3, row("history"));
   }
 
-  /** Adds a row for each of the latest planned changes. */
+  /** Adds a row for each of the latest planned changes and harmless restarts. */
   private void planned(int most) {
-    List<Map.Entry<Instant, String>> all =
+    record Change(Instant time, String label, String member, String text) {}
+    // A clean shutdown does not show why a member was stopped, or why it stayed away.
+    List<Change> all =
         Stream.concat(
                 explanation.planned().stream()
                     .map(each ->
-                        Map.entry(
-                            each.time().to(), layout.name(each.member()) + " " + each.text())),
+                        new Change(each.time().to(), "planned", each.member(), each.text())),
                 explanation.restarts().stream()
                     .map(each ->
-                        Map.entry(each.from(), layout.name(each.member()) + " " + each.text())))
-            .sorted(Map.Entry.comparingByKey())
+                        new Change(
+                            each.from(),
+                            each.kind().ofMembership() ? "planned" : "restart",
+                            each.member(),
+                            each.text())))
+            .sorted(Comparator.comparing(Change::time))
             .toList();
-    for (Map.Entry<Instant, String> each :
-        all.subList(Math.max(0, all.size() - most), all.size())) {
-      String text =
-          times.day(TimeRange.of(each.getKey(), each.getKey()).toNanos()) + ": " + each.getValue();
-      layout.optional(Priority.CONTEXT, layout.limited(text, 2, row("planned")));
+    for (Change each : all.subList(Math.max(0, all.size() - most), all.size())) {
+      String day = times.day(TimeRange.of(each.time, each.time).toNanos());
+      String text = day + ": " + layout.name(each.member) + " " + each.text;
+      layout.optional(Priority.CONTEXT, layout.limited(text, 2, row(each.label)));
     }
   }
 
