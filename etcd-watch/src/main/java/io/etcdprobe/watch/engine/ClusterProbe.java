@@ -1,5 +1,7 @@
 package io.etcdprobe.watch.engine;
 
+import io.etcdprobe.fsync.host.supervisor.Systemd;
+import io.etcdprobe.core.common.installation.InstallationKind;
 import io.etcdprobe.core.attribution.host.LoadCulprits;
 import io.etcdprobe.core.attribution.keys.KeyEvidence;
 import io.etcdprobe.core.availability.ClusterAvailability;
@@ -121,6 +123,7 @@ public final class ClusterProbe implements AutoCloseable {
     private boolean onNode;
     private boolean readsKeys;
     private boolean asksSidecars;
+    private boolean asksSystemd;
     private boolean memberStopped;
     private boolean assesses = true;
     private Installation installation = Installation.UNKNOWN;
@@ -190,6 +193,12 @@ public final class ClusterProbe implements AutoCloseable {
       return this;
     }
 
+    /** Asks systemd how the local member's process ended while it is down, if a unit runs it. */
+    public Builder askSystemd() {
+      asksSystemd = true;
+      return this;
+    }
+
     /** Sets how etcd is installed on this machine, which the steps in findings are fitted to. */
     public Builder installation(Installation found) {
       installation = found;
@@ -247,6 +256,7 @@ public final class ClusterProbe implements AutoCloseable {
   private final HistoryRecorder history = new HistoryRecorder(HistoryRecorder.Listener.NONE);
   private final LiveAssessment incidents = new LiveAssessment(history);
   private final PeerViews peers;
+  private final @Nullable ExitWatch exits;
   private volatile WatchReport latest;
 
   /** The latest report before its steps and this machine's readings were completed. */
@@ -281,6 +291,11 @@ public final class ClusterProbe implements AutoCloseable {
     peers = PeerViews.into(history, latest.time());
     watch = new Watch(inputs, setup.clock, setup.options, setup.members, host);
     due = setup.clock.nanoTime();
+    String unit = setup.installation.service().text() + ".service";
+    exits =
+        setup.asksSystemd && host != null && setup.installation.kind() == InstallationKind.SYSTEMD
+            ? new ExitWatch(since -> Systemd.exit(unit, since))
+            : null;
     if (setup.sources != null && setup.pods == null) {
       watch.compareNode(setup.sources, () -> setup.machine.finder().stopped(), setup.memberStopped);
     }
@@ -461,6 +476,9 @@ public final class ClusterProbe implements AutoCloseable {
                           .machine()
                           .culprits(evaluated, watch.localMember()))
               .addTo(report);
+    }
+    if (exits != null) {
+      report = exits.addTo(report, watch.localMember(), localStopped(), System.nanoTime());
     }
     Evaluation evaluation = watch.evaluation();
     if (setup.pods != null && evaluation != null) {

@@ -1,5 +1,6 @@
 package io.etcdprobe.export.html;
 
+import io.etcdprobe.core.finding.ProcessExit;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.explain.Incident;
@@ -71,7 +72,9 @@ public record WeekEntry(String id, Incident incident, @Nullable Path trace, Inst
       boolean said =
           main == null
               || main.cause().ofOutage()
-              || (main.cause() == Cause.MEMBER_DOWN && harm.is(Harm.Kind.NO_QUORUM));
+              || (main.cause() == Cause.MEMBER_DOWN
+                  && harm.is(Harm.Kind.NO_QUORUM)
+                  && ProcessExit.of(main).isEmpty());
       return incident.harmText(name -> name)
           + IncidentSummary.whileOut(incident.alreadyOut())
           + IncidentSummary.successiveFaults(incident, name -> name)

@@ -1,5 +1,6 @@
 package io.etcdprobe.cli.check;
 
+import io.etcdprobe.core.finding.ProcessExit;
 import io.etcdprobe.cli.common.Environment;
 import io.etcdprobe.cli.common.Interrupt;
 import io.etcdprobe.cli.common.StopSignals;
@@ -332,6 +333,14 @@ final class Check {
     }
     if (down && target.local() == null) {
       report = withoutSupervisor(report, sidecar.member());
+    } else if (down && !request.monitors()) {
+      // We ask the supervisor ourselves, and its journal says more than the sidecar can read.
+      report =
+          report.withFindings(
+              report.findings().stream()
+                  .map(each ->
+                      each.member().equals(sidecar.member()) ? ProcessExit.removeFrom(each) : each)
+                  .toList());
     }
     withoutEngine =
         ClusterProbe.installation(

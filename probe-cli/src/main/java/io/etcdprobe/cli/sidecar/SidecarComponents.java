@@ -394,6 +394,7 @@ final class SidecarComponents implements AutoCloseable {
           .whenUnusual(timer::wake)
           .history(history)
           .installation(installation(wanted))
+          .askSystemd()
           .trace(trace)
           .start();
     } catch (IllegalArgumentException refused) {

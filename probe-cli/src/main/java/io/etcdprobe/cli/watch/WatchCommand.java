@@ -173,6 +173,7 @@ public final class WatchCommand extends ProbeCommand {
                     builder
                         .trace(trace)
                         .askSidecars()
+                        .askSystemd()
                         .protect(
                             protect, false, what -> System.err.println("etcd-probe: " + what)));
         WatchOutput output = new WatchOutput(format.get(), display.style(), why)) {

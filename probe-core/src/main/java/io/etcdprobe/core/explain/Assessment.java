@@ -338,13 +338,13 @@ public record Assessment(
   }
 
   /**
-   * Returns whether a log shows that something was wrong with a member when it restarted, or
-   * whether the finding of its absence is still open.
+   * Returns whether a log or its own node shows that something was wrong with a member when it
+   * restarted, or whether the finding of its absence is still open.
    */
   private static boolean contradicts(Claim claim, Restart restart) {
     RecordedFinding found = claim.finding();
     if (found != null) {
-      return found.absent() && claim.lasts() && isPartOf(claim, restart);
+      return found.absent() && (claim.lasts() || found.failed()) && isPartOf(claim, restart);
     }
     return claim.polled() == null
         && !onlyMisses(claim, restart.member())

@@ -23,6 +23,7 @@ import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.finding.Remedies;
+import io.etcdprobe.core.finding.ProcessExit;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.core.timeline.Restart;
@@ -396,10 +397,24 @@ public record Incident(
     return findings().stream().findFirst().filter(_ -> recorded != null && recorded.explains());
   }
 
+  /** Returns how a member's process ended, if the sidecar on its node has seen that. */
+  private Optional<ProcessExit> exit(String member) {
+    return findings().stream()
+        .filter(each -> each.finding().member().equals(member))
+        .sorted(Comparator.comparing(RecordedFinding::to))
+        .flatMap(each -> each.exit().stream())
+        .reduce(ProcessExit::then);
+  }
+
   /** Describes the culprit's cause, as precisely as a sidecar did at the time. */
   public String why(Culprit culprit) {
+    Optional<ProcessExit> exit = exit(culprit.member());
+    if (exit.isPresent()
+        && (culprit.cause() == Cause.MEMBER_DOWN || culprit.cause() == Cause.STOPPED)
+        && culprit.alternative() == null) {
+      return exit.get().text();
+    }
     if (culprit.cause() == Cause.STOPPED) {
-      // Only a log shows the request, so the other outputs have just the first words.
       return Cause.MEMBER_DOWN.text() + ", " + culprit.why();
     }
     return main()

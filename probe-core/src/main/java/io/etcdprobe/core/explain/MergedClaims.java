@@ -81,7 +81,7 @@ record MergedClaims(List<Claim> claims, List<Harm> harms, TimeRange extent, End 
         phase(time, all, restart == null),
         leadership && !absent ? Incident.Kind.LEADERSHIP : Incident.Kind.SLOW,
         absent ? 0 : Math.max(elections(true), elections(false)),
-        // Only a log tells a crash from a planned restart.
+        // Only its own node tells a crash from a planned restart.
         absent ? List.of(new Suspect(member, Cause.MEMBER_DOWN, null, shown)) : suspects(course),
         absent ? List.of(MissingInput.of(MissingInput.Kind.LOG, member)) : missing(doubt),
         claims.stream()
@@ -121,7 +121,9 @@ record MergedClaims(List<Claim> claims, List<Harm> harms, TimeRange extent, End 
         && claims.stream().noneMatch(each -> each.course().getFirst().is(EventType.STARTED))
         && claims.stream().flatMap(Claim::harms).noneMatch(each -> each.kind().outage())
         && harms.stream().noneMatch(each -> each.kind().outage() || each.is(Harm.Kind.LEADER_LOST))
-        && claims.stream().noneMatch(each -> each.finding() != null && each.finding().disrupted())
+        && claims.stream()
+            .flatMap(each -> Stream.ofNullable(each.finding()))
+            .noneMatch(each -> each.disrupted() || each.exit().isPresent())
         && polled()
             .filter(each -> each.finding() != null)
             .distinct()

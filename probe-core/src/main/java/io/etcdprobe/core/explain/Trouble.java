@@ -77,7 +77,7 @@ final class Trouble {
   private static final Comparator<Claim> BEST_FOUNDED =
       Comparator.comparing((Claim each) -> family(each) != Family.NOTE)
           .thenComparing(Ranked.by(Trouble::support))
-          .thenComparing(each -> cause(each) != Cause.MEMBER_DOWN)
+          .thenComparing(each -> cause(each) != Cause.MEMBER_DOWN || statesFailure(each))
           .thenComparing(Claim::lasts)
           .thenComparing(Claim::firstHand)
           .thenComparing(Claim::finding, Comparator.nullsFirst(RecordedFinding.BY_IMPORTANCE))
@@ -127,6 +127,11 @@ final class Trouble {
 
   private static @Nullable Cause cause(Claim claim) {
     return claim.culprit().map(Culprit::cause).orElse(null);
+  }
+
+  private static boolean statesFailure(Claim claim) {
+    RecordedFinding recorded = claim.finding();
+    return recorded != null && recorded.failed();
   }
 
   private static Family family(Claim claim) {

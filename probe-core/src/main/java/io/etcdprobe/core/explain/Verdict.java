@@ -85,7 +85,7 @@ public final class Verdict {
     if (incident.crashOrRestart() || (incident.quorumInDoubt() && !incident.decided())) {
       return Status.UNKNOWN;
     }
-    if (critical(incident)) {
+    if (critical(incident) || incident.findings().stream().anyMatch(RecordedFinding::failed)) {
       return AT_RISK;
     }
     RecordedFinding main = incident.main().orElse(null);

@@ -180,6 +180,11 @@ public record Finding(
         culprit);
   }
 
+  Finding withEvidence(List<Evidence> other) {
+    return new Finding(
+        member, cause, severity, since, text, impact, other, advice, latestStall, reason, culprit);
+  }
+
   /** Returns a copy with different advice. */
   public Finding withAdvice(List<Step> steps) {
     return new Finding(

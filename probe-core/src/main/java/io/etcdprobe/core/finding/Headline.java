@@ -76,7 +76,7 @@ public record Headline(String title, Optional<Finding> finding) {
                     ? titles.apply(same.getFirst())
                         + unreached(same.getFirst(), report)
                         + guessed(same.getFirst(), report)
-                    : members(same) + ": " + same.getFirst().cause().text());
+                    : shared(same));
     return new Headline(
         Stream.concat(outage.stream().map(each -> outage(each, report)), named)
                 .collect(Collectors.joining(". "))
@@ -84,6 +84,18 @@ public record Headline(String title, Optional<Finding> finding) {
                 ? " (and " + (groups.size() - causes) + " more)"
                 : ""),
         lead);
+  }
+
+  /** Names the members that have one cause. Those whose processes ended alike stay together. */
+  private static String shared(List<Finding> same) {
+    Function<Finding, String> why =
+        each -> ProcessExit.of(each).map(ProcessExit::text).orElse(each.cause().text());
+    return same.stream()
+        .collect(Collectors.groupingBy(why, LinkedHashMap::new, Collectors.toList()))
+        .entrySet()
+        .stream()
+        .map(each -> members(each.getValue()) + ": " + each.getKey())
+        .collect(Collectors.joining(". "));
   }
 
   /** Returns the end of a title that names the members that an isolated member misses, or "". */
@@ -210,6 +222,10 @@ public record Headline(String title, Optional<Finding> finding) {
     List<Evidence> evidence = finding.evidence();
     if (Measure.NODE_FROZEN_SECONDS.isIn(evidence)) {
       return FROZEN;
+    }
+    Optional<ProcessExit> exit = ProcessExit.of(finding);
+    if (exit.isPresent()) {
+      return exit.get().text();
     }
     if (Measure.SWAPPED_BYTES.isIn(evidence)) {
       return "etcd is in swap";

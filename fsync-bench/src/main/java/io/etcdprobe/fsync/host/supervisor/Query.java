@@ -22,20 +22,37 @@ final class Query {
 
   /** Returns the future output, which is empty if the program is missing, fails or is late. */
   static CompletableFuture<String> start(List<String> command) {
+    return start(command, 1);
+  }
+
+  /** Does the same with another time limit, for a caller that does not wait. */
+  static CompletableFuture<String> start(List<String> command, int seconds) {
     String program = command.getFirst();
     if (HANGING.contains(program)) {
       return CompletableFuture.completedFuture("");
     }
     CompletableFuture<String> output = new CompletableFuture<>();
     // Even the start of a program blocks if its disk hangs.
-    Thread.ofPlatform().daemon().name("supervisor").start(() -> run(command, output));
+    Thread runner =
+        Thread.ofPlatform().daemon().name("supervisor").start(() -> run(command, output));
     return output
-        .orTimeout(1, TimeUnit.SECONDS)
+        .orTimeout(seconds, TimeUnit.SECONDS)
         .exceptionally(_ -> {
           HANGING.add(program);
-          CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES)
-              .execute(() -> HANGING.remove(program));
+          allowLater(program, runner);
           return "";
+        });
+  }
+
+  /** A program that cannot be killed is not run again, because a sidecar would pile them up. */
+  private static void allowLater(String program, Thread runner) {
+    CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES)
+        .execute(() -> {
+          if (runner.isAlive()) {
+            allowLater(program, runner);
+          } else {
+            HANGING.remove(program);
+          }
         });
   }
 

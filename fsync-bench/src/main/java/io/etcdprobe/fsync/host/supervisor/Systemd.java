@@ -1,5 +1,8 @@
 package io.etcdprobe.fsync.host.supervisor;
 
+import java.util.function.ToLongFunction;
+import io.etcdprobe.core.finding.ProcessExit.Kind;
+import io.etcdprobe.core.finding.ProcessExit;
 import io.etcdprobe.core.check.Supervision.Exit;
 import io.etcdprobe.core.check.Supervision.How;
 import io.etcdprobe.core.check.Supervision.State;
@@ -37,6 +40,10 @@ public final class Systemd {
   private static final Pattern END =
       Pattern.compile(
           ": (?:Failed with result '([a-z-]+)'|Deactivated successfully|Succeeded)\\.$");
+
+  private static final int SIGINT = 2;
+  private static final int SIGKILL = 9;
+  private static final int SIGTERM = 15;
 
   /** Exits that are further apart are not one series. */
   private static final Duration SERIES = Duration.ofHours(1);
@@ -123,7 +130,7 @@ public final class Systemd {
     return Cgroups.number(unit.getOrDefault("InactiveExitTimestampMonotonic", ""));
   }
 
-  private static Map<String, String> properties(String shown) {
+  static Map<String, String> properties(String shown) {
     return PROPERTY
         .matcher(shown)
         .results()
@@ -172,6 +179,59 @@ public final class Systemd {
         exit != null && exit.how() == How.ERROR ? files.withFlags(variables) : List.of(),
         // A dynamic user exists only while the unit runs.
         "yes".equals(properties.get("DynamicUser")) ? null : properties.get("User"));
+  }
+
+  /**
+   * Asks how a unit's process has ended, without waiting. This needs no root, because it does not
+   * read the journal. The result is empty if that is unknown, or after 5s without a response.
+   *
+   * @param sinceNanos the {@link System#nanoTime} from which an automatic restart counts
+   */
+  public static CompletableFuture<Optional<ProcessExit>> exit(String name, long sinceNanos) {
+    String wanted =
+        "-pResult,ExecMainCode,ExecMainStatus,ExecMainStartTimestampMonotonic,NRestarts,"
+            + "MemoryMax,MemoryLimit";
+    return Query.start(List.of("systemctl", "show", wanted, "--", name), 5)
+        .thenApply(shown -> Optional.ofNullable(exit(properties(shown), sinceNanos)));
+  }
+
+  /** See systemd.exec(5) for the results, and waitid(2) for the codes. */
+  static @Nullable ProcessExit exit(Map<String, String> unit, long sinceNanos) {
+    ToLongFunction<String> number =
+        key -> unit.getOrDefault(key, "").matches("\\d{1,18}") ? Long.parseLong(unit.get(key)) : 0;
+    String result = unit.getOrDefault("Result", "success");
+    long code = number.applyAsLong("ExecMainCode");
+    long status = number.applyAsLong("ExecMainStatus");
+    long max = number.applyAsLong("MemoryMax");
+    long memory = max > 0 ? max : number.applyAsLong("MemoryLimit");
+    boolean signaled = code == 2 || code == 3;
+    // etcd raises the signal again after its shutdown, and a shell around it adds 128.
+    long signal = signaled ? status : status - 128;
+    if (result.equals("oom-kill")) {
+      return new ProcessExit(Kind.OUT_OF_MEMORY, memory);
+    }
+    if (result.equals("timeout") || result.equals("watchdog")) {
+      return new ProcessExit(Kind.TIMED_OUT, 1);
+    }
+    if (signal == SIGTERM || signal == SIGINT) {
+      return result.equals("success") || (result.equals("exit-code") && !signaled)
+          ? new ProcessExit(Kind.STOPPED, signal)
+          : new ProcessExit(Kind.FAILED, 0);
+    }
+    if (signaled) {
+      return signal == SIGKILL
+          ? new ProcessExit(Kind.KILLED, memory)
+          : new ProcessExit(Kind.CRASHED, signal);
+    }
+    if (status != 0 || !result.equals("success")) {
+      return new ProcessExit(Kind.FAILED, status);
+    }
+    // A start resets all of the above, and a start on request also resets the count.
+    long restarts = number.applyAsLong("NRestarts");
+    long startMicros = number.applyAsLong("ExecMainStartTimestampMonotonic");
+    return restarts > 0 && startMicros >= sinceNanos / 1000
+        ? new ProcessExit(Kind.RESTARTED, restarts)
+        : null;
   }
 
   private static State state(Map<String, String> properties) {

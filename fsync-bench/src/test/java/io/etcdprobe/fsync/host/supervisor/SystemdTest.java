@@ -1,5 +1,7 @@
 package io.etcdprobe.fsync.host.supervisor;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import io.etcdprobe.core.finding.ProcessExit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.check.Supervision.Exit;
@@ -29,6 +31,27 @@ class SystemdTest {
 
   private static String failed(String result) {
     return "etcd.service: Failed with result '" + result + "'.";
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Result=success ExecMainCode=2 ExecMainStatus=15, STOPPED, 15",
+    "Result=exit-code ExecMainCode=1 ExecMainStatus=143, STOPPED, 15",
+    "Result=start-limit-hit ExecMainCode=2 ExecMainStatus=15, FAILED, 0",
+    "Result=signal ExecMainCode=2 ExecMainStatus=9 MemoryMax=infinity, KILLED, 0",
+    "Result=signal ExecMainCode=2 ExecMainStatus=9 MemoryMax=6291456, KILLED, 6291456",
+    "Result=oom-kill ExecMainCode=2 ExecMainStatus=9, OUT_OF_MEMORY, 0",
+    "Result=core-dump ExecMainCode=3 ExecMainStatus=7, CRASHED, 7",
+    "Result=timeout ExecMainCode=2 ExecMainStatus=15, TIMED_OUT, 1",
+    "Result=exit-code ExecMainCode=1 ExecMainStatus=2, FAILED, 2",
+    "Result=success NRestarts=3 ExecMainStartTimestampMonotonic=2000000, RESTARTED, 3",
+    "Result=success NRestarts=3 ExecMainStartTimestampMonotonic=500000, , 0",
+    "Result=success ExecMainCode=1 ExecMainStatus=0, , 0",
+    "'', , 0"
+  })
+  void readsAnExitWithoutTheJournal(String shown, ProcessExit.Kind kind, long value) {
+    assertThat(Systemd.exit(Systemd.properties(shown.replace(' ', '\n')), 1_000_000_000))
+        .isEqualTo(kind == null ? null : new ProcessExit(kind, value));
   }
 
   @Test

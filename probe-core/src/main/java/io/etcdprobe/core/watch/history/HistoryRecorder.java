@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.history;
 
+import io.etcdprobe.core.finding.ProcessExit;
 import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.stall.StallOrigin;
 import io.etcdprobe.core.finding.Finding;
@@ -363,6 +364,11 @@ public final class HistoryRecorder {
     List<Finding> findings =
         new ArrayList<>(report.findings().stream().filter(HistoryRecorder::isRecorded).toList());
     addFreeze(window, findings, periods);
+    // Without TLS, a member may shut down cleanly and not announce it.
+    findings.stream()
+        .filter(each -> ProcessExit.of(each).filter(exit -> !exit.failure()).isPresent())
+        .filter(each -> each.since().plus(GAP).isAfter(now))
+        .forEach(each -> periods.add(MemberPeriod.at(each.member(), State.STOPPED, each.since())));
     List<LeaderChange> changes =
         leaderChanges.stream().filter(each -> each.time().plus(Timeline.GAP).isAfter(now)).toList();
     boolean wrong = !findings.isEmpty() || !changes.isEmpty() || !periods.isEmpty();

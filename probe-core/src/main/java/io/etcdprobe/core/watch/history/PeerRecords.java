@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.history;
 
+import io.etcdprobe.core.finding.ProcessExit;
 import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.WaitDetail;
@@ -252,8 +253,8 @@ final class PeerRecords {
    * their backticks, which mark a command.
    */
   private static RecordedFinding withoutClaims(RecordedFinding recorded, String peer) {
-    Finding told = recorded.finding();
-    boolean own = told.member().equals(peer);
+    boolean own = recorded.finding().member().equals(peer);
+    Finding told = own ? recorded.finding() : ProcessExit.removeFrom(recorded.finding());
     return new RecordedFinding(
         new Finding(
             told.member(),

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.history;
 
+import io.etcdprobe.core.finding.ProcessExit;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.stall.StallReason;
@@ -120,6 +121,9 @@ public record RecordedFinding(Finding finding, Instant from, Instant to) {
       kept = completed(kept, other);
     }
     kept = withHeaviestLoad(kept, other);
+    ProcessExit exit =
+        Stream.concat(exit().stream(), later.exit().stream()).reduce(ProcessExit::then).orElse(null);
+    kept = exit == null ? kept : exit.addTo(kept);
     // An operator who looks for a limit finds its latest value.
     StallReason latest = later.finding.reason();
     if (latest != null && latest.changesLimitOf(kept.reason())) {
@@ -317,6 +321,16 @@ public record RecordedFinding(Finding finding, Instant from, Instant to) {
 
   private boolean withoutQuorum() {
     return finding.harm().equals(Optional.of(Harm.Kind.NO_QUORUM));
+  }
+
+  /** Returns how the member's process ended, if its own node has seen that. */
+  public Optional<ProcessExit> exit() {
+    return ProcessExit.of(finding);
+  }
+
+  /** Returns whether the member's process ended although nobody asked for that. */
+  public boolean failed() {
+    return exit().filter(ProcessExit::failure).isPresent();
   }
 
   /** Returns whether a member was missing, as after a crash or in a planned restart. */

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.history;
 
+import io.etcdprobe.core.finding.ProcessExit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -115,6 +116,36 @@ class PeerRecordsTest {
     assertThat(report().incidents())
         .extracting(OngoingIncident::cause)
         .containsExactlyInAnyOrder(Cause.NETWORK_LOSS, Cause.CPU_STARVED);
+  }
+
+  @Test
+  void takesAnExitOnlyFromTheMembersOwnNode() {
+    Finding down = found("m1", Cause.MEMBER_DOWN, Severity.WARNING);
+    ProcessExit killed = new ProcessExit(ProcessExit.Kind.KILLED, 6_291_456);
+    own.add(down);
+    says("m3", new ProcessExit(ProcessExit.Kind.STOPPED, 15).addTo(down));
+    assertThat(peers.all())
+        .flatExtracting(HistoryRecord::findings)
+        .singleElement()
+        .matches(each -> each.exit().isEmpty());
+
+    says("m1", killed.addTo(down));
+
+    assertThat(Headline.of(report()).title()).isEqualTo("m1: " + killed.text());
+  }
+
+  @Test
+  void keepsTheExitsOfTwoMembersApart() {
+    Finding first = found("m1", Cause.MEMBER_DOWN, Severity.WARNING);
+    Finding third = found("m3", Cause.MEMBER_DOWN, Severity.WARNING);
+    ProcessExit killed = new ProcessExit(ProcessExit.Kind.KILLED, 0);
+    ProcessExit stopped = new ProcessExit(ProcessExit.Kind.STOPPED, 15);
+    own.addAll(List.of(first, third));
+    says("m1", killed.addTo(first));
+    says("m3", stopped.addTo(third));
+
+    assertThat(Headline.of(report()).title())
+        .contains("m1: " + killed.text(), "m3: " + stopped.text());
   }
 
   @Test

@@ -1,5 +1,8 @@
 package io.etcdprobe.core.watch.history;
 
+import java.util.function.UnaryOperator;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.ProcessExit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -40,6 +43,7 @@ class PlannedWorkTest {
   private ClusterJudge judge = new ClusterJudge(() -> {});
   private HistoryRecorder recorder = new HistoryRecorder(HistoryRecorder.Listener.NONE);
   private List<String> listed = List.of("m1", "m2", "m3");
+  private UnaryOperator<Finding> supervisor = found -> found;
 
   static HostReading host() {
     return new HostReading(
@@ -94,7 +98,8 @@ class PlannedWorkTest {
               .build();
       WatchReadings readings = new WatchReadings(window, List.of(), List.of(), 2, 0, 0, List.of());
       Evaluation evaluation = judge.evaluate(window);
-      recorder.add(window, ClusterReport.of(readings, evaluation, evaluation.findings(), null));
+      List<Finding> findings = evaluation.findings().stream().map(supervisor).toList();
+      recorder.add(window, ClusterReport.of(readings, evaluation, findings, null));
     }
   }
 
@@ -165,6 +170,31 @@ class PlannedWorkTest {
     down(seconds, m3.shutsDown());
 
     assertPlanned("m3", Restart.Kind.RESTART);
+  }
+
+  @Test
+  void doesNotExcuseKillsWithTheShutdownBeforeThem() {
+    ProcessExit killed = new ProcessExit(ProcessExit.Kind.KILLED, 6_291_456);
+    supervisor = new ProcessExit(ProcessExit.Kind.STOPPED, 15)::addTo;
+    run(5, ReadError.Kind.REFUSED, m2.shutsDown());
+    supervisor = killed::addTo;
+    run(5, ReadError.Kind.REFUSED, m2);
+    supervisor = found -> found;
+    down(30, m2);
+
+    assertThat(unplanned())
+        .singleElement()
+        .returns("m2", Incident::member)
+        .returns(Status.WARNING, Incident::statusAfterward)
+        .returns(killed.text(), each -> each.why(each.culprit().orElseThrow()));
+  }
+
+  @Test
+  void takesAStopOnRequestForCleanWithoutAnAnnouncement() {
+    supervisor = new ProcessExit(ProcessExit.Kind.STOPPED, 15)::addTo;
+    down(40, m2);
+
+    assertPlanned("m2", Restart.Kind.RESTART);
   }
 
   @Test
