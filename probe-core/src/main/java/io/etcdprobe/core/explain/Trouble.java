@@ -469,7 +469,10 @@ final class Trouble {
     return family() == Family.EXIT
         && outage.is(Harm.Kind.NO_QUORUM)
         && outage.ended()
-        && time.to().isAfter(outage.to().plus(MergedClaims.LINGER));
+        && claims.stream()
+            .map(Claim::time)
+            .filter(each -> each.from().isBefore(outage.to()))
+            .anyMatch(each -> each.to().isAfter(outage.to().plus(MergedClaims.LINGER)));
   }
 
   /**

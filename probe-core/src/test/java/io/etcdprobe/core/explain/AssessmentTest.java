@@ -361,6 +361,18 @@ class AssessmentTest {
         .containsExactlyInAnyOrder("m2", "m3");
   }
 
+  @Test
+  void blamesEachOfTwoCloseOutagesOnTheExits() {
+    for (int from : List.of(100, 160)) {
+      for (String member : List.of("m2", "m3")) {
+        polled(member, DOWN, from, from + 20);
+        found(member, Cause.MEMBER_DOWN, from, from + 25);
+      }
+    }
+
+    assertThat(assess(400).incidents()).extracting(Incident::cause).containsOnly(Cause.MEMBER_DOWN);
+  }
+
   private void measuredSlowDiskDuring(Cause link) {
     found("m1", Cause.DISK_SLOW, 105, 178);
     allAreWarnings();
