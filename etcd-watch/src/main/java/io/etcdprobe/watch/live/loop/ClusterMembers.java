@@ -64,8 +64,10 @@ final class ClusterMembers {
     options.endpoints().forEach(this::join);
   }
 
-  private void join(URI endpoint) {
-    samplers.put(endpoint, sampling.apply(endpoint));
+  private WatchedMember join(URI endpoint) {
+    MemberSampler sampler = sampling.apply(endpoint);
+    samplers.put(endpoint, sampler);
+    return sampler.member;
   }
 
   /** Takes over the member list, the discovered endpoints and the identity of each member. */
@@ -397,7 +399,10 @@ final class ClusterMembers {
     if (watched().stream()
         .allMatch(member ->
             !member.id.isEmpty() || member.unwatched != null || member.status.latest() != null)) {
-      changes.join().forEach(this::join);
+      for (URI endpoint : changes.join()) {
+        // A refused connection can be reported before the next update, so it needs its name now.
+        identify(join(endpoint));
+      }
     }
   }
 

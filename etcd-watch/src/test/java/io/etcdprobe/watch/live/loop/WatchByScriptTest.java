@@ -120,6 +120,20 @@ class WatchByScriptTest {
     assertThat(reports.getLast().status()).isEqualTo(Status.OK);
   }
 
+  /** A sidecar that starts during an outage discovers members that are still down. */
+  @Test
+  void namesADiscoveredMemberFromItsFirstEvaluation() {
+    close();
+    member("3").down = true;
+    watch = SingleClusterWatch.start(clock, List.of(URI.create("http://m1:2379")), members::get);
+
+    seconds(5);
+
+    assertThat(reports.stream().flatMap(report -> report.members().stream()))
+        .extracting(MemberReport::name)
+        .containsOnly("m1", "m2", "m3");
+  }
+
   @Test
   void pollsEverySourceOfAQuietClusterOnDemand() throws Exception {
     seconds(60);
