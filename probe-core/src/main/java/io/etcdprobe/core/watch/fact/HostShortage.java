@@ -40,14 +40,17 @@ public record HostShortage(double steal, double memory, double cpu, long nanos) 
     HostReading first = Objects.requireNonNull(readings.getFirst().answer());
     HostReading last = Objects.requireNonNull(readings.getLast().answer());
     return new HostShortage(
-        growth(first.stealNanos(), last.stealNanos()) / nanos / Math.max(1, last.cpus()),
-        growth(first.pressure().memoryNanos(), last.pressure().memoryNanos()) / nanos,
-        growth(first.pressure().cpuNanos(), last.pressure().cpuNanos()) / nanos,
+        share(first.stealNanos(), last.stealNanos(), nanos * Math.max(1, last.cpus())),
+        share(first.pressure().memoryNanos(), last.pressure().memoryNanos(), nanos),
+        share(first.pressure().cpuNanos(), last.pressure().cpuNanos(), nanos),
         nanos);
   }
 
-  private static double growth(@Nullable Long before, @Nullable Long after) {
-    return before == null || after == null ? 0 : Math.max(0, after - before);
+  /** A reader that waits for a CPU takes its time late, so a counter can seem to outrun the clock. */
+  private static double share(@Nullable Long before, @Nullable Long after, long nanos) {
+    return before == null || after == null
+        ? 0
+        : Math.clamp((double) (after - before) / nanos, 0, 1);
   }
 
   /** Returns whether steal or memory pressure is high enough for a warning, if it goes on. */

@@ -1,5 +1,7 @@
 package io.etcdprobe.core.watch.judge;
 
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.fact.HostShortage;
 import static io.etcdprobe.core.watch.judge.Samples.MS;
 import static io.etcdprobe.core.watch.judge.Samples.SECOND;
 import static io.etcdprobe.core.watch.judge.Samples.cluster;
@@ -256,6 +258,21 @@ class LocalMemberTest {
           .satisfies(one -> assertThat(one.cause()).isEqualTo(Cause.CPU_STARVED))
           .satisfies(one -> assertThat(one.severity()).isEqualTo(Severity.valueOf(severity)));
     }
+  }
+
+  /** A starved reader takes its timestamp some time after it has read the counters. */
+  @Test
+  void reportsAtMostAllOfTheTimeAsShortage() {
+    Samples member = leader();
+    for (int second = 0; second < 20; second++) {
+      member.machine(lacking(second, 1.01, 1.01, 1.01)).healthy(1);
+    }
+    ClusterWindow window = Samples.cluster(member);
+
+    assertThat(HostShortage.of(window.members().getFirst(), window.nowNanos()))
+        .returns(1.0, HostShortage::steal)
+        .returns(1.0, HostShortage::cpu)
+        .returns(1.0, HostShortage::memory);
   }
 
   /** A 2 MB metrics page takes longer to serve when Prometheus scrapes it at the same time. */
