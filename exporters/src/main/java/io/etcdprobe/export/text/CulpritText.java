@@ -106,7 +106,7 @@ public final class CulpritText {
       case UNACCOUNTED -> rose;
       case PARTLY_VISIBLE -> rose + " (etcd-probe cannot read all processes)";
       case NOT_VISIBLE ->
-          "Only root can name the process that uses " + used + ", and only while the load lasts";
+          "The process that uses " + used + " was hidden by a container or a lack of privileges";
       case UNKNOWN -> "";
     };
   }

@@ -99,7 +99,7 @@ class CulpritTextTest {
     "STALLED_FIRST, so check the underlying storage",
     "UNACCOUNTED, but no process accounts for it.",
     "PARTLY_VISIBLE, cannot read all processes",
-    "NOT_VISIBLE, Only root can name the process",
+    "NOT_VISIBLE, hidden by a container or a lack of privileges",
     "UNKNOWN, deleted files). Some processes"
   })
   void explainsWhyNoProcessIsNamed(Culprit.Kind kind, String reason) {
