@@ -91,6 +91,8 @@ final class Check {
   /** How many more times a sidecar is asked while it is confirming a problem. */
   private static final int SIDECAR_REPEATS = 6;
 
+  private static final String STOPPED = " (stopped on this node)";
+
   private static final Input<Boolean> KUBECONFIG = Input.of("has kubeconfig", Boolean.class);
 
   private final Environment environment;
@@ -105,6 +107,9 @@ final class Check {
 
   /** Why this node's sidecar did not give the result; empty if it did, or if there is none. */
   private String remark = "";
+
+  /** The latest report of this node's sidecar that was received, or null. */
+  private @Nullable NodeReport received;
 
   /**
    * Prepares a check.
@@ -160,12 +165,16 @@ final class Check {
 
   private CheckReport watch(Target target, String place, @Nullable PastCheck past)
       throws UsageException, ProbeException, InterruptedException {
-    return watch(target, place, past, NodeSidecar.none(environment));
+    return watch(target, place, past, NodeSidecar.none(environment), target);
   }
 
-  /** Measures the cluster. If this node's sidecar was only slow, what it knows still counts. */
+  /**
+   * Measures the cluster. If this node's sidecar was only slow, what it knows still counts.
+   *
+   * @param asked the target that the sidecar was asked about
+   */
   private CheckReport watch(
-      Target target, String place, @Nullable PastCheck past, NodeSidecar sidecar)
+      Target target, String place, @Nullable PastCheck past, NodeSidecar sidecar, Target asked)
       throws UsageException, ProbeException, InterruptedException {
     StopSignals.handle(stop::countDown, () -> {});
     List<URI> given = target.settings().endpoints();
@@ -180,7 +189,8 @@ final class Check {
       running = probe;
       WatchReport measured =
           probe.awaitVerdict(
-              request.duration(), () -> interrupt.requested() || sidecar.caughtUp(target));
+              request.duration(),
+              () -> interrupt.requested() || sidecar.caughtUp(asked, each -> answers(each, asked)));
       NodeSidecar.Late late = sidecar.late(history, past == null ? null : past.history());
       known = late == null ? null : late.report();
       if (known == null || Finding.worst(measured.findings()).above(known.watch().status())) {
@@ -196,7 +206,17 @@ final class Check {
       }
     }
     running = null;
-    return from(known, target, past);
+    received = known;
+    return from(known, asked, past);
+  }
+
+  /**
+   * Returns whether a sidecar's report can be the result. Beside a stopped member, keys can be
+   * counted only at another member, whose address we must find ourselves.
+   */
+  private boolean answers(NodeReport sidecar, Target target) {
+    return !(target instanceof Target.Stopped)
+        || (sidecar.has(Cause.MEMBER_DOWN) && !needsKeys(sidecar));
   }
 
   private WatchReport report(ClusterProbe probe) {
@@ -273,7 +293,9 @@ final class Check {
       PastCheck past = past(target);
       NodeReport known = ask(sidecar, target);
       CheckReport report =
-          known != null ? from(known, target, past) : watch(target, place(target), past, sidecar);
+          known != null
+              ? from(known, target, past)
+              : watch(target, place(target), past, sidecar, target);
       if (Objects.requireNonNull(report.watch()).respondingCount() > 0 || !hasExited(target)) {
         return report.status() == Status.OK || request.monitors()
             ? report
@@ -294,19 +316,19 @@ final class Check {
     StopSignals.handle(stop::countDown, () -> {});
     NodeSidecar.Response response = sidecar.about(target, interrupt);
     remark = response.remark();
-    return response.report();
-  }
-
-  private CheckReport from(NodeReport sidecar, Target target, @Nullable PastCheck past)
-      throws UsageException, ProbeException, InterruptedException {
-    return from(
-        sidecar, target, target instanceof Target.Running own ? own.local().label() : "", past);
+    received = response.report();
+    return received;
   }
 
   /** Gives the result of this node's sidecar, with our own steps (decision 0078). */
-  private CheckReport from(
-      NodeReport sidecar, Target target, String label, @Nullable PastCheck past)
+  private CheckReport from(NodeReport sidecar, Target target, @Nullable PastCheck past)
       throws UsageException, ProbeException, InterruptedException {
+    String label =
+        switch (target) {
+          case Target.Running own -> own.local().label();
+          case Target.Stopped _ -> STOPPED;
+          default -> "";
+        };
     WatchReport all = withSteps(sidecar, target);
     WatchReport watch = request.localOnly() ? all.of(sidecar.member()) : all;
     CheckReport present =
@@ -390,13 +412,12 @@ final class Check {
       throws UsageException, ProbeException, InterruptedException {
     PastCheck past = past(target);
     NodeReport known = request.localOnly() ? null : ask(sidecar, target);
-    // Keys can then be counted only at another member, whose address we must find ourselves.
     CheckReport present =
-        known != null && known.has(Cause.MEMBER_DOWN) && !needsKeys(known)
-            ? from(known, target, " (stopped on this node)", null)
-            : otherMembers(target);
+        known != null && answers(known, target)
+            ? from(known, target, null)
+            : otherMembers(target, sidecar);
     if (past != null && present.status().atLeast(Status.WARNING)) {
-      present = (known == null ? past : past.with(known.unsaved())).lookBack(present, "");
+      present = (received == null ? past : past.with(received.unsaved())).lookBack(present, "");
     }
     LogSource log = supervisedLog(target).orElse(target.local().log());
 
@@ -421,7 +442,7 @@ final class Check {
    * Checks the members that are listed in the stopped member's database, or in its flags if the
    * database is damaged.
    */
-  private CheckReport otherMembers(Target.Stopped target)
+  private CheckReport otherMembers(Target.Stopped target, NodeSidecar sidecar)
       throws UsageException, InterruptedException {
     try {
       Target others =
@@ -433,7 +454,7 @@ final class Check {
       return others == null
           ? new MachineCheck(environment)
               .stopped(target.local(), "no other member was checked", List.of(), tool())
-          : watch(others, " (stopped on this node)", null);
+          : watch(others, STOPPED, null, sidecar, target);
     } catch (ProbeException unreachable) {
       return new MachineCheck(environment)
           .stopped(
@@ -513,7 +534,7 @@ final class Check {
       return from(known, target, past(target));
     }
     try {
-      return watch(target, place(target), past(target), sidecar);
+      return watch(target, place(target), past(target), sidecar, target);
     } catch (ProbeException unreachable) {
       ClientUrl first = ClientUrl.of(target.settings().endpoints().getFirst());
       if (request.monitors()

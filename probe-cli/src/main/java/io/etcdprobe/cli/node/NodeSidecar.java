@@ -1,5 +1,6 @@
 package io.etcdprobe.cli.node;
 
+import java.util.function.Predicate;
 import io.etcdprobe.cli.common.Environment;
 import io.etcdprobe.cli.common.Interrupt;
 import io.etcdprobe.cli.common.UsageException;
@@ -70,7 +71,7 @@ public final class NodeSidecar {
    */
   public record Response(@Nullable NodeReport report, String obstacle) {
     static final Response NONE = without("");
-    static final Response SILENT = without("did not respond");
+    static final Response SILENT = without("did not respond in time");
     static final Response OUTDATED = without("has no current report");
 
     static Response without(String obstacle) {
@@ -91,11 +92,28 @@ public final class NodeSidecar {
    */
   public record Late(@Nullable NodeReport report, History saved) {}
 
+  /**
+   * One request. Only the transfer has a time limit, because a new process on a busy node needs
+   * seconds to parse a report, and that is not the sidecar's delay.
+   *
+   * @param received completes when the sidecar has responded or the request has failed
+   * @param parsed completes after that, without a failure
+   */
+  record Request(
+      long sentNanos, CompletableFuture<?> received, CompletableFuture<Response> parsed) {
+
+    /** Returns the response if it is received within {@link SidecarSocket#LIMIT}, or already is. */
+    Response await() {
+      long left = sentNanos + SidecarSocket.LIMIT.toNanos() - System.nanoTime();
+      received.handle((_, _) -> true).completeOnTimeout(false, left, TimeUnit.NANOSECONDS).join();
+      return received.isDone() ? parsed.join() : Response.SILENT;
+    }
+  }
+
   private final Environment environment;
   private final boolean asked;
   private final @Nullable Path directory;
-  private CompletableFuture<Response> response;
-  private long sentNanos = System.nanoTime();
+  private Request request;
 
   /** The endpoints that a slow sidecar is still asked about; empty if it is not. */
   private List<URI> awaited = List.of();
@@ -106,7 +124,7 @@ public final class NodeSidecar {
     this.asked = asked;
     this.environment = environment;
     this.directory = directory;
-    response = send();
+    request = send();
   }
 
   /** Starts the request in the background. */
@@ -126,13 +144,17 @@ public final class NodeSidecar {
     return asked;
   }
 
-  private CompletableFuture<Response> send() {
+  private Request send() {
     if (directory == null) {
-      return CompletableFuture.completedFuture(Response.NONE);
+      CompletableFuture<Response> none = CompletableFuture.completedFuture(Response.NONE);
+      return new Request(System.nanoTime(), none, none);
     }
     Instant sent = Instant.now();
-    return SidecarSocket.ask(directory, OPEN)
-        .handle((json, failure) -> json == null ? failed(failure) : parse(json, sent));
+    CompletableFuture<byte[]> received = SidecarSocket.ask(directory, OPEN);
+    return new Request(
+        System.nanoTime(),
+        received,
+        received.handle((json, failure) -> json == null ? failed(failure) : parse(json, sent)));
   }
 
   private static Response failed(Throwable failure) {
@@ -202,8 +224,7 @@ public final class NodeSidecar {
           || interrupt.await(PAUSE)) {
         return ok ? Response.without("has not confirmed that the delays are over") : latest;
       }
-      response = send();
-      sentNanos = System.nanoTime();
+      request = send();
     }
   }
 
@@ -214,24 +235,28 @@ public final class NodeSidecar {
   /**
    * Returns whether a sidecar that was too slow for {@link #about} has since confirmed a problem.
    * Call this regularly while measuring, because it also asks again. It does not wait.
+   *
+   * @param usable selects the reports that can be the command's answer
    */
-  public boolean caughtUp(Target target) {
+  public boolean caughtUp(Target target, Predicate<NodeReport> usable) {
     return asked
-        && Boolean.TRUE.equals(environment.inputs().readOrNull(CAUGHT_UP, () -> askAgain(target)));
+        && Boolean.TRUE.equals(
+            environment.inputs().readOrNull(CAUGHT_UP, () -> askAgain(target, usable)));
   }
 
-  private boolean askAgain(Target target) {
-    if (!awaited.isEmpty() && response.isDone()) {
+  private boolean askAgain(Target target, Predicate<NodeReport> usable) {
+    if (!awaited.isEmpty()
+        && request.parsed().isDone()
+        && System.nanoTime() - request.sentNanos() >= PAUSE.toNanos()) {
       Response latest = latest(target, awaited);
-      NodeReport report = latest.report();
       if (!isSlow(latest)) {
-        late = report == null || NodeReport.trouble(report.watch()).isEmpty() ? null : report;
+        late =
+            Optional.ofNullable(latest.report())
+                .filter(report -> !NodeReport.trouble(report.watch()).isEmpty())
+                .filter(usable)
+                .orElse(null);
       }
-      response =
-          CompletableFuture.supplyAsync(
-                  this::send,
-                  CompletableFuture.delayedExecutor(PAUSE.toMillis(), TimeUnit.MILLISECONDS))
-              .thenCompose(sent -> sent);
+      request = send();
     }
     return late != null && late.state() == NodeReport.State.SETTLED;
   }
@@ -273,9 +298,7 @@ public final class NodeSidecar {
         || !target.isLocal(endpoints.getFirst(), environment.machine())) {
       return Response.NONE;
     }
-    long left = sentNanos + SidecarSocket.LIMIT.toNanos() - System.nanoTime();
-    Response latest =
-        response.copy().completeOnTimeout(Response.SILENT, left, TimeUnit.NANOSECONDS).join();
+    Response latest = request.await();
     NodeReport report = latest.report();
     if (report == null) {
       return latest;

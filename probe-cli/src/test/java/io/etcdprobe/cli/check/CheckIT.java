@@ -1,5 +1,19 @@
 package io.etcdprobe.cli.check;
 
+import io.etcdprobe.watch.history.SidecarSocket;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.cli.node.NodeReport;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Executor;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletableFuture;
+import java.time.Duration;
+import java.nio.channels.SocketChannel;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.ByteBuffer;
+import java.net.UnixDomainSocketAddress;
+import java.net.StandardProtocolFamily;
+import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -211,6 +225,78 @@ class CheckIT {
               "--verbose");
 
       assertThat(result.text()).contains("m1: member down", "(stopped on this node)", "2 of 3");
+    }
+  }
+
+  @Nightly
+  @Concurrent
+  @Test
+  void usesASlowSidecarAndTheLogWhenTheLocalMemberHasStopped() throws Exception {
+    Require.root();
+    Path etcd = Files.createDirectories(scratch.resolve("lib/etcd"));
+    Path history = scratch.resolve("history");
+    Path slow = Files.createDirectory(scratch.resolve("slow"));
+    try (EtcdCluster cluster = new EtcdCluster(etcd, 3);
+        ServerSocketChannel relay = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
+      Waits.await("the database lists all members")
+          .until(() -> StoredMembers.clientUrls(etcd.resolve("m1")).size() == 3);
+      Files.writeString(
+          Files.createDirectory(scratch.resolve("default")).resolve("etcd"),
+          "ETCD_NAME=m1\nETCD_LISTEN_CLIENT_URLS=" + cluster.url(0) + "\n");
+      ProbeProcess sidecar =
+          ProbeProcess.start(
+              scratch,
+              List.of(),
+              "sidecar",
+              "--listen=off",
+              "--endpoints=" + cluster.url(0),
+              "--history=" + history);
+      try {
+        sidecar.until("it knows the members", () -> Files.exists(history.resolve("members")));
+        cluster.member(0).kill();
+        Files.move(etcd.resolve("m1"), etcd.resolve("default"));
+        sidecar.until(
+            "it has confirmed that m1 is down",
+            () ->
+                NodeReport.parse(SidecarSocket.ask(history, Duration.ofMinutes(1)).get())
+                    .filter(each -> each.state() == NodeReport.State.SETTLED)
+                    .filter(each -> each.has(Cause.MEMBER_DOWN))
+                    .isPresent());
+        relay.bind(UnixDomainSocketAddress.of(slow.resolve("socket")));
+        Thread.ofVirtual().start(() -> relayLate(relay, history));
+
+        Result result =
+            afterMounts(
+                "--mount",
+                Mounts.over("/var/lib", "--bind \"$0\"/lib")
+                    + " && mount --bind \"$0\"/default /etc/default",
+                scratch,
+                "check",
+                "--verbose",
+                "--history=" + slow);
+
+        assertThat(result.text())
+            .contains("m1: member down", "(stopped on this node) through this node's sidecar")
+            .contains(" Log ");
+      } finally {
+        sidecar.signal("KILL");
+        sidecar.await();
+      }
+    }
+  }
+
+  /** Passes on a sidecar's responses after the time for which {@code check} waits at first. */
+  private static void relayLate(ServerSocketChannel relay, Path history) {
+    Executor late = CompletableFuture.delayedExecutor(4, TimeUnit.SECONDS);
+    while (relay.isOpen()) {
+      try (SocketChannel client = relay.accept()) {
+        client.write(
+            SidecarSocket.ask(history, Duration.ofMinutes(1))
+                .thenApplyAsync(ByteBuffer::wrap, late)
+                .join());
+      } catch (IOException | CompletionException ended) {
+        // The command or the test has ended.
+      }
     }
   }
 

@@ -1,5 +1,8 @@
 package io.etcdprobe.cli.node;
 
+import io.etcdprobe.watch.history.SidecarSocket;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.cli.node.NodeReport.State;
@@ -64,6 +67,22 @@ class NodeSidecarTest {
         .singleElement()
         .returns(List.of(), Finding::advice);
     assertThat(settled(-6, Cause.DISK_FULL).remark()).contains("has no current report");
+  }
+
+  @Test
+  void limitsTheTimeOfTheTransferButNotOfParsing() {
+    NodeSidecar.Response response = settled(1);
+    long overdue = System.nanoTime() - SidecarSocket.LIMIT.toNanos();
+    CompletableFuture<NodeSidecar.Response> parsing =
+        CompletableFuture.supplyAsync(
+            () -> response, CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS));
+
+    assertThat(new NodeSidecar.Request(overdue, new CompletableFuture<>(), parsing).await())
+        .isEqualTo(NodeSidecar.Response.SILENT);
+    assertThat(
+            new NodeSidecar.Request(overdue, CompletableFuture.completedFuture(""), parsing)
+                .await())
+        .isEqualTo(response);
   }
 
   @Test
