@@ -1,5 +1,6 @@
 package io.etcdprobe.cli.check;
 
+import io.etcdprobe.core.check.Retrospect;
 import io.etcdprobe.core.finding.ProcessExit;
 import io.etcdprobe.cli.common.Environment;
 import io.etcdprobe.cli.common.Interrupt;
@@ -416,8 +417,20 @@ final class Check {
         known != null && answers(known, target)
             ? from(known, target, null)
             : otherMembers(target, sidecar);
-    if (past != null && present.status().atLeast(Status.WARNING)) {
-      present = (received == null ? past : past.with(received.unsaved())).lookBack(present, "");
+    if (past != null && received != null) {
+      past = past.with(received.unsaved());
+    }
+    ClusterProbe probe = running;
+    if (present.status() == Status.OK && probe != null) {
+      // The member came back during the check, so the problem is now one of the past.
+      WatchReport all = probe.latest();
+      CheckReport back = new ClusterChecklist(all).report(tool(), " (restarted on this node)");
+      return past == null
+          ? back
+          : past.lookBack(back, all, Retrospect.totals(all, probe.pastMetrics()), "", true);
+    }
+    if (past != null && present.status() != Status.UNKNOWN) {
+      present = past.lookBack(present, "");
     }
     LogSource log = supervisedLog(target).orElse(target.local().log());
 

@@ -179,6 +179,26 @@ class CheckIT {
   @Nightly
   @Concurrent
   @Test
+  void looksBackWhenTheStoppedMemberReturnsDuringTheCheck() throws Exception {
+    Path varLib = Files.createDirectory(scratch.resolve("lib"));
+    Path stopped = Files.createDirectories(varLib.resolve("etcd/default/member/snap"));
+    Files.createDirectory(stopped.resolveSibling("wal"));
+    Path data = Files.createDirectory(scratch.resolve("data"));
+    try (EtcdCluster cluster = new EtcdCluster(data, 3)) {
+      Waits.await("the database lists all members")
+          .until(() -> StoredMembers.clientUrls(data.resolve("m1")).size() == 3);
+      // The check finds this data without a process, and then a member that responds.
+      Files.copy(data.resolve("m1/member/snap/db"), stopped.resolve("db"));
+
+      Result result = inNamespaces("--mount", varLib, "check", "--format=json");
+
+      assertThat(result.json().path("earlier").isObject()).as(result.out()).isTrue();
+    }
+  }
+
+  @Nightly
+  @Concurrent
+  @Test
   void reportsThatTheStoppedLocalMemberWasRemoved() throws Exception {
     Path varLib = Files.createDirectory(scratch.resolve("lib"));
     Path etcd = Files.createDirectory(varLib.resolve("etcd"));
