@@ -1,11 +1,10 @@
 package io.etcdprobe.watch.engine;
 
-import io.etcdprobe.fsync.host.supervisor.Systemd;
-import io.etcdprobe.core.common.installation.InstallationKind;
 import io.etcdprobe.core.attribution.host.LoadCulprits;
 import io.etcdprobe.core.attribution.keys.KeyEvidence;
 import io.etcdprobe.core.availability.ClusterAvailability;
 import io.etcdprobe.core.common.installation.Installation;
+import io.etcdprobe.core.common.installation.InstallationKind;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.explain.Assessment;
 import io.etcdprobe.core.explain.LiveAssessment;
@@ -28,6 +27,7 @@ import io.etcdprobe.core.watch.pod.PodReadings;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import io.etcdprobe.fsync.ProbeException;
+import io.etcdprobe.fsync.host.supervisor.Systemd;
 import io.etcdprobe.watch.client.access.Access;
 import io.etcdprobe.watch.client.access.AccessException;
 import io.etcdprobe.watch.client.access.ClientUrl;

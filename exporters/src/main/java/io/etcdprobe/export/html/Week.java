@@ -1,6 +1,5 @@
 package io.etcdprobe.export.html;
 
-import io.etcdprobe.core.timeline.Restart;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.text.Plural;
 import io.etcdprobe.core.common.text.WordList;
@@ -8,6 +7,7 @@ import io.etcdprobe.core.explain.Assessment;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.timeline.Availability;
+import io.etcdprobe.core.timeline.Restart;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.HistoryInterval;
 import io.etcdprobe.core.watch.history.Risk;

@@ -1,7 +1,5 @@
 package io.etcdprobe.cli.check;
 
-import io.etcdprobe.core.check.Retrospect;
-import io.etcdprobe.core.finding.ProcessExit;
 import io.etcdprobe.cli.common.Environment;
 import io.etcdprobe.cli.common.Interrupt;
 import io.etcdprobe.cli.common.StopSignals;
@@ -15,6 +13,7 @@ import io.etcdprobe.cli.settings.StoppedMember;
 import io.etcdprobe.cli.settings.Target;
 import io.etcdprobe.cli.watch.ClusterArguments;
 import io.etcdprobe.core.check.CheckReport;
+import io.etcdprobe.core.check.Retrospect;
 import io.etcdprobe.core.check.Supervision;
 import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.json.Tool;
@@ -26,6 +25,7 @@ import io.etcdprobe.core.explain.LookbackPeriod;
 import io.etcdprobe.core.explain.MemberLog;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.ProcessExit;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.pod.PodFindings;

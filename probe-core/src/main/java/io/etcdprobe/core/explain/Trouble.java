@@ -633,7 +633,8 @@ final class Trouble {
                         each.culprit()
                             .filter(blamed -> missing.contains(blamed.member()))
                             .isPresent())
-                    .thenComparing(each -> !secondary.test(each) && !isRefuted(each) && !isMinorBesideLink(each))
+                    .thenComparing(each ->
+                        !secondary.test(each) && !isRefuted(each) && !isMinorBesideLink(each))
                     .thenComparing(BEST_FOUNDED)
                     .reversed())
             .toList();

@@ -1,8 +1,5 @@
 package io.etcdprobe.fsync.host.supervisor;
 
-import java.util.function.ToLongFunction;
-import io.etcdprobe.core.finding.ProcessExit.Kind;
-import io.etcdprobe.core.finding.ProcessExit;
 import io.etcdprobe.core.check.Supervision.Exit;
 import io.etcdprobe.core.check.Supervision.How;
 import io.etcdprobe.core.check.Supervision.State;
@@ -11,6 +8,8 @@ import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.stall.LimitOwner;
 import io.etcdprobe.core.common.stall.WaitDetail;
 import io.etcdprobe.core.common.text.OneLine;
+import io.etcdprobe.core.finding.ProcessExit;
+import io.etcdprobe.core.finding.ProcessExit.Kind;
 import io.etcdprobe.fsync.host.facts.Cgroups;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.ToLongFunction;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,17 +1,17 @@
 package io.etcdprobe.fsync.host.supervisor;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import io.etcdprobe.core.finding.ProcessExit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.check.Supervision.Exit;
 import io.etcdprobe.core.check.Supervision.How;
+import io.etcdprobe.core.finding.ProcessExit;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the parsing of what systemd 252 prints. SupervisorIT asks a real one. */

@@ -46,7 +46,9 @@ public record HostShortage(double steal, double memory, double cpu, long nanos) 
         nanos);
   }
 
-  /** A reader that waits for a CPU takes its time late, so a counter can seem to outrun the clock. */
+  /**
+   * A reader that waits for a CPU takes its time late, so a counter can seem to outrun the clock.
+   */
   private static double share(@Nullable Long before, @Nullable Long after, long nanos) {
     return before == null || after == null
         ? 0

@@ -1,10 +1,10 @@
 package io.etcdprobe.core.watch.history;
 
-import io.etcdprobe.core.finding.ProcessExit;
 import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.stall.StallOrigin;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.MemberReport;
+import io.etcdprobe.core.finding.ProcessExit;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.UnwatchedMember;
 import io.etcdprobe.core.finding.WatchReport;

@@ -1,6 +1,5 @@
 package io.etcdprobe.core.watch.history;
 
-import io.etcdprobe.core.finding.ProcessExit;
 import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.WaitDetail;
@@ -9,6 +8,7 @@ import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Measure;
+import io.etcdprobe.core.finding.ProcessExit;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.timeline.MemberPeriod;
 import io.etcdprobe.core.timeline.MemberPeriod.State;

@@ -1,6 +1,5 @@
 package io.etcdprobe.core.watch.history;
 
-import io.etcdprobe.core.finding.ProcessExit;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.stall.StallReason;
@@ -11,6 +10,7 @@ import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Impact;
 import io.etcdprobe.core.finding.Measure;
+import io.etcdprobe.core.finding.ProcessExit;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.StallPeriod;
 import io.etcdprobe.core.member.EtcdMetric;
@@ -122,7 +122,9 @@ public record RecordedFinding(Finding finding, Instant from, Instant to) {
     }
     kept = withHeaviestLoad(kept, other);
     ProcessExit exit =
-        Stream.concat(exit().stream(), later.exit().stream()).reduce(ProcessExit::then).orElse(null);
+        Stream.concat(exit().stream(), later.exit().stream())
+            .reduce(ProcessExit::then)
+            .orElse(null);
     kept = exit == null ? kept : exit.addTo(kept);
     // An operator who looks for a limit finds its latest value.
     StallReason latest = later.finding.reason();

@@ -1,6 +1,5 @@
 package io.etcdprobe.core.watch.history;
 
-import io.etcdprobe.core.finding.ProcessExit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -16,6 +15,7 @@ import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.OngoingIncident;
+import io.etcdprobe.core.finding.ProcessExit;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.timeline.MemberPeriod;

@@ -1,8 +1,5 @@
 package io.etcdprobe.core.watch.history;
 
-import java.util.function.UnaryOperator;
-import io.etcdprobe.core.finding.Finding;
-import io.etcdprobe.core.finding.ProcessExit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -11,6 +8,8 @@ import io.etcdprobe.core.common.quorum.Majority;
 import io.etcdprobe.core.explain.Assessment;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.ProcessExit;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.member.ReadError;
@@ -28,6 +27,7 @@ import io.etcdprobe.testing.RecordBuilder;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

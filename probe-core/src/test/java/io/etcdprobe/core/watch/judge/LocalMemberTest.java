@@ -1,7 +1,5 @@
 package io.etcdprobe.core.watch.judge;
 
-import io.etcdprobe.core.watch.window.ClusterWindow;
-import io.etcdprobe.core.watch.fact.HostShortage;
 import static io.etcdprobe.core.watch.judge.Samples.MS;
 import static io.etcdprobe.core.watch.judge.Samples.SECOND;
 import static io.etcdprobe.core.watch.judge.Samples.cluster;
@@ -21,11 +19,13 @@ import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.fact.HostShortage;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
 import io.etcdprobe.core.watch.sidecar.HostReading;
 import io.etcdprobe.core.watch.sidecar.MemberVolumes;
 import io.etcdprobe.core.watch.sidecar.ProbeState;
+import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.testing.Steps;
 import java.time.Instant;
 import java.util.List;
