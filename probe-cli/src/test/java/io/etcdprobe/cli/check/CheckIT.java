@@ -185,10 +185,11 @@ class CheckIT {
     Files.createDirectory(stopped.resolveSibling("wal"));
     Path data = Files.createDirectory(scratch.resolve("data"));
     try (EtcdCluster cluster = new EtcdCluster(data, 3)) {
+      Path running = cluster.member(0).data();
       Waits.await("the database lists all members")
-          .until(() -> StoredMembers.clientUrls(data.resolve("m1")).size() == 3);
+          .until(() -> StoredMembers.clientUrls(running).size() == 3);
       // The check finds this data without a process, and then a member that responds.
-      Files.copy(data.resolve("m1/member/snap/db"), stopped.resolve("db"));
+      Files.copy(running.resolve("member/snap/db"), stopped.resolve("db"));
 
       Result result = inNamespaces("--mount", varLib, "check", "--format=json");
 
