@@ -193,7 +193,7 @@ public final class Explanations {
                 0,
                 List.of())),
         HistoryCoverage.NONE,
-        Map.of(),
+        Map.of(), null,
         null);
   }
 
@@ -330,7 +330,7 @@ public final class Explanations {
         null,
         incidents,
         HistoryCoverage.NONE,
-        Map.of(),
+        Map.of(), null,
         null);
   }
 }

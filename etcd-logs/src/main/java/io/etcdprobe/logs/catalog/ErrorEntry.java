@@ -28,9 +28,7 @@ public record ErrorEntry(
      */
     ANY,
     /** A fatal message from k3s or RKE2. */
-    K3S,
-    /** A kernel message. */
-    KERNEL
+    K3S
   }
 
   /** Makes immutable copies of the lists. */

@@ -150,7 +150,7 @@ public final class MessageCatalog {
    * Returns the texts that the given program's known errors start with. Each text is the start of
    * an example message, before any part that can vary.
    */
-  public static List<String> beginnings(Writer writer) {
+  private static List<String> beginnings(Writer writer) {
     return ENTRIES.stream()
         .filter(entry -> entry.writer() == writer)
         .flatMap(entry -> entry.beginnings().stream())
@@ -183,7 +183,7 @@ public final class MessageCatalog {
     // Cache the lookups, because a crash loop repeats one error with different times and ports.
     Map<String, Optional<KnownError>> seen = new HashMap<>();
     return events.replaceAll(event ->
-        TABLE.causes().containsKey(event.type())
+        TABLE.causes().containsKey(event.type()) || event.is(EventType.STORAGE_ERROR)
             ? seen.computeIfAbsent(
                     event.type() + NUMBER.matcher(event.quote()).replaceAll("0"),
                     _ -> error(event.quote(), event.type()))
@@ -193,9 +193,11 @@ public final class MessageCatalog {
   }
 
   private static Optional<KnownError> error(String text, EventType type) {
+    if (type == EventType.STORAGE_ERROR) {
+      return KernelErrors.find(text);
+    }
     Set<Cause> allowed = TABLE.causes().getOrDefault(type, Set.of());
     return ENTRIES.stream()
-        .filter(entry -> (entry.writer() == Writer.KERNEL) == (type == EventType.STORAGE_ERROR))
         .filter(entry -> allowed.contains(entry.error().cause()) && entry.matches(text))
         .findFirst()
         .map(ErrorEntry::error);

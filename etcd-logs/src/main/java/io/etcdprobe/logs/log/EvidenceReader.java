@@ -748,7 +748,7 @@ public final class EvidenceReader {
         all.isEmpty() ? ShortDelays.of(named.events()) : null,
         all,
         history.coverage(),
-        history.traces(),
+        history.traces(), null,
         logged);
   }
 

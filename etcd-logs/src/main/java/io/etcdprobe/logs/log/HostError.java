@@ -1,9 +1,9 @@
 package io.etcdprobe.logs.log;
 
+import io.etcdprobe.logs.catalog.KernelErrors;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.logs.catalog.ErrorEntry.Writer;
 import io.etcdprobe.logs.catalog.MessageCatalog;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,20 +16,22 @@ record HostError(EventType type, String header, String quote) {
   /** The maximum length of a prefix with the time, host and program. */
   private static final int HEADER_LENGTH = 130;
 
+  private static final int MESSAGE_LENGTH = 300;
+
   private static final String FATAL = " level=fatal msg=\"";
   private static final String SYSLOG = "kernel: ";
   private static final String TALOS = "kern: ";
-  private static final List<String> BEGINNINGS = MessageCatalog.beginnings(Writer.KERNEL);
 
   /** Returns the error in a line, or null if there is none. */
   static @Nullable HostError of(String line) {
     String header = line.substring(0, Math.min(line.length(), HEADER_LENGTH));
     int message = kernelMessage(header);
-    if (message >= 0 && BEGINNINGS.stream().anyMatch(each -> line.startsWith(each, message))) {
-      String text = LogRecord.plain(line.substring(message));
-      return MessageCatalog.isMessageOf(Writer.KERNEL, text)
-          ? new HostError(EventType.STORAGE_ERROR, line.substring(0, message), text)
-          : null;
+    if (message >= 0) {
+      String text = line.substring(message, Math.min(line.length(), message + MESSAGE_LENGTH));
+      if (KernelErrors.find(text.stripLeading()).isPresent()) {
+        return new HostError(
+            EventType.STORAGE_ERROR, line.substring(0, message), LogRecord.plain(text.strip()));
+      }
     }
     int fatal = header.indexOf(FATAL);
     if (fatal < 0) {

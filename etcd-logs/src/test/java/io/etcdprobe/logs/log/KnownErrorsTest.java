@@ -1,5 +1,7 @@
 package io.etcdprobe.logs.log;
 
+import io.etcdprobe.core.kernel.KernelMessage;
+import io.etcdprobe.watch.kernel.KernelTable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.text.Step;
@@ -57,13 +59,6 @@ class KnownErrorsTest {
               "Dec  1 06:30:00 m1 rke2[812]: time=\"2026-12-01T06:30:00Z\" level=fatal msg=\""
                   + escaped
                   + "\"");
-      case KERNEL ->
-          List.of(
-              "Dec  1 06:30:00 m1 kernel: " + example,
-              "Dec  1 06:30:00 m1 kernel: [ 4812.123456] " + example,
-              "[Tue Dec  1 06:30:00 2026] " + example,
-              "[ 4812.123456] " + example,
-              "m1: kern:     err: [2026-12-01T06:30:00.123456789Z]: " + example);
     };
   }
 
@@ -216,6 +211,33 @@ class KnownErrorsTest {
 
     assertThat(Answer.of(log)).isEqualTo("QUIET");
     assertThat(Answer.explained(log).members()).hasSize(1);
+  }
+
+  static Stream<String> kernelErrors() {
+    return KernelTable.rows().stream()
+        .filter(row -> row.kind().ofStorage() && row.kind() != KernelMessage.Kind.DELAYED)
+        .flatMap(row -> row.examples().stream());
+  }
+
+  @ParameterizedTest
+  @MethodSource("kernelErrors")
+  void findsEachStorageErrorOfTheKernelInEachLogFormat(String example) {
+    for (String prefix :
+        List.of(
+            "Dec  1 06:30:00 m1 kernel: ",
+            "Dec  1 06:30:00 m1 kernel: [ 4812.123456] ",
+            "[Tue Dec  1 06:30:00 2026] ",
+            "[ 4812.123456] ",
+            "m1: kern:     err: [2026-12-01T06:30:00.123456789Z]: ")) {
+      assertThat(Answer.explained(prefix + example + "\n").incidents())
+          .as(prefix)
+          .singleElement()
+          .satisfies(incident -> {
+            Incident.Culprit culprit = incident.culprit().orElseThrow();
+            assertThat(culprit.cause()).isEqualTo(Cause.DISK_ERROR);
+            assertThat(culprit.evidence().getFirst().error()).isPresent();
+          });
+    }
   }
 
   @Test

@@ -1,5 +1,15 @@
 package io.etcdprobe.watch.discovery;
 
+import java.util.stream.Stream;
+import io.etcdprobe.core.finding.InterfaceReading;
+import io.etcdprobe.core.finding.PeersReport;
+import io.etcdprobe.core.finding.MachineReading;
+import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.fsync.host.facts.StoppedFileSystems;
+import java.time.Instant;
+import io.etcdprobe.watch.kernel.KernelReader;
+import io.etcdprobe.watch.kernel.KernelLines;
+import io.etcdprobe.core.common.storage.Layer;
 import com.fasterxml.jackson.core.type.TypeReference;
 import io.etcdprobe.core.check.Supervision;
 import io.etcdprobe.core.common.installation.Installation;
@@ -73,6 +83,9 @@ public final class LocalMachine {
       Input.of("storage or memory at risk", Boolean.class).as(Input.Role.OPTIONAL);
   private static final Input<Supervision> SUPERVISION =
       Input.of("supervisor", Supervision.class).as(Input.Role.OPTIONAL);
+
+  private static final Input<KernelLines> KERNEL =
+      Input.of("kernel log", KernelLines.class).as(Input.Role.OPTIONAL);
 
   private final EtcdFinder finder;
 
@@ -198,20 +211,80 @@ public final class LocalMachine {
     return Objects.requireNonNullElse(found, new Supervision(null, List.of(), null));
   }
 
+  /** Returns what blocks a device, or else whether the file system on it has stopped. */
+  private @Nullable LayerFault blocked(@Nullable Path data, Installation installation) {
+    StorageStack stack = stackOf(data, installation);
+    if (stack == null || stack.layers().isEmpty()) {
+      return null;
+    }
+    LayerFault visible = new StackFaults(stack).blocking().orElse(stack.stopped());
+    if (visible != null || !finder.isSystem()) {
+      return visible;
+    }
+    // Before Linux 6.15, only the log shows an aborted journal that no write has run into yet.
+    Layer top = stack.layers().getFirst();
+    KernelLines log =
+        KernelReader.SYSTEM.read(
+            Instant.EPOCH, List.of(new StorageStack(stack.fileSystem(), List.of(top))), null);
+    return log != null && log.stopped()
+        ? StoppedFileSystems.SYSTEM.fault(stack.fileSystem(), top.device())
+        : null;
+  }
+
   /**
    * After failed writes, the directory itself can be unreadable, so its path may have to tell the
    * mount.
    */
-  private static @Nullable LayerFault blocked(@Nullable Path data, Installation installation) {
+  private static @Nullable StorageStack stackOf(@Nullable Path data, Installation installation) {
+    if (data != null) {
+      try {
+        return StackReader.SYSTEM.read(new TargetInspector().mountOf(data));
+      } catch (IOException unreadable) {
+        return StackReader.SYSTEM.read(Mount.of(data, ProcFs.SYSTEM.ownMounts()));
+      }
+    }
     try {
-      Mount mount =
-          data == null
-              ? Mount.of(Path.of(installation.dataDirectory().text()), ProcFs.SYSTEM.ownMounts())
-              : new TargetInspector().mountOf(data);
-      StorageStack stack = StackReader.SYSTEM.read(mount);
-      return stack == null ? null : new StackFaults(stack).blocking().orElse(null);
-    } catch (IOException | InvalidPathException unknown) {
+      return StackReader.SYSTEM.read(
+          Mount.of(Path.of(installation.dataDirectory().text()), ProcFs.SYSTEM.ownMounts()));
+    } catch (InvalidPathException unknown) {
       return null;
+    }
+  }
+
+  /**
+   * Returns the lines of the kernel's log that can concern the member, or null if we may not read
+   * it. This does not touch the member's file system, which may hang.
+   *
+   * @param from when the problem began
+   * @param measured a report that was made on this node; null if there is none
+   * @param data the member's data directory, or null
+   */
+  public @Nullable KernelLines kernelLog(
+      Instant from, @Nullable WatchReport measured, @Nullable Path data, Installation installation) {
+    return inputs.readOrNull(
+        KERNEL,
+        () -> {
+          if (!finder.isSystem()) {
+            return null;
+          }
+          MachineReading machine = measured == null ? null : measured.machine();
+          PeersReport peers = measured == null ? null : measured.peers();
+          InterfaceReading network = peers == null ? null : peers.device();
+          return KernelReader.SYSTEM.read(
+              from,
+              machine == null || machine.stacks().isEmpty()
+                  ? stacksByPath(data == null ? installation.dataDirectory().text() : data.toString())
+                  : machine.stacks(),
+              network == null ? null : network.name());
+        });
+  }
+
+  private static List<StorageStack> stacksByPath(String directory) {
+    try {
+      Mount mount = Mount.of(Path.of(directory), ProcFs.SYSTEM.ownMounts());
+      return Stream.ofNullable(StackReader.layoutOnly(Path.of("/sys")).read(mount)).toList();
+    } catch (InvalidPathException unknown) {
+      return List.of();
     }
   }
 

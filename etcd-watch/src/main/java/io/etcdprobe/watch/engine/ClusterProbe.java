@@ -193,7 +193,7 @@ public final class ClusterProbe implements AutoCloseable {
       return this;
     }
 
-    /** Asks systemd how the local member's process ended while it is down, if a unit runs it. */
+    /** Asks systemd and the kernel's log about the local member's exits and other problems. */
     public Builder askSystemd() {
       asksSystemd = true;
       return this;
@@ -257,6 +257,7 @@ public final class ClusterProbe implements AutoCloseable {
   private final LiveAssessment incidents = new LiveAssessment(history);
   private final PeerViews peers;
   private final @Nullable ExitWatch exits;
+  private final @Nullable KernelWatch kernel;
   private volatile WatchReport latest;
 
   /** The latest report before its steps and this machine's readings were completed. */
@@ -295,6 +296,10 @@ public final class ClusterProbe implements AutoCloseable {
     exits =
         setup.asksSystemd && host != null && setup.installation.kind() == InstallationKind.SYSTEMD
             ? new ExitWatch(since -> Systemd.exit(unit, since))
+            : null;
+    kernel =
+        setup.asksSystemd && host != null
+            ? new KernelWatch(setup.machine, setup.installation)
             : null;
     if (setup.sources != null && setup.pods == null) {
       watch.compareNode(setup.sources, () -> setup.machine.finder().stopped(), setup.memberStopped);
@@ -479,6 +484,9 @@ public final class ClusterProbe implements AutoCloseable {
     }
     if (exits != null) {
       report = exits.addTo(report, watch.localMember(), localStopped(), System.nanoTime());
+    }
+    if (kernel != null) {
+      report = kernel.addTo(report, watch.localMember());
     }
     Evaluation evaluation = watch.evaluation();
     if (setup.pods != null && evaluation != null) {

@@ -37,7 +37,7 @@ class ExplainChapterTest {
                 null,
                 incidents,
                 HistoryCoverage.NONE,
-                Map.of(),
+                Map.of(), null,
                 null))
         .html();
   }

@@ -48,6 +48,7 @@ final class LibC {
   static final Function UNLINKAT = new Function("unlinkat");
   static final Function RENAMEAT = new Function("renameat");
   static final Function CLOSE = new Function("close");
+  static final Function READ = new Function("read");
   static final Function WRITE = new Function("write");
   static final Function PWRITE = new Function("pwrite");
   static final Function FSYNC = new Function("fsync");

@@ -128,7 +128,7 @@ class SpaceCheckTest {
             Layer.Io.NONE,
             state,
             null,
-            List.of());
+            List.of(), null);
     return new TargetFacts(
         "/data",
         "btrfs",

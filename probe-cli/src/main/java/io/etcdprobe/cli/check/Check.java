@@ -1,5 +1,8 @@
 package io.etcdprobe.cli.check;
 
+import io.etcdprobe.export.text.check.KernelText;
+import io.etcdprobe.watch.kernel.KernelLines;
+import io.etcdprobe.core.check.KernelQuestion;
 import io.etcdprobe.cli.common.Environment;
 import io.etcdprobe.cli.common.Interrupt;
 import io.etcdprobe.cli.common.StopSignals;
@@ -109,6 +112,9 @@ final class Check {
   /** Why this node's sidecar did not give the result; empty if it did, or if there is none. */
   private String remark = "";
 
+  /** What to look for in the kernel's log if this node's member is down, or else null. */
+  private @Nullable KernelQuestion exit;
+
   /** The latest report of this node's sidecar that was received, or null. */
   private @Nullable NodeReport received;
 
@@ -153,7 +159,30 @@ final class Check {
           case Target.Remote remote -> remote(remote, nodeSidecar);
           case Target.Stopped stopped -> atStopped(stopped, nodeSidecar);
         };
-    return target instanceof Target.Sidecar ? report : fit(report, target);
+    return target instanceof Target.Sidecar ? report : withKernelLog(fit(report, target), target);
+  }
+
+  /** Reads the kernel's log if this node has a member, and the result has a problem. */
+  private CheckReport withKernelLog(CheckReport report, Target target) {
+    LocalEtcd local = target.local();
+    if (request.monitors() || report.status() == Status.OK || (local == null && exit == null)) {
+      return report;
+    }
+    Installation installation = installation(target);
+    String member = installation.member();
+    KernelQuestion question = exit != null ? exit : KernelQuestion.of(report, member).orElse(null);
+    KernelLines lines =
+        question == null
+            ? null
+            : machine.kernelLog(
+                question.from(),
+                report.watch(),
+                local == null ? null : local.dataDirectory(),
+                installation);
+    return question == null || lines == null
+        ? report
+        : new KernelText(report, question)
+            .with(lines.around(member, question.from(), question.to()));
   }
 
   /**
@@ -626,6 +655,7 @@ final class Check {
   }
 
   private CheckReport down(CheckReport present, Supervision node, MemberLog log, Target target) {
+    exit = KernelQuestion.ofExit(present.time(), node, log);
     return new SupervisionText(present.with(node, log), node, installation(target)).down(log);
   }
 

@@ -133,6 +133,9 @@ public final class ExplainCommand extends ProbeCommand implements KubernetesOpti
 
   private @Nullable KubernetesOptions kubernetes;
 
+  /** The kernel of this node, if its member's log was read. */
+  private @Nullable NodeKernel kernel;
+
   @Override
   public void use(KubernetesOptions plugin) {
     kubernetes = plugin;
@@ -180,7 +183,8 @@ public final class ExplainCommand extends ProbeCommand implements KubernetesOpti
       if (prometheus.given()) {
         reader.read(prometheus.server(), prometheus.selector());
       }
-      return reader.explain(Version.number());
+      Explanation explanation = reader.explain(Version.number());
+      return kernel == null ? explanation : kernel.addTo(explanation);
     }
   }
 
@@ -283,6 +287,14 @@ public final class ExplainCommand extends ProbeCommand implements KubernetesOpti
                 + Objects.requireNonNullElse(tail.problem(), OneLine.of("reading " + log.name()))
                 + (tail.isCut() ? " (only its end, so line numbers start there)" : ""));
     tail.feed(reader);
+    kernel =
+        found == null
+            ? new NodeKernel(machine, machine.installationWithoutData(environment().shell()), null)
+            : new NodeKernel(
+                machine,
+                machine.installation(found.etcd(), environment().shell()),
+                found.etcd().dataDirectory());
+    kernel.feed(reader);
     return null;
   }
 

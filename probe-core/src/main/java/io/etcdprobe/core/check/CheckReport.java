@@ -81,6 +81,12 @@ public record CheckReport(
     return with(status, Stream.concat(items.stream(), rows.stream()).toList(), earlier);
   }
 
+  /** Returns a copy in which a row takes the place of those on its topic. */
+  public CheckReport withOnly(Item row) {
+    return with(status, items.stream().filter(each -> each.topic != row.topic).toList(), earlier)
+        .withRows(List.of(row));
+  }
+
   /** What a result is about in the first place. */
   public enum Lead {
     /** What was measured now. A problem of the present always leads. */

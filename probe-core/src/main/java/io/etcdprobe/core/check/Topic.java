@@ -25,7 +25,8 @@ public enum Topic implements Keyed {
   EARLIER("Earlier"),
   RISK("Risk"),
   HISTORY("History"),
-  LOG("Log");
+  LOG("Log"),
+  KERNEL("Kernel");
 
   private final String title;
 

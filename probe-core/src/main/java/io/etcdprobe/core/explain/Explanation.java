@@ -1,5 +1,6 @@
 package io.etcdprobe.core.explain;
 
+import io.etcdprobe.core.kernel.KernelLog;
 import static com.fasterxml.jackson.annotation.JsonProperty.Access.READ_ONLY;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
@@ -59,6 +60,8 @@ import org.jspecify.annotations.Nullable;
  * @param incidents the incidents, oldest first
  * @param history the time that a sidecar's history covers
  * @param traces the files that {@code watch --replay} can show, by the ID of the history's record
+ * @param kernel what this node's kernel logged around the worst incident; null if its log was not
+ *     read
  * @param logged what the logs show, for merging with other sources
  */
 @JsonPropertyOrder({"verdict", "status", "blames"})
@@ -80,6 +83,7 @@ public record Explanation(
     List<Incident> incidents,
     HistoryCoverage history,
     Map<String, String> traces,
+    @Nullable KernelLog kernel,
     @JsonIgnore @Nullable Observations logged) {
 
   private static final int MAX_PLANNED = 100;
@@ -146,6 +150,13 @@ public record Explanation(
     totals = List.copyOf(totals);
     incidents = List.copyOf(incidents);
     traces = Map.copyOf(traces);
+  }
+
+  /** Returns a copy with what this node's kernel logged. */
+  public Explanation with(KernelLog log) {
+    return new Explanation(
+        tool, sources, members, others, timing, timingKnown, electionsKnown, zoneAssumed, dropped,
+        working, planned, restarts, totals, slow, incidents, history, traces, log, logged);
   }
 
   /** Returns the total time range that the logs and metrics cover. */

@@ -313,7 +313,8 @@ public record ClusterChecklist(WatchReport watch, String machine) {
           EARLIER,
           RISK,
           HISTORY,
-          LOG ->
+          LOG,
+          KERNEL ->
           throw new IllegalArgumentException(topic + " is not measured by a watch");
     };
   }

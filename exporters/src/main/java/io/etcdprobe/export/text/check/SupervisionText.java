@@ -96,14 +96,32 @@ public record SupervisionText(CheckReport present, Supervision node, Installatio
       return report;
     }
     boolean explained = log.exit().filter(each -> each.cause() == Cause.DISK_ERROR).isPresent();
+    boolean mount = fault.kind().ofFileSystem();
+    Unit unit = node.unit();
+    Step start =
+        mount && unit != null && installation.kind() == InstallationKind.SYSTEMD
+            ? start("Then start etcd", unit)
+            : Step.start("Then start etcd.", null);
+    if (mount || report.items().stream().anyMatch(each -> each.topic() == Topic.FILESYSTEM)) {
+      report =
+          report.withOnly(
+              new Item(
+                  Topic.FILESYSTEM,
+                  Status.CRITICAL,
+                  mount ? "takes no writes until it is mounted again" : fault.text()));
+    }
+    // A new mount comes first whatever the log says, because it may be on that file system.
+    boolean enough = log.exit().filter(each -> each.cause().needsRecovery()).isEmpty() && mount;
     return report.withLead(
         (explained ? present : report).headline() + ". It cannot write, because " + fault.text(),
         report.impact(),
         Step.concat(
             LayerSteps.MEASURED.of(fault),
-            explained && onlyMissing()
-                ? List.of(Step.start("Then start etcd.", null), LayerSteps.AFTER_FAILED_WRITES)
-                : report.next()));
+            enough
+                ? List.of(start)
+                : explained && onlyMissing()
+                    ? List.of(start, LayerSteps.AFTER_FAILED_WRITES)
+                    : report.next()));
   }
 
   private CheckReport exit(MemberLog log) {

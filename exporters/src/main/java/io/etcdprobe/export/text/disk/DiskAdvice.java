@@ -1,5 +1,6 @@
 package io.etcdprobe.export.text.disk;
 
+import io.etcdprobe.core.common.storage.StorageStack;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.latency.Phase;
 import io.etcdprobe.core.common.limit.Status;
@@ -251,6 +252,12 @@ public final class DiskAdvice {
 
   private String fix() {
     Bottleneck found = report.bottleneck();
+    StorageStack stack = report.target().stack();
+    if (stack != null
+        && stack.remote().isPresent()
+        && (found == null || found.kind() == Bottleneck.Kind.SLOW_FLUSH)) {
+      return LayerSteps.CHECK_TARGET.text();
+    }
     if (found == null) {
       return main.bound() == Bound.STALL
               && report.latency(Phase.WAL_FSYNC).quantileNanos(0.5) < SLOW_MEDIAN_NANOS

@@ -1,5 +1,6 @@
 package io.etcdprobe.export.text.explain;
 
+import io.etcdprobe.core.kernel.KernelLog;
 import static io.etcdprobe.export.text.explain.ScreenLayout.row;
 
 import io.etcdprobe.core.common.latency.LatencyText;
@@ -78,6 +79,7 @@ public final class ExplainText {
       verdict(lead.verdict(), 5);
       layout.blank();
       lead.addRows();
+      kernel();
       explanation
           .connectionError()
           .ifPresent(text -> layout.required(Priority.INPUT, text, 3, 2, row("client")));
@@ -108,6 +110,25 @@ public final class ExplainText {
       layout.optional(Priority.SPACING, layout.limited("Add -v for details.", 1, Page::text));
     }
     layout.write();
+  }
+
+  private void kernel() {
+    KernelLog log = explanation.kernel();
+    if (log == null) {
+      return;
+    }
+    String text =
+        Stream.concat(
+                log.shown().stream()
+                    .map(each ->
+                        times.day(TimeRange.of(each.time(), each.time()).toNanos())
+                            + ": "
+                            + each.quote()),
+                Stream.ofNullable(log.problem()))
+            .collect(Collectors.joining("; "));
+    if (!text.isEmpty()) {
+      layout.required(Priority.INPUT, text, 5, 2, row("kernel"));
+    }
   }
 
   private void verdict(String text, int lines) {

@@ -1,5 +1,7 @@
 package io.etcdprobe.export.text.explain;
 
+import io.etcdprobe.core.kernel.KernelMessage;
+import io.etcdprobe.core.kernel.KernelLog;
 import static io.etcdprobe.export.text.explain.ScreenLayout.row;
 
 import io.etcdprobe.core.common.latency.LatencyText;
@@ -239,7 +241,8 @@ record IncidentText(
     incident
         .culprit()
         .ifPresentOrElse(
-            culprit -> layout.next(Step.concat(restoreQuorum(), advice(culprit))), this::missing);
+            culprit -> layout.next(Step.concat(restoreQuorum(), afterKernelLog(culprit))),
+            this::missing);
     String trace =
         Optional.ofNullable(incident.recorded()).stream()
             .flatMap(each -> each.records().stream())
@@ -251,6 +254,21 @@ record IncidentText(
           Step.run("See what the sidecar saw", "sudo etcd-probe watch --replay").reported(trace);
       layout.optional(Priority.DETAIL, page -> page.footer("Replay", List.of(replay)));
     }
+  }
+
+  /** A line about one of etcd's own devices replaces the steps that search for the device. */
+  private List<Step> afterKernelLog(Culprit culprit) {
+    KernelLog log = explanation.kernel();
+    if (log == null || !log.member().equals(culprit.member())) {
+      return advice(culprit);
+    }
+    KernelMessage reason = log.reason(culprit.cause()).orElse(null);
+    if (reason == null || culprit.cause() != Cause.DISK_ERROR) {
+      return log.resolve(advice(culprit), reason);
+    }
+    return List.of(
+        Step.of("The kernel logged that " + reason.meaning() + ". " + reason.fix()),
+        Step.run("If etcd is still down, get the commands", "sudo etcd-probe check"));
   }
 
   /** Returns the steps for each fault. The one that was seen last comes first, as it may go on. */

@@ -221,7 +221,7 @@ class OneScreenTest {
         null,
         incidents,
         HistoryCoverage.NONE,
-        Map.of(),
+        Map.of(), null,
         null);
   }
 }

@@ -1,5 +1,6 @@
 package io.etcdprobe.fsync.host.facts;
 
+import java.util.HashSet;
 import static io.etcdprobe.fsync.host.facts.SmallFile.text;
 
 import io.etcdprobe.core.common.storage.Layer;
@@ -90,6 +91,10 @@ public final class StackReader {
    * @param device the kernel's name, such as {@code vda1} or {@code dm-0}
    */
   public StorageStack read(@Nullable String fileSystem, String device) {
+    return read(fileSystem, device, null);
+  }
+
+  private StorageStack read(@Nullable String fileSystem, String device, @Nullable Mount mount) {
     SequencedMap<String, Layer> found = new LinkedHashMap<>();
     try {
       if (!device.isEmpty()) {
@@ -98,7 +103,13 @@ public final class StackReader {
     } catch (IOException | InvalidPathException gone) {
       found.clear();
     }
-    return new StorageStack(fileSystem, List.copyOf(found.sequencedValues().reversed()));
+    return new StorageStack(
+        fileSystem,
+        List.copyOf(found.sequencedValues().reversed()),
+        found.isEmpty()
+            ? null
+            : new StoppedFileSystems(sys.resolveSibling("proc"), sys)
+                .find(fileSystem, device, mount));
   }
 
   /** Returns the stack under a mount, or null if it has no block device. */
@@ -106,7 +117,29 @@ public final class StackReader {
     Path device = mount == null ? null : new DeviceFacts(sys).directory(mount);
     return mount == null || device == null
         ? null
-        : read(mount.type(), String.valueOf(device.getFileName()));
+        : read(mount.type(), String.valueOf(device.getFileName()), mount);
+  }
+
+  /**
+   * Returns the names that the kernel's log can use for a layer: its own, its number, and those of
+   * its controller, port, SCSI address or iSCSI session.
+   */
+  public Set<String> namesInLog(Layer layer) {
+    Set<String> names = new HashSet<>(List.of(layer.device(), layer.number()));
+    try {
+      Path directory = sys.resolve("class/block").resolve(layer.device()).toRealPath();
+      for (Path part : directory) {
+        names.add(part.toString());
+        names.add(part.toString().replace("session", "connection"));
+      }
+      RemoteDevices.controllers(directory)
+          .forEach(each -> names.add(String.valueOf(each.getFileName())));
+    } catch (IOException | InvalidPathException gone) {
+      // A device that was removed has only its own names.
+    }
+    names.removeIf(each -> each.chars().noneMatch(Character::isDigit));
+    names.add(layer.device());
+    return names;
   }
 
   /** Returns the space of a directory, with no more free than its thin pool has. */
@@ -184,7 +217,8 @@ public final class StackReader {
           case MULTIPATH -> paths(status.apply(mapping), below);
           default -> null;
         },
-        below.stream().map(Layer::device).toList());
+        below.stream().map(Layer::device).toList(),
+        kind == Kind.DISK || kind == Kind.UNKNOWN ? new RemoteDevices(sys).of(directory) : null);
   }
 
   /** LVM also resumes devices outside of this stack, such as snapshots, so all of them count. */
@@ -332,14 +366,19 @@ public final class StackReader {
         0);
   }
 
-  /** The status has each path's number, followed by A if it is active, or F if it has failed. */
+  /**
+   * The status has each path's number, followed by A if it is active, or F if it has failed. A lost
+   * connection is visible without it.
+   */
   private static Layer.@Nullable Redundancy paths(String status, List<Layer> below) {
+    boolean visible = status.contains(" multipath ");
     List<String> working =
         below.stream()
-            .filter(each -> status.contains(" " + each.number() + " A "))
+            .filter(each -> !visible || status.contains(" " + each.number() + " A "))
+            .filter(each -> each.remote() == null || !each.remote().lost())
             .map(Layer::device)
             .toList();
-    return status.contains(" multipath ")
+    return visible || working.size() < below.size()
         ? new Layer.Redundancy(null, below.size(), working, List.of(), 1, null, 0)
         : null;
   }

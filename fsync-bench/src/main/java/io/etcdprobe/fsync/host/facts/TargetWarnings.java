@@ -1,5 +1,6 @@
 package io.etcdprobe.fsync.host.facts;
 
+import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.common.storage.TargetFacts;
 import io.etcdprobe.core.common.storage.TargetWarning;
 import io.etcdprobe.core.common.text.HostCommand;
@@ -71,14 +72,14 @@ final class TargetWarnings {
 
   static List<TargetWarning> of(TargetFacts target) {
     List<TargetWarning> warnings = new ArrayList<>();
-    fileSystem(target.fileSystem(), warnings);
+    fileSystem(target.fileSystem(), target.mountSource(), warnings);
     options(target, warnings);
     device(target, warnings);
     space(target, warnings);
     return warnings;
   }
 
-  private static void fileSystem(String type, List<TargetWarning> warnings) {
+  private static void fileSystem(String type, String source, List<TargetWarning> warnings) {
     if (MEMORY.contains(type)) {
       warnings.add(
           judged(
@@ -94,8 +95,11 @@ final class TargetWarnings {
     } else if (NETWORK.contains(type)) {
       warnings.add(
           judged(
-              "network-file-system",
-              type + " is a network file system, so any network fault stalls etcd",
+              TargetWarning.NETWORK,
+              type
+                  + " from "
+                  + OneLine.brief(source)
+                  + " is a network file system, so any network fault stalls etcd",
               Step.of("Use a local disk.")));
     } else if (SHARED.contains(type)) {
       warnings.add(

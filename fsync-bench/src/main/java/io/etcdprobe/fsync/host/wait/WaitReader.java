@@ -242,10 +242,15 @@ public final class WaitReader {
         .or(() -> faults.slowArray().filter(_ -> compared).map(slowLayer))
         .or(() ->
             stack.disks().stream()
-                .map(Layer::device)
-                .filter(each -> slow(each, nowNanos))
+                .filter(each -> slow(each.device(), nowNanos))
                 .findFirst()
-                .map(each -> slowDisk(each, nowNanos)))
+                .map(each -> {
+                  Found found = slowDisk(each.device(), nowNanos);
+                  return StackFaults.slowTarget(each)
+                      .filter(_ -> found.reason() == WaitReason.DEVICE)
+                      .map(slowLayer)
+                      .orElse(found);
+                }))
         .or(() ->
             stack.layers().stream()
                 .flatMap(each -> ioLimit(each.device(), nowNanos).stream())

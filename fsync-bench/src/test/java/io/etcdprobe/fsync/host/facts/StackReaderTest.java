@@ -1,5 +1,6 @@
 package io.etcdprobe.fsync.host.facts;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.storage.LayerFault;
@@ -203,6 +204,93 @@ class StackReaderTest {
 
     write("dm-4/dm/uuid", "other");
     assertThat(new StackFaults(read("dm-5")).slowByItself()).isEmpty();
+  }
+
+  /** Creates a device below /sys/devices, whose path names its transport. */
+  private void attached(String parent, String name) throws IOException {
+    Path device = Files.createDirectories(sys.resolve("devices").resolve(parent).resolve(name));
+    Files.createSymbolicLink(sys.resolve("class/block").resolve(name), device);
+  }
+
+  private void iscsi(String name, int session, String state) throws IOException {
+    attached("platform/host2/session" + session + "/target2:0:0/2:0:0:1/block", name);
+    write(name + "/device/state", state);
+    for (String file :
+        List.of(
+            "iscsi_session/session%d/targetname=iqn.2026-01.example:etcd",
+            "iscsi_connection/connection%d:0/persistent_address=10.9.1.2")) {
+      String[] pair = file.formatted(session).split("=", 2);
+      Path path = sys.resolve("class").resolve(pair[0]);
+      Files.createDirectories(path.resolveSibling(""));
+      Files.writeString(path, pair[1]);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"running,", "blocked, TARGET_LOST", "transport-offline, TARGET_LOST"})
+  void namesAnIscsiTargetAndItsLostConnection(String state, @Nullable Kind expected)
+      throws IOException {
+    iscsi("sda", 1, state);
+    StorageStack stack = read("sda");
+
+    assertThat(stack.remote().orElseThrow().target())
+        .isEqualTo("iqn.2026-01.example:etcd at 10.9.1.2");
+    assertThat(new StackFaults(stack).blocking().map(LayerFault::kind))
+        .isEqualTo(Optional.ofNullable(expected));
+    assertThat(StackReader.layoutOnly(sys).namesInLog(stack.layers().getFirst()))
+        .contains("sda", "session1", "connection1", "2:0:0:1");
+  }
+
+  @Test
+  void takesOneLostPathForLostRedundancyEvenWithoutRoot() throws IOException {
+    iscsi("sda", 1, "running");
+    iscsi("sdb", 2, "transport-offline");
+    mapped("dm-9", "mpatha", "mpath-1", "sda", "sdb");
+    StackFaults faults = new StackFaults(read("dm-9"));
+
+    assertThat(faults.blocking()).isEmpty();
+    assertThat(faults.degraded().map(LayerFault::kind)).contains(Kind.PATHS_LOST);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"pcie, resetting,", "tcp, live, false", "tcp, connecting, true"})
+  void tellsNvmeOverFabricsFromALocalDrive(String transport, String state, @Nullable Boolean lost)
+      throws IOException {
+    attached("virtual/nvme-subsystem/nvme-subsys0", "nvme0n1");
+    Path controller =
+        Files.createDirectory(sys.resolve("devices/virtual/nvme-subsystem/nvme-subsys0/nvme3"));
+    Files.writeString(controller.resolve("transport"), transport);
+    Files.writeString(controller.resolve("state"), state);
+
+    assertThat(read("nvme0n1").remote().map(each -> each.lost()))
+        .isEqualTo(Optional.ofNullable(lost));
+  }
+
+  /** The journal's thread started at second 1500. */
+  @ParameterizedTest
+  @CsvSource({
+    "rw, , 0, false",
+    "emergency_ro, , 0, true",
+    "shutdown, , 0, true",
+    "rw, ext4_journal_check_start, 1600, true",
+    "rw, ext4_journal_check_start, 1400, false",
+    "rw, ext4_lookup, 1600, false"
+  })
+  void findsAJournalThatWasAbortedDuringThisMount(
+      String option, @Nullable String function, long time, boolean aborted, @TempDir Path proc)
+      throws IOException {
+    Path state = Files.createDirectories(sys.resolve("fs/ext4/sda"));
+    Files.writeString(state.resolve("last_error_func"), String.valueOf(function));
+    Files.writeString(state.resolve("last_error_time"), Long.toString(time));
+    Files.writeString(state.resolve("journal_task"), "77");
+    Files.writeString(Files.createDirectories(proc.resolve("fs/ext4/sda")).resolve("options"), option);
+    Files.writeString(proc.resolve("stat"), "btime 1000\n");
+    Files.writeString(
+        Files.createDirectory(proc.resolve("77")).resolve("stat"),
+        "77 (jbd2/sda-8) S" + " 0".repeat(18) + " 50000 0");
+
+    assertThat(new StoppedFileSystems(proc, sys).find("ext4", "sda", null) != null)
+        .isEqualTo(aborted);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.common.storage;
 
+import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.common.json.Keyed;
 import java.util.List;
 import java.util.Optional;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param redundancy the state of an array or a multipath device; null for other kinds, or if
  *     unknown
  * @param below the kernel's names of the devices that it is built on
+ * @param remote the server that has its data; null if it is not known to be on the network
  */
 public record Layer(
     Kind kind,
@@ -35,7 +37,8 @@ public record Layer(
     Io io,
     @Nullable Pool pool,
     @Nullable Redundancy redundancy,
-    List<String> below) {
+    List<String> below,
+    @Nullable Remote remote) {
 
   /** Copies the list. */
   public Layer {
@@ -179,6 +182,21 @@ public record Layer(
     }
   }
 
+  /**
+   * The other end of a device that is on the network.
+   *
+   * @param protocol the protocol's name, such as {@code iSCSI}
+   * @param target the name and the address of the storage; empty if the kernel does not show them
+   * @param lost whether the kernel has noticed that the connection is down
+   */
+  public record Remote(String protocol, String target, boolean lost) {
+
+    /** Returns a noun phrase, such as "the iSCSI storage iqn.2026-01.example:a at 10.0.0.9". */
+    public String text() {
+      return OneLine.cut(OneLine.of("the " + protocol + " storage " + target).strip(), 200);
+    }
+  }
+
   /** Returns the usage if this is a thin pool whose usage is visible. */
   public Optional<PoolUsage> usage() {
     return Optional.ofNullable(pool).map(Pool::usage);
@@ -197,6 +215,7 @@ public record Layer(
         io.since(then.io),
         pool,
         redundancy,
-        below);
+        below,
+        remote);
   }
 }

@@ -10,8 +10,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param kind the kind of fault
  * @param layer the layer's name, as its tools take it
- * @param part the slow disk of an array, the action that it is busy with, or the logical volume
- *     that a suspended device belongs to; otherwise null
+ * @param part the slow disk of an array, the action that it is busy with, the logical volume
+ *     that a suspended device belongs to, the storage on the network, or the only mount point of a
+ *     stopped file system; otherwise null
  * @param amount the number of missing disks or paths, the size in bytes of what is full, the rough
  *     speed of a sync in bytes per second, or the most tables that a device is known to have while
  *     one is suspended; otherwise 0
@@ -49,7 +50,20 @@ public record LayerFault(Kind kind, String layer, @Nullable String part, long am
     /**
      * A thin volume or one with a classic snapshot is slow, although the devices below it are not.
      */
-    SLOW_VOLUME
+    SLOW_VOLUME,
+    /** The connection to a disk on the network is down. */
+    TARGET_LOST,
+    /** A disk on the network is slow, or completes no request. */
+    SLOW_TARGET,
+    /** ext4 has aborted its journal, and needs a check and a new mount. */
+    JOURNAL_ABORTED,
+    /** Another file system has shut down, and needs a new mount. */
+    SHUT_DOWN;
+
+    /** Returns whether the fault is in the file system, and not in a device below it. */
+    public boolean ofFileSystem() {
+      return this == JOURNAL_ABORTED || this == SHUT_DOWN;
+    }
   }
 
   /** Returns a clause that can follow "because". */
@@ -75,7 +89,15 @@ public record LayerFault(Kind kind, String layer, @Nullable String part, long am
       case SLOW_DISK, SLOW_NEEDED_DISK -> about + ", one disk of the array " + name + ", is slow";
       case SLOW_CRYPT -> "writes wait in dm-crypt (" + name + ")";
       case SLOW_VOLUME -> "writes wait in LVM (" + name + ")";
+      case TARGET_LOST -> name + " has lost its connection to " + target();
+      case SLOW_TARGET -> "writes wait for " + target();
+      case JOURNAL_ABORTED -> "ext4 on " + name + " has aborted its journal";
+      case SHUT_DOWN -> "the file system on " + name + " has shut down";
     };
+  }
+
+  private String target() {
+    return OneLine.of(Objects.requireNonNullElse(part, "its storage"));
   }
 
   /** Describes a value of md/sync_action. */

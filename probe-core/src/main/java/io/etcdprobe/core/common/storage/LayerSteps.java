@@ -1,5 +1,6 @@
 package io.etcdprobe.core.common.storage;
 
+import java.util.Map;
 import io.etcdprobe.core.common.text.Argument;
 import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
@@ -24,10 +25,14 @@ public record LayerSteps(Function<String, Argument> origin) {
 
   /** An I/O error alone does not tell which layer failed. */
   public static final Step FIND_FAILED_DEVICE =
-      Step.run(
-          "See which device failed. A full thin pool fails writes too, so a disk is at fault only"
-              + " if the errors name it",
-          HostCommand.KERNEL_ERRORS);
+      Step.of("Check the storage under the volume. A full thin pool fails writes too.")
+          .then(Step.run("To see which device failed", HostCommand.KERNEL_ERRORS));
+
+  /** The step for storage on the network that is slow or fails requests. */
+  public static final Step CHECK_TARGET =
+      Step.of(
+          "etcd's storage is on the network, so check the storage server's health and load, and"
+              + " the network path to it.");
 
   /** ext4 and XFS stay unusable after a failed write to their journal. */
   public static final Step AFTER_FAILED_WRITES =
@@ -91,16 +96,22 @@ public record LayerSteps(Function<String, Argument> origin) {
                   .fill("ARRAY", origin.apply(layer)));
       case SLOW_NEEDED_DISK ->
           List.of(
-              Step.run(
-                  "Do not take it out, because the array cannot spare a disk now. Check it for"
-                      + " throttling and errors",
-                  HostCommand.KERNEL_ERRORS));
+              Step.of(
+                      "Do not take it out, because the array cannot spare a disk now. Check it for"
+                          + " throttling.")
+                  .then(Step.run("To see errors", HostCommand.KERNEL_ERRORS)));
       case HUNG_DISK ->
           List.of(
-              Step.run(
-                  "The array waits until that disk responds or fails. Look for its timeouts and"
-                      + " resets",
-                  HostCommand.KERNEL_ERRORS));
+              Step.of("The array waits until that disk responds or fails.")
+                  .then(Step.run("To see its timeouts and resets", HostCommand.KERNEL_ERRORS)));
+      case TARGET_LOST ->
+          List.of(
+              Step.of(
+                  "Restore the connection to the storage: check its server, and the network path"
+                      + " to it. The kernel reconnects by itself. If it times out first, etcd exits"
+                      + " and the file system needs a new mount."));
+      case SLOW_TARGET -> List.of(CHECK_TARGET);
+      case JOURNAL_ABORTED, SHUT_DOWN -> mountAgain(fault);
       case DEGRADED_VOLUME ->
           List.of(
               Step.of("Add a working disk to the volume group, and use lvconvert --repair.")
@@ -114,6 +125,30 @@ public record LayerSteps(Function<String, Argument> origin) {
               Step.of("Remove its snapshots, or move etcd to a plain volume.")
                   .then(Step.run("To see them", HostCommand.LOGICAL_VOLUMES)));
     };
+  }
+
+  /** A remount succeeds, but changes nothing. XFS replays its log only when it is mounted. */
+  private List<Step> mountAgain(LayerFault fault) {
+    String mountPoint = fault.part();
+    if (mountPoint == null) {
+      return List.of(
+          Step.of(
+              "The file system needs a new mount, and a remount is not enough. Unmount it"
+                  + " everywhere and mount it again, or restart the node."));
+    }
+    Map<String, Argument> values =
+        Map.of(
+            "DEVICE", origin.apply("/dev/" + fault.layer()),
+            "MOUNT_POINT", origin.apply(mountPoint));
+    Step unmount =
+        fault.kind() == LayerFault.Kind.JOURNAL_ABORTED
+            ? Step.run(
+                "Unmount and check it. If it is busy, restart the node instead",
+                HostCommand.UNMOUNT_AND_CHECK)
+            : Step.run("Unmount it. If it is busy, restart the node instead", HostCommand.UNMOUNT);
+    return List.of(
+        unmount.fill(values),
+        Step.run("Unless that reports damage, mount it again", HostCommand.MOUNT).fill(values));
   }
 
   /**

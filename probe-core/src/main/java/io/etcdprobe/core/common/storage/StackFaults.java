@@ -22,6 +22,15 @@ public record StackFaults(StorageStack stack) {
   private static final Set<Layer.Kind> VOLUMES =
       Set.of(Layer.Kind.LINEAR, Layer.Kind.THIN, Layer.Kind.SNAPSHOT, Layer.Kind.LVM_RAID);
 
+  private static final Set<Layer.Kind> REDUNDANT =
+      Set.of(Layer.Kind.MULTIPATH, Layer.Kind.RAID, Layer.Kind.LVM_RAID);
+
+  /** Returns what a slow disk means if it is on the network. */
+  public static Optional<LayerFault> slowTarget(Layer disk) {
+    return Optional.ofNullable(disk.remote())
+        .map(remote -> new LayerFault(Kind.SLOW_TARGET, disk.name(), remote.text(), 0));
+  }
+
   /** Returns a state in which writes cannot complete. */
   public Optional<LayerFault> blocking() {
     return lowest(this::blocks);
@@ -120,6 +129,13 @@ public record StackFaults(StorageStack stack) {
         && layer.redundancy() != null
         && layer.redundancy().working().isEmpty()) {
       return fault(Kind.NO_PATH, layer, 0);
+    }
+    Layer.Remote remote = layer.remote();
+    if (remote != null
+        && remote.lost()
+        && stack.layers().stream()
+            .noneMatch(each -> REDUNDANT.contains(each.kind()) && restsOn(each, layer))) {
+      return Optional.of(new LayerFault(Kind.TARGET_LOST, layer.name(), remote.text(), 0));
     }
     return layer
         .usage()

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.common.storage;
 
+import org.jspecify.annotations.Nullable;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.text.OneLine;
 import java.util.ArrayList;
@@ -32,7 +33,7 @@ public record StackText(StorageStack stack, boolean timed) {
   private Stream<Layer> shownBelow(Layer layer) {
     return stack
         .below(layer)
-        .filter(each -> layer.kind() != Layer.Kind.PARTITION || each.kind() != Layer.Kind.DISK)
+        .filter(each -> layer.kind() != Layer.Kind.PARTITION || each.kind() != Layer.Kind.DISK || each.remote() != null)
         .flatMap(each ->
             each.kind() == Layer.Kind.POOL || each.kind() == Layer.Kind.INTERNAL
                 ? shownBelow(each)
@@ -48,11 +49,18 @@ public record StackText(StorageStack stack, boolean timed) {
     String facts =
         Stream.of(
                 kind(layer),
+                remote(layer.remote()),
                 layer.suspended() ? "suspended" : "",
                 slow ? ValueText.nanos(1e6 * layer.io().meanMillis()) + " per write" : "")
             .filter(each -> !each.isEmpty())
             .collect(Collectors.joining(", "));
     return layer.name() + (facts.isEmpty() ? "" : " (" + facts + ")");
+  }
+
+  private static String remote(Layer.@Nullable Remote remote) {
+    return remote == null
+        ? ""
+        : (remote.protocol() + " " + remote.target()).strip() + (remote.lost() ? ", lost" : "");
   }
 
   private String kind(Layer layer) {
@@ -76,7 +84,7 @@ public record StackText(StorageStack stack, boolean timed) {
       case SNAPSHOT -> "classic snapshot";
       case CRYPT -> "dm-crypt";
       case RAID, LVM_RAID, MULTIPATH -> redundancy(layer);
-      case UNKNOWN -> "unknown kind";
+      case UNKNOWN -> layer.remote() == null ? "unknown kind" : "";
     };
   }
 

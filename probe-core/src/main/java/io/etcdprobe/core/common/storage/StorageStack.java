@@ -11,8 +11,21 @@ import org.jspecify.annotations.Nullable;
  * @param fileSystem the type, such as {@code ext4}; null if unknown
  * @param layers the layers, each before those that it is built on. It is empty without a block
  *     device
+ * @param stopped why the file system takes no writes until it is mounted again; null unless the
+ *     kernel shows that
  */
-public record StorageStack(@Nullable String fileSystem, List<Layer> layers) {
+public record StorageStack(
+    @Nullable String fileSystem, List<Layer> layers, @Nullable LayerFault stopped) {
+
+  /** Creates a stack whose file system is not known to have stopped. */
+  public StorageStack(@Nullable String fileSystem, List<Layer> layers) {
+    this(fileSystem, layers, null);
+  }
+
+  /** Returns the first storage on the network that the layers use. */
+  public Optional<Layer.Remote> remote() {
+    return layers.stream().flatMap(each -> Stream.ofNullable(each.remote())).findFirst();
+  }
 
   /** Copies the list. */
   public StorageStack {
@@ -29,9 +42,9 @@ public record StorageStack(@Nullable String fileSystem, List<Layer> layers) {
     return layers.stream().filter(each -> each.pool() != null).toList();
   }
 
-  /** Returns whether there is more than a disk and its partition. */
+  /** Returns whether there is more than a local disk and its partition. */
   public boolean layered() {
-    return layers.stream()
+    return remote().isPresent() || layers.stream()
         .anyMatch(each -> !each.below().isEmpty() && each.kind() != Layer.Kind.PARTITION);
   }
 
@@ -74,7 +87,8 @@ public record StorageStack(@Nullable String fileSystem, List<Layer> layers) {
   public StorageStack since(StorageStack earlier) {
     return new StorageStack(
         fileSystem,
-        layers.stream().map(each -> each.since(earlier.find(each.device()).orElse(each))).toList());
+        layers.stream().map(each -> each.since(earlier.find(each.device()).orElse(each))).toList(),
+        stopped);
   }
 
   Optional<Layer> find(String device) {

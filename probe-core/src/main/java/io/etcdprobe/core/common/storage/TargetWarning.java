@@ -34,6 +34,9 @@ public record TargetWarning(
   /** The warning code for a run whose own cgroup has an I/O limit. */
   public static final String IO_LIMIT = "io-limit";
 
+  /** The warning code for a network file system. */
+  public static final String NETWORK = "network-file-system";
+
   /** The warning code for a RAID array that is being checked or rebuilt. */
   public static final String RAID = "raid";
 

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.pod;
 
+import io.etcdprobe.core.finding.Measure;
 import com.google.errorprone.annotations.CompileTimeConstant;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.WaitReason;
@@ -60,7 +61,7 @@ record PodAdvice(PodReadings readings, PodState pod) {
     if (reason != null && reason.detail() != null && reason.detail().shared()) {
       return finding.withAdvice(Remedies.of(finding.member(), reason));
     }
-    if (finding.cause() == Cause.DISK_FULL) {
+    if (finding.cause() == Cause.DISK_FULL && !Measure.READ_ONLY.isIn(finding.evidence())) {
       return finding.withAdvice(expand().orElse(finding.advice()));
     }
     if (reason != null && reason.kind() == WaitReason.CPU_LIMIT) {

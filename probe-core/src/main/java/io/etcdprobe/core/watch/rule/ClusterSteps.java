@@ -1,5 +1,9 @@
 package io.etcdprobe.core.watch.rule;
 
+import io.etcdprobe.core.watch.sidecar.MemberVolumes;
+import io.etcdprobe.core.watch.sidecar.HostReading;
+import io.etcdprobe.core.common.storage.TargetWarning;
+import io.etcdprobe.core.common.storage.LayerSteps;
 import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.WordList;
@@ -68,6 +72,10 @@ public final class ClusterSteps {
    */
   public static List<Step> disk(MemberWindow member, Facts facts, boolean hopeless) {
     List<Step> usual = Cause.DISK_SLOW.advice(member.name());
+    if (onNetwork(member)) {
+      return Step.concat(
+          moveLeader(member, facts), List.of(usual.getFirst(), LayerSteps.CHECK_TARGET));
+    }
     Step replace =
         Step.of(
             "Unless another process slows it, raise its IOPS limit or use a faster disk, because it"
@@ -80,9 +88,18 @@ public final class ClusterSteps {
   public static List<Step> hangingDisk(MemberWindow member) {
     return List.of(
         Step.check("See what the write is waiting for", member.name()),
-        Step.of("Check the disk and its storage.")
+        (onNetwork(member) ? LayerSteps.CHECK_TARGET : Step.of("Check the disk and its storage."))
             .then(Step.run("To see errors", HostCommand.KERNEL_ERRORS))
             .on(member.name()));
+  }
+
+  private static boolean onNetwork(MemberWindow member) {
+    HostReading host = Lookback.last(member.local().host());
+    MemberVolumes volumes = host == null ? null : host.memberVolumes();
+    return (host != null && host.stacks().stream().anyMatch(each -> each.remote().isPresent()))
+        || (volumes != null
+            && volumes.ofWal().volume().warnings().stream()
+                .anyMatch(each -> each.code().equals(TargetWarning.NETWORK)));
   }
 
   /** Returns a step that asks whether a member can be stopped. */

@@ -25,7 +25,7 @@ class ThrottleTest {
           Layer.Io.NONE,
           null,
           null,
-          List.of());
+          List.of(), null);
 
   @ParameterizedTest
   @CsvSource({

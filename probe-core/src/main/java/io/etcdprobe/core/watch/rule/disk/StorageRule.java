@@ -1,5 +1,7 @@
 package io.etcdprobe.core.watch.rule.disk;
 
+import java.util.stream.Stream;
+import java.util.Optional;
 import io.etcdprobe.core.common.storage.LayerFault;
 import io.etcdprobe.core.common.storage.LayerSteps;
 import io.etcdprobe.core.common.storage.StackFaults;
@@ -30,8 +32,14 @@ public final class StorageRule implements Rule {
     for (MemberWindow member : facts.window().members()) {
       HostReading host = Lookback.fresh(member.local().host(), facts.window().nowNanos());
       if (host != null) {
+        Optional<LayerFault> stopped =
+            host.stacks().stream().flatMap(each -> Stream.ofNullable(each.stopped())).findFirst();
+        stopped.ifPresent(fault ->
+            found.add(
+                of(member, Cause.DISK_FULL, Severity.CRITICAL, fault)
+                    .evidence(Measure.READ_ONLY, 1, "/sys/fs")));
         Supplies.volumes(host).stream()
-            .filter(use -> use.volume().readOnly())
+            .filter(use -> stopped.isEmpty() && use.volume().readOnly())
             .forEach(use -> found.add(readOnly(member, use)));
         host.stacks().forEach(stack -> addLayers(member, stack, found));
       }
@@ -86,7 +94,7 @@ public final class StorageRule implements Rule {
         .evidence(Measure.VOLUME_FREE_BYTES, use.volume().freeBytes(), "statvfs")
         .evidence("volume_size_bytes", use.volume().sizeBytes(), "statvfs")
         .advice(
-            Step.run("Look for I/O errors", HostCommand.KERNEL_ERRORS).on(member.name()),
+            Step.run("Look for I/O errors", HostCommand.KERNEL_ERRORS).on(member.name()).optional(),
             Step.of("Check the file system before you remount it."));
   }
 }

@@ -1,0 +1,58 @@
+package io.etcdprobe.cli.explain;
+
+import io.etcdprobe.core.common.installation.Installation;
+import io.etcdprobe.core.explain.Explanation;
+import io.etcdprobe.core.explain.Incident;
+import io.etcdprobe.core.kernel.KernelMessage;
+import io.etcdprobe.logs.catalog.KernelErrors;
+import io.etcdprobe.logs.log.EvidenceReader;
+import io.etcdprobe.watch.discovery.LocalMachine;
+import io.etcdprobe.watch.kernel.KernelLines;
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adds the kernel's log to an explanation of this node's member.
+ *
+ * @param data the member's data directory, or null
+ */
+record NodeKernel(LocalMachine machine, Installation installation, @Nullable Path data) {
+
+  /** Passes on the lines that can name a cause, in the format of a saved log. */
+  void feed(EvidenceReader reader) {
+    String text =
+        Stream.ofNullable(machine.kernelLog(Instant.EPOCH, null, data, installation))
+            .flatMap(lines -> lines.messages().stream())
+            .filter(each ->
+                each.kind() == KernelMessage.Kind.KILLED
+                    || KernelErrors.find(each.text()).isPresent())
+            .map(each -> "[" + each.time() + "] " + each.text() + "\n")
+            .collect(Collectors.joining());
+    if (!text.isEmpty()) {
+      reader.read(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), "kernel");
+    }
+  }
+
+  /** Returns the explanation with the lines around its worst incident. */
+  Explanation addTo(Explanation explanation) {
+    Incident worst = explanation.incidents().stream().min(Incident.ORDER).orElse(null);
+    if (worst == null) {
+      return explanation;
+    }
+    Instant from = worst.time().from();
+    KernelLines lines = machine.kernelLog(from, null, data, installation);
+    // The end of a log may not have the member's name.
+    String member =
+        explanation.members().size() == 1
+            ? explanation.members().getFirst().member()
+            : installation.member();
+    return lines == null
+        ? explanation
+        : explanation.with(lines.around(member, from, worst.time().to()));
+  }
+}

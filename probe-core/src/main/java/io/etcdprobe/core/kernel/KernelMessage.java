@@ -1,0 +1,70 @@
+package io.etcdprobe.core.kernel;
+
+import io.etcdprobe.core.common.json.Keyed;
+import io.etcdprobe.core.common.text.OneLine;
+import io.etcdprobe.core.finding.Cause;
+import java.time.Instant;
+
+/**
+ * A line of the kernel's log that can concern etcd.
+ *
+ * @param time when it was last logged, in UTC
+ * @param kind what it proves
+ * @param text the kernel's words
+ * @param count how many lines of this type there were
+ * @param meaning a clause that says what happened; empty if the line is unknown
+ * @param fix what to do, in full sentences; empty if the line names no cause
+ */
+public record KernelMessage(
+    Instant time, Kind kind, String text, int count, String meaning, String fix) {
+
+  private static final int LONGEST_QUOTE = 110;
+
+  /** What a line proves. The kinds that say most about a cause come first. */
+  public enum Kind implements Keyed {
+    /** The kernel killed etcd for lack of memory. */
+    KILLED,
+    /** One of etcd's devices timed out, was reset or lost its connection. */
+    DELAYED,
+    /** One of etcd's devices failed a request. */
+    FAILED,
+    /** etcd's file system found an error. */
+    DAMAGED,
+    /** etcd's file system takes no more writes. */
+    STOPPED,
+    /** The interface to the peers lost its link or hung. */
+    LINK,
+    /** The line is about etcd or the whole node, but names no cause. */
+    EVIDENCE,
+    /** An error that is not in the table. */
+    UNKNOWN,
+    /** A file system was mounted, which ends what was logged about its previous mount. */
+    MOUNTED,
+    /** An error that healthy nodes log. */
+    HARMLESS;
+
+    /** Returns whether the line is about a device or a file system. */
+    public boolean ofStorage() {
+      return this == DELAYED || this == FAILED || this == DAMAGED || this == STOPPED;
+    }
+  }
+
+  /** Returns whether this line can be the reason for a problem of its node's member. */
+  public boolean explains(Cause problem) {
+    return switch (problem) {
+      case MEMBER_DOWN, OUT_OF_MEMORY -> kind == Kind.KILLED;
+      case DISK_ERROR -> kind.ofStorage();
+      case DISK_SLOW, DISK_STALL, WRITES_STALLED, STORAGE_DEGRADED ->
+          kind == Kind.DELAYED || kind == Kind.FAILED;
+      default -> kind == Kind.LINK && problem.ofLink();
+    };
+  }
+
+  /** Returns the start of the line in quotes, and its count. */
+  public String quote() {
+    return '"'
+        + OneLine.cut(OneLine.of(text), LONGEST_QUOTE)
+        + '"'
+        + (count > 1 ? " (" + count + " times)" : "");
+  }
+}
