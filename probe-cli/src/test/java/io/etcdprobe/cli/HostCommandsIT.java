@@ -137,6 +137,10 @@ class HostCommandsIT {
       sh("mkfs.ext4 -q " + disk.device());
       Map<String, String> values =
           Map.of(
+              "DEVICE",
+              disk.device().toString(),
+              "MOUNT_POINT",
+              mount.toString(),
               "FILE",
               "crt",
               "CA_FILE",
@@ -179,6 +183,9 @@ class HostCommandsIT {
               case THAW_FILE_SYSTEM ->
                   "unshare -m sh -ec 'mount %1$s %2$s; fsfreeze -f %2$s; %3$s %2$s'"
                       .formatted(disk.device(), mount, command);
+              case UNMOUNT, UNMOUNT_AND_CHECK ->
+                  "unshare -m sh -ec 'mount %s %s; %s'".formatted(disk.device(), mount, command);
+              case MOUNT -> "unshare -m " + command;
               case MTU_PROBING, CLEAR_CACHED_MTU -> "unshare -n " + command;
               case LINK_CHANGES, STEAL_AND_SWAP -> "timeout 1 " + command;
               case null, default -> command;

@@ -30,7 +30,7 @@ final class KernelWatch {
   WatchReport addTo(WatchReport report, String member) {
     Optional<Instant> since =
         report.findings().stream()
-            .filter(each -> each.member().equals(member) && KernelLog.concerns(each))
+            .filter(each -> KernelLog.concerns(each, member))
             .map(Finding::since)
             .min(Comparator.naturalOrder());
     if (since.isEmpty()) {

@@ -69,10 +69,23 @@ public record KernelLines(
         .toList();
   }
 
-  /** Returns the last line of each type {@linkplain KernelLog#around around} a period. */
+  /**
+   * Returns the last line of each type {@linkplain KernelLog#around around} a period. Storage
+   * errors don't count if the file system was mounted again before that period.
+   */
   public KernelLog around(String member, Instant from, Instant to) {
+    Instant mounted =
+        lines.reversed().stream()
+            .filter(each -> each.time.isBefore(from))
+            .filter(each -> message(each).filter(found -> found.kind() == Kind.MOUNTED).isPresent())
+            .findFirst()
+            .map(Line::time)
+            .orElse(Instant.MIN);
+    KernelLog current =
+        new KernelLog(member, messages(), problem)
+            .only(each -> !each.kind().ofStorage() || each.time().isAfter(mounted));
     Map<String, KernelMessage> types = new LinkedHashMap<>();
-    for (KernelMessage each : new KernelLog(member, messages(), problem).around(from, to).messages()) {
+    for (KernelMessage each : current.around(from, to).messages()) {
       types.merge(
           each.kind() == Kind.UNKNOWN ? each.text().replaceAll("\\d+", "0") : each.meaning(),
           each,

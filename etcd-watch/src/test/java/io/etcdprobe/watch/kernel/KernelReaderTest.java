@@ -108,6 +108,12 @@ class KernelReaderTest {
   }
 
   @Test
+  void ignoresTheErrorsOfAnEarlierMount() {
+    assertThat(log(record(3, 9, FAILED), record(5, 5, "XFS (sda): Mounting V5 Filesystem")).messages())
+        .isEmpty();
+  }
+
+  @Test
   void replacesTheStepThatReadsTheLogOnlyOnThisNode() {
     Finding stall =
         new Finding(

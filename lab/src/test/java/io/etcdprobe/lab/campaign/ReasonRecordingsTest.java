@@ -329,6 +329,33 @@ class ReasonRecordingsTest {
     }
   }
 
+  /** A real member ran on a loop device, and the steps for a file system brought it back. */
+  @ParameterizedTest
+  @CsvSource({
+    "ext4-aborted, critical, umount /var/lib/etcd && e2fsck -p",
+    "xfs-shut-down, critical, umount /var/lib/etcd",
+    "oom-kill, ok, systemctl restart kubelet"
+  })
+  void readsTheKernelsLogItself(String name, String fileSystem, String firstCommand)
+      throws IOException {
+    Path kernel = Path.of("kernel");
+    JsonNode result = new ObjectMapper().readTree(replay(kernel, name, "json"));
+
+    Generated.assertFile(kernel.resolve(name + ".out"), replay(kernel, name, "text"));
+    assertThat(result.path("items").valueStream())
+        .extracting(each -> each.path("topic").asText(), each -> each.path("status").textValue())
+        .contains(tuple("kernel", "critical"), tuple("filesystem", fileSystem));
+    assertThat(
+            result.path("next").findValues("command").stream()
+                .filter(each -> !each.isEmpty())
+                .map(each ->
+                    each.valueStream().map(JsonNode::asText).collect(Collectors.joining(" "))))
+        .noneMatch(each -> each.contains("dmesg"))
+        .first()
+        .asString()
+        .startsWith(firstCommand);
+  }
+
   private static String claim(JsonNode finding) {
     return Stream.of("/member", "/cause", "/reason/kind")
         .map(key -> finding.at(key).asText())

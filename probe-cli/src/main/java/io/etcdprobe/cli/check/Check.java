@@ -181,7 +181,7 @@ final class Check {
                 installation);
     return question == null || lines == null
         ? report
-        : new KernelText(report, question)
+        : new KernelText(report, question, installation.log())
             .with(lines.around(member, question.from(), question.to()));
   }
 

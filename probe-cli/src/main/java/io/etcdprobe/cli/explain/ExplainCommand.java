@@ -172,7 +172,7 @@ public final class ExplainCommand extends ProbeCommand implements KubernetesOpti
       if (kubernetes != null) {
         readPods(kubernetes.pods(), reader);
       } else if (sources.isEmpty() && !prometheus.given()) {
-        readThisNode(reader);
+        readThisNode(reader, given);
       } else if (history.given()) {
         readHistory(reader);
       }
@@ -231,9 +231,9 @@ public final class ExplainCommand extends ProbeCommand implements KubernetesOpti
   }
 
   /** Reads the history and the log. One of them is enough. */
-  private void readThisNode(EvidenceReader reader) throws UsageException, InterruptedException {
+  private void readThisNode(EvidenceReader reader, EvidenceReader.Given given) throws UsageException, InterruptedException {
     boolean recorded = readHistory(reader);
-    String noLog = readLocalLog(reader);
+    String noLog = readLocalLog(reader, given);
     if (noLog != null && !recorded) {
       throw new UsageException(
           "nothing to read" + noLog + ". Pass log files, a directory, or --prometheus URL.");
@@ -261,7 +261,7 @@ public final class ExplainCommand extends ProbeCommand implements KubernetesOpti
    *
    * @return the end of a sentence that says why there is no log, or null if there is one
    */
-  private @Nullable String readLocalLog(EvidenceReader reader) throws InterruptedException {
+  private @Nullable String readLocalLog(EvidenceReader reader, EvidenceReader.Given given) throws InterruptedException {
     if (environment().shell().controlPlane() != null) {
       return ", because this pod cannot read etcd's log";
     }
@@ -294,7 +294,15 @@ public final class ExplainCommand extends ProbeCommand implements KubernetesOpti
                 machine,
                 machine.installation(found.etcd(), environment().shell()),
                 found.etcd().dataDirectory());
-    kernel.feed(reader);
+    kernel.feed(
+        reader,
+        () -> {
+          EvidenceReader alone =
+              new EvidenceReader(
+                  new EvidenceReader.Given(given.zone(), Long.MIN_VALUE, Long.MAX_VALUE, null));
+          tail.feed(alone);
+          return alone.explain("");
+        });
     return null;
   }
 

@@ -1,5 +1,8 @@
 package io.etcdprobe.cli.explain;
 
+import io.etcdprobe.core.kernel.KernelLog;
+import java.util.function.Supplier;
+import java.util.List;
 import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Incident;
@@ -23,19 +26,44 @@ import org.jspecify.annotations.Nullable;
  */
 record NodeKernel(LocalMachine machine, Installation installation, @Nullable Path data) {
 
-  /** Passes on the lines that can name a cause, in the format of a saved log. */
-  void feed(EvidenceReader reader) {
-    String text =
+  /**
+   * Passes on the lines that can name a cause, in the format of a saved log.
+   *
+   * @param alone explains etcd's log without them
+   */
+  void feed(EvidenceReader reader, Supplier<Explanation> alone) {
+    List<KernelMessage> causes =
         Stream.ofNullable(machine.kernelLog(Instant.EPOCH, null, data, installation))
             .flatMap(lines -> lines.messages().stream())
             .filter(each ->
                 each.kind() == KernelMessage.Kind.KILLED
                     || KernelErrors.find(each.text()).isPresent())
+            .toList();
+    if (causes.isEmpty()) {
+      return;
+    }
+    Explanation own = alone.get();
+    String text =
+        causes.stream()
+            .filter(each -> showsIn(own, each))
             .map(each -> "[" + each.time() + "] " + each.text() + "\n")
             .collect(Collectors.joining());
     if (!text.isEmpty()) {
       reader.read(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), "kernel");
     }
+  }
+
+  /** Another process can have etcd's name, so its log must end or have an incident at that time. */
+  private static boolean showsIn(Explanation own, KernelMessage message) {
+    Instant time = message.time();
+    return !own.members().isEmpty()
+        && time.isAfter(own.time().from())
+        && (time.isAfter(own.time().to())
+            || own.incidents().stream()
+                .map(Incident::time)
+                .anyMatch(each ->
+                    time.isAfter(each.from().minus(KernelLog.LEAD))
+                        && time.isBefore(each.to().plus(KernelLog.NEAR))));
   }
 
   /** Returns the explanation with the lines around its worst incident. */
@@ -53,6 +81,9 @@ record NodeKernel(LocalMachine machine, Installation installation, @Nullable Pat
             : installation.member();
     return lines == null
         ? explanation
-        : explanation.with(lines.around(member, from, worst.time().to()));
+        : explanation.with(
+            lines
+                .around(member, from, worst.time().to())
+                .only(each -> each.kind() != KernelMessage.Kind.KILLED || !each.time().isBefore(from)));
   }
 }

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.check;
 
+import io.etcdprobe.core.kernel.KernelLog;
 import io.etcdprobe.core.common.json.MaybeUnknown;
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.limit.Status;
@@ -85,6 +86,16 @@ public record CheckReport(
   public CheckReport withOnly(Item row) {
     return with(status, items.stream().filter(each -> each.topic != row.topic).toList(), earlier)
         .withRows(List.of(row));
+  }
+
+  /** Returns a copy whose findings have what the kernel logged. Their status stays as it is. */
+  public CheckReport withReasonsFrom(KernelLog log) {
+    WatchReport logged =
+        watch == null
+            ? null
+            : watch.withFindings(watch.findings().stream().map(each -> log.addTo(each, time)).toList());
+    return new CheckReport(
+        tool, time, status, headline, subject, remark, items, impact, next, logged, disk, earlier);
   }
 
   /** What a result is about in the first place. */

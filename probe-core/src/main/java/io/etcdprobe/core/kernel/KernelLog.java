@@ -30,6 +30,8 @@ public record KernelLog(String member, List<KernelMessage> messages, @Nullable S
   /** A line that names no cause is quoted only if it is this close to the problem. */
   public static final Duration NEAR = Duration.ofMinutes(1);
 
+  private static final String LOGGED = "; the kernel logged that ";
+
   /** Copies the list. */
   public KernelLog {
     messages = List.copyOf(messages);
@@ -100,9 +102,15 @@ public record KernelLog(String member, List<KernelMessage> messages, @Nullable S
     return resolved.stream().distinct().toList();
   }
 
-  /** Returns a finding of this node's member with the line that explains it, and with its fix. */
+  /** Returns whether a finding is one of a member, or of the cluster, that this log can concern. */
+  public static boolean concerns(Finding finding, String member) {
+    return concerns(finding)
+        && (finding.member().equals(member) || finding.member().equals(Finding.CLUSTER));
+  }
+
+  /** Returns a finding with what the line that explains it means, and with its fix. */
   public Finding addTo(Finding finding, Instant now) {
-    if (!finding.member().equals(member) || !concerns(finding)) {
+    if (!concerns(finding, member)) {
       return finding;
     }
     // A kill explains only the absence that began with it.
@@ -114,9 +122,9 @@ public record KernelLog(String member, List<KernelMessage> messages, @Nullable S
             .reason(finding.cause())
             .orElse(null);
     Finding quoted =
-        reason == null
+        reason == null || !finding.member().equals(member) || finding.text().contains(LOGGED)
             ? finding
-            : finding.withMore("; the kernel logged that " + reason.meaning(), List.of());
+            : finding.withMore(LOGGED + reason.meaning(), List.of());
     return quoted.withAdvice(resolve(finding.advice(), reason));
   }
 }

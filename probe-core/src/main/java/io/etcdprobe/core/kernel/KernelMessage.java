@@ -18,7 +18,7 @@ import java.time.Instant;
 public record KernelMessage(
     Instant time, Kind kind, String text, int count, String meaning, String fix) {
 
-  private static final int LONGEST_QUOTE = 110;
+  private static final int LONGEST_QUOTE = 95;
 
   /** What a line proves. The kinds that say most about a cause come first. */
   public enum Kind implements Keyed {
@@ -63,8 +63,8 @@ public record KernelMessage(
   /** Returns the start of the line in quotes, and its count. */
   public String quote() {
     return '"'
-        + OneLine.cut(OneLine.of(text), LONGEST_QUOTE)
+        + OneLine.cut(OneLine.of(text).replace("  ", " "), LONGEST_QUOTE)
         + '"'
-        + (count > 1 ? " (" + count + " times)" : "");
+        + (count > 1 ? " (and " + (count - 1) + " similar)" : "");
   }
 }

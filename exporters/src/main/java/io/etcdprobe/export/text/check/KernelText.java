@@ -19,25 +19,39 @@ import org.jspecify.annotations.Nullable;
  * Adds the kernel's lines to a result, and puts their fix in place of the step that reads them.
  *
  * @param report the result so far, whose status stays as it is
+ * @param etcdLog the command that shows etcd's own log; empty if unknown
  */
-public record KernelText(CheckReport report, KernelQuestion question) {
+public record KernelText(CheckReport report, KernelQuestion question, List<String> etcdLog) {
 
   /** Returns the result with what the kernel logged around its problem. */
   public CheckReport with(KernelLog all) {
-    KernelLog log = all.only(question::fits);
-    KernelMessage reason = question.reason(log).orElse(null);
+    KernelMessage reason = question.reason(all.only(question::fits)).orElse(null);
+    KernelLog log =
+        all.only(each ->
+            question.fits(each)
+                && (reason == null || each.kind().ofStorage() == reason.kind().ofStorage()));
     boolean asked = report.next().stream().anyMatch(log::replaces);
     List<Step> steps = log.resolve(report.next(), reason);
     String headline = report.headline();
     if (reason != null && !question.explained()) {
       List<Step> fix = asked ? List.of() : List.of(Step.of(reason.fix()));
-      steps = question.down() ? Step.concat(fix, steps) : Step.concat(steps, fix);
+      steps = 
+          question.down()
+              ? Step.concat(fix, steps.stream().filter(each -> !readsEtcdLog(each)).toList())
+              : Step.concat(steps, fix);
       headline += ". The kernel logged that " + reason.meaning();
     }
     boolean worthARow = asked || !log.messages().isEmpty() || log.problem() != null;
     return report
+        .withReasonsFrom(log)
         .withRows(worthARow ? List.of(row(log, reason)) : List.of())
         .withLead(headline, report.impact(), steps);
+  }
+
+  private boolean readsEtcdLog(Step step) {
+    List<String> words = etcdLog.stream().dropWhile("sudo"::equals).toList();
+    return step.action() == Step.Action.READ_LOG
+        || (!words.isEmpty() && Collections.indexOfSubList(step.command(), words) >= 0);
   }
 
   private Item row(KernelLog log, @Nullable KernelMessage reason) {

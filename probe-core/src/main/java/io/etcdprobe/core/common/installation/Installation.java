@@ -246,6 +246,9 @@ public record Installation(
 
   private Step forClusterSize(Step step) {
     boolean inTurn = step.node() == Role.EACH_IN_TURN;
+    if (traits.contains(Trait.SINGLE_MEMBER) && step.node() == Role.EACH_OTHER_MEMBER) {
+      return step.withoutCommand().orElse(step);
+    }
     if (traits.contains(Trait.SINGLE_MEMBER) && (inTurn || step.node() == Role.EACH_MEMBER)) {
       String only = kind == InstallationKind.POD ? statefulSet() + "-0" : member;
       return only.isEmpty() ? step.on(Role.MEMBERS_NODE) : step.on(only);

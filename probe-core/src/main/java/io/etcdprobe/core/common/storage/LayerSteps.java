@@ -140,15 +140,17 @@ public record LayerSteps(Function<String, Argument> origin) {
         Map.of(
             "DEVICE", origin.apply("/dev/" + fault.layer()),
             "MOUNT_POINT", origin.apply(mountPoint));
-    Step unmount =
+    List<Step> steps =
         fault.kind() == LayerFault.Kind.JOURNAL_ABORTED
-            ? Step.run(
-                "Unmount and check it. If it is busy, restart the node instead",
-                HostCommand.UNMOUNT_AND_CHECK)
-            : Step.run("Unmount it. If it is busy, restart the node instead", HostCommand.UNMOUNT);
-    return List.of(
-        unmount.fill(values),
-        Step.run("Unless that reports damage, mount it again", HostCommand.MOUNT).fill(values));
+            ? List.of(
+                Step.run(
+                    "Unmount and check it. If it is busy, restart the node instead",
+                    HostCommand.UNMOUNT_AND_CHECK),
+                Step.run("Unless that reports damage, mount it again", HostCommand.MOUNT))
+            : List.of(
+                Step.run("Unmount it. If it is busy, restart the node instead", HostCommand.UNMOUNT),
+                Step.run("Mount it again. If that fails, it needs a repair", HostCommand.MOUNT));
+    return steps.stream().map(each -> each.fill(values)).toList();
   }
 
   /**
