@@ -109,6 +109,11 @@ final class Samples {
               CHECK + " --since 0s",
               replay("lab/stacks/recordings/neighbor")),
           new Sample(
+              "check-aborted-journal",
+              "ext4 has aborted its journal",
+              CHECK,
+              replay("lab/kernel/ext4-aborted")),
+          new Sample(
               "check-earlier",
               "a minute after the leader's disk hung",
               CHECK + " --since 12h",
