@@ -1,12 +1,15 @@
 package io.etcdprobe.watch.kernel;
 
+import java.util.HashSet;
+import java.util.Set;
+import java.util.ArrayList;
+import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.storage.LayerSteps;
 import io.etcdprobe.core.kernel.KernelLog;
 import io.etcdprobe.core.kernel.KernelMessage;
 import io.etcdprobe.core.kernel.KernelMessage.Kind;
 import io.etcdprobe.watch.kernel.KernelTable.Match;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * stores this, so a replay looks the lines up again.
  *
  * @param lines the lines, oldest first
- * @param devices the names of the devices under etcd's data, and of their controllers
+ * @param devices the names of the devices under etcd's data, and of their controllers; empty if
+ *     unknown
  * @param interfaces the interface to the peers, and those that it is built on; empty if unknown
  * @param remote whether etcd's storage is on the network
  * @param problem why lines may be missing; null if none are
@@ -30,6 +34,9 @@ public record KernelLines(
     boolean remote,
     @Nullable String problem) {
 
+  /** The problem of a log whose newest lines are missing. */
+  static final String UNFINISHED = "its log is too long to read to the end";
+
   /** The names of the processes that etcd runs in. */
   private static final List<String> PROCESSES = List.of("etcd", "k3s-server");
 
@@ -40,20 +47,34 @@ public record KernelLines(
    */
   public record Line(Instant time, boolean error, String text) {}
 
-  /** Returns a copy without the lines that cannot concern etcd, and with a limited number. */
+  /**
+   * Returns a copy without the lines that cannot concern etcd, and with a limited number. A flood
+   * of one type does not push out the last line of another.
+   */
   KernelLines trimmed(int most) {
-    List<Line> kept = lines.stream().filter(each -> message(each).isPresent()).toList();
-    return new KernelLines(
-        kept.subList(Math.max(0, kept.size() - most), kept.size()),
-        devices,
-        interfaces,
-        remote,
-        problem);
+    List<Line> kept = new ArrayList<>();
+    Set<String> types = new HashSet<>();
+    String missing = problem;
+    for (Line line : lines.reversed()) {
+      KernelMessage message = message(line).orElse(null);
+      if (message == null) {
+        continue;
+      }
+      // Unknown lines have no meaning, so they are one type.
+      boolean first = types.add(message.meaning());
+      if (kept.size() < most || (first && kept.size() < 2 * most)) {
+        kept.add(line);
+      } else if (missing == null) {
+        missing = "it logged too many errors to keep all";
+      }
+    }
+    return new KernelLines(List.copyOf(kept.reversed()), devices, interfaces, remote, missing);
   }
 
   /** Returns whether etcd's file system stopped, and was not mounted again. */
   public boolean stopped() {
-    return lines.reversed().stream()
+    // A new mount may be among the lines that were not read.
+    return !UNFINISHED.equals(problem) && lines.reversed().stream()
         .flatMap(each -> message(each).stream())
         .map(KernelMessage::kind)
         .filter(kind -> kind == Kind.STOPPED || kind == Kind.MOUNTED)
@@ -95,7 +116,7 @@ public record KernelLines(
     }
     return new KernelLog(
         member,
-        types.values().stream().sorted(Comparator.comparing(KernelMessage::kind)).toList(),
+        types.values().stream().sorted(Ranked.by(KernelMessage::kind)).toList(),
         problem);
   }
 
@@ -105,10 +126,13 @@ public record KernelLines(
       return Optional.of(new KernelMessage(line.time, Kind.UNKNOWN, line.text, 1, "", ""))
           .filter(_ -> line.error);
     }
-    if (interfaces.isEmpty() && matches.getFirst().type().equals("interface")) {
-      // The link may or may not be etcd's.
+    Match first = matches.getFirst();
+    if ((interfaces.isEmpty() && first.type().equals("interface"))
+        || (devices.isEmpty() && first.type().equals("device"))) {
+      // It may or may not be etcd's.
       return Optional.of(
-          new KernelMessage(line.time, Kind.EVIDENCE, line.text, 1, matches.getFirst().meaning(), ""));
+              new KernelMessage(line.time, Kind.UNKNOWN, line.text, 1, first.meaning(), ""))
+          .filter(_ -> first.row().kind() != Kind.MOUNTED);
     }
     return matches.stream()
         .filter(this::isOurs)

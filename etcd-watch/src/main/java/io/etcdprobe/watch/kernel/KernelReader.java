@@ -123,7 +123,7 @@ public record KernelReader(Source source, NanoClock uptime, InstantSource clock,
         return false;
       }
       if (uptime.nanoTime() - start > LIMIT.toNanos()) {
-        problem = "its log is too long to read to the end";
+        problem = KernelLines.UNFINISHED;
         return false;
       }
       Instant time = now.minusNanos(Math.max(0, start - 1000 * Long.parseLong(parts.group(2))));

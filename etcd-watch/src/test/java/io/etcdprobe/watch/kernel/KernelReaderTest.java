@@ -75,6 +75,7 @@ class KernelReaderTest {
           3  | 5   | UNKNOWN  | megaraid_sas 0000:18:00.0: FW in FAULT state
           # Too old, written by a process, about others, a file's name, and the usual lines of a busy node
           3  | 400 |          | I/O error, dev sda, sector 4812 op 0x1:(WRITE)
+          6  | 200 |          | ixgbe 0000:03:00.0 eth0: NIC Link is Down
           3  | 200 |          | megaraid_sas 0000:18:00.0: FW in FAULT state
           11 | 5   |          | I/O error, dev sda, sector 4812 op 0x1:(WRITE)
           3  | 5   |          | I/O error, dev sdaa, sector 4812 op 0x1:(WRITE)
@@ -149,6 +150,29 @@ class KernelReaderTest {
 
     assertThat(log.problem()).contains("too long");
     assertThat(log.resolve(List.of(LOOK), null)).containsExactly(LOOK);
+  }
+
+  @Test
+  void keepsTheLineThatStoppedTheFileSystemDuringAFloodOfErrors() {
+    KernelLines lines =
+        lines(
+            Stream.concat(
+                    Stream.of(record(3, 9, "Aborting journal on device sda-8.")),
+                    Stream.generate(() -> record(3, 5, FAILED)).limit(1000))
+                .toArray(String[]::new));
+
+    assertThat(lines.stopped()).isTrue();
+    assertThat(lines.lines()).hasSize(201);
+    assertThat(lines.problem()).isNotNull();
+  }
+
+  @Test
+  void quotesAnErrorOfAnyDeviceWithoutNamingACauseIfEtcdsAreUnknown() {
+    KernelLines lines =
+        new KernelLines(
+            List.of(new KernelLines.Line(NOW, true, FAILED)), List.of(), List.of(), false, null);
+
+    assertThat(lines.messages()).extracting(KernelMessage::kind).containsExactly(Kind.UNKNOWN);
   }
 
   @Test

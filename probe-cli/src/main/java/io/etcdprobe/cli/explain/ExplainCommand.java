@@ -296,6 +296,7 @@ public final class ExplainCommand extends ProbeCommand implements KubernetesOpti
                 found.etcd().dataDirectory());
     kernel.feed(
         reader,
+        found != null && found.etcd().running(),
         () -> {
           EvidenceReader alone =
               new EvidenceReader(

@@ -29,9 +29,10 @@ record NodeKernel(LocalMachine machine, Installation installation, @Nullable Pat
   /**
    * Passes on the lines that can name a cause, in the format of a saved log.
    *
+   * @param running whether the member runs now
    * @param alone explains etcd's log without them
    */
-  void feed(EvidenceReader reader, Supplier<Explanation> alone) {
+  void feed(EvidenceReader reader, boolean running, Supplier<Explanation> alone) {
     List<KernelMessage> causes =
         Stream.ofNullable(machine.kernelLog(Instant.EPOCH, null, data, installation))
             .flatMap(lines -> lines.messages().stream())
@@ -45,7 +46,7 @@ record NodeKernel(LocalMachine machine, Installation installation, @Nullable Pat
     Explanation own = alone.get();
     String text =
         causes.stream()
-            .filter(each -> showsIn(own, each))
+            .filter(each -> showsIn(own, running, each))
             .map(each -> "[" + each.time() + "] " + each.text() + "\n")
             .collect(Collectors.joining());
     if (!text.isEmpty()) {
@@ -53,12 +54,15 @@ record NodeKernel(LocalMachine machine, Installation installation, @Nullable Pat
     }
   }
 
-  /** Another process can have etcd's name, so its log must end or have an incident at that time. */
-  private static boolean showsIn(Explanation own, KernelMessage message) {
+  /**
+   * Another process can have etcd's name, so the member must have ended or had an incident at that
+   * time. A running member's log can end earlier because it is quiet.
+   */
+  private static boolean showsIn(Explanation own, boolean running, KernelMessage message) {
     Instant time = message.time();
     return !own.members().isEmpty()
         && time.isAfter(own.time().from())
-        && (time.isAfter(own.time().to())
+        && ((!running && time.isAfter(own.time().to()))
             || own.incidents().stream()
                 .map(Incident::time)
                 .anyMatch(each ->

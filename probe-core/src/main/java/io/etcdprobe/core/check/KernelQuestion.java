@@ -95,7 +95,7 @@ public record KernelQuestion(
   /** Returns whether a line is worth showing. This node's disk cannot affect another member. */
   public boolean fits(KernelMessage message) {
     return switch (message.kind()) {
-      case KILLED -> message.time().isAfter(from.minus(down ? SKEW : KernelLog.NEAR));
+      case KILLED -> !down || message.time().isAfter(from.minus(SKEW));
       case LINK, EVIDENCE -> true;
       default -> cause != null;
     };

@@ -27,7 +27,7 @@ public record KernelLog(String member, List<KernelMessage> messages, @Nullable S
   /** A device fails its requests only minutes after it stopped responding. */
   public static final Duration LEAD = Duration.ofMinutes(5);
 
-  /** A line that names no cause is quoted only if it is this close to the problem. */
+  /** Any other line counts only if it is this close to the problem. */
   public static final Duration NEAR = Duration.ofMinutes(1);
 
   private static final String LOGGED = "; the kernel logged that ";
@@ -41,9 +41,11 @@ public record KernelLog(String member, List<KernelMessage> messages, @Nullable S
   public static boolean concerns(Finding finding) {
     Cause cause = finding.cause();
     return finding.severity() != Severity.INFO
-        && (cause == Cause.STORAGE_DEGRADED
-            || cause == Cause.PEER_LINK_DOWN
-            || (!cause.permanent() && !cause.ofCluster()));
+        && switch (cause) {
+          case VERSION_DEFECT, FILE_SYSTEM, LAYER_NOT_VISIBLE, VIEW_MISSING -> false;
+          case PEER_LINK_DOWN -> true;
+          default -> !cause.ofCluster();
+        };
   }
 
   /** Returns a copy with only some of the lines. */
@@ -61,10 +63,10 @@ public record KernelLog(String member, List<KernelMessage> messages, @Nullable S
     return messages.stream().limit(2).sorted(Comparator.comparing(KernelMessage::time)).toList();
   }
 
-  /** Returns the lines that name a cause since {@link #LEAD} before a time, and those near it. */
+  /** Returns the lines near a period, and those about storage since {@link #LEAD} before it. */
   public KernelLog around(Instant from, Instant to) {
     return only(each ->
-        !each.time().isBefore(from.minus(each.fix().isEmpty() ? NEAR : LEAD))
+        !each.time().isBefore(from.minus(each.kind().ofStorage() ? LEAD : NEAR))
             && !each.time().isAfter(to.plus(NEAR)));
   }
 
@@ -113,14 +115,7 @@ public record KernelLog(String member, List<KernelMessage> messages, @Nullable S
     if (!concerns(finding, member)) {
       return finding;
     }
-    // A kill explains only the absence that began with it.
-    KernelMessage reason =
-        around(finding.since(), now)
-            .only(each ->
-                each.kind() != KernelMessage.Kind.KILLED
-                    || each.time().isAfter(finding.since().minus(NEAR)))
-            .reason(finding.cause())
-            .orElse(null);
+    KernelMessage reason = around(finding.since(), now).reason(finding.cause()).orElse(null);
     Finding quoted =
         reason == null || !finding.member().equals(member) || finding.text().contains(LOGGED)
             ? finding

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.kernel;
 
+import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.json.Keyed;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.finding.Cause;
@@ -20,28 +21,39 @@ public record KernelMessage(
 
   private static final int LONGEST_QUOTE = 95;
 
-  /** What a line proves. The kinds that say most about a cause come first. */
-  public enum Kind implements Keyed {
+  /** What a line proves. A lower rank says more about a cause. */
+  public enum Kind implements Keyed, Ranked<Kind> {
     /** The kernel killed etcd for lack of memory. */
-    KILLED,
+    KILLED(0),
     /** One of etcd's devices timed out, was reset or lost its connection. */
-    DELAYED,
+    DELAYED(1),
     /** One of etcd's devices failed a request. */
-    FAILED,
+    FAILED(2),
     /** etcd's file system found an error. */
-    DAMAGED,
+    DAMAGED(3),
     /** etcd's file system takes no more writes. */
-    STOPPED,
+    STOPPED(4),
     /** The interface to the peers lost its link or hung. */
-    LINK,
+    LINK(5),
     /** The line is about etcd or the whole node, but names no cause. */
-    EVIDENCE,
-    /** An error that is not in the table. */
-    UNKNOWN,
+    EVIDENCE(6),
+    /** An error that is not in the table, or that is about a device that may not be etcd's. */
+    UNKNOWN(7),
     /** A file system was mounted, which ends what was logged about its previous mount. */
-    MOUNTED,
+    MOUNTED(8),
     /** An error that healthy nodes log. */
-    HARMLESS;
+    HARMLESS(9);
+
+    private final int rank;
+
+    Kind(int rank) {
+      this.rank = rank;
+    }
+
+    @Override
+    public int rank() {
+      return rank;
+    }
 
     /** Returns whether the line is about a device or a file system. */
     public boolean ofStorage() {

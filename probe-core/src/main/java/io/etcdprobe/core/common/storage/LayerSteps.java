@@ -96,9 +96,8 @@ public record LayerSteps(Function<String, Argument> origin) {
                   .fill("ARRAY", origin.apply(layer)));
       case SLOW_NEEDED_DISK ->
           List.of(
-              Step.of(
-                      "Do not take it out, because the array cannot spare a disk now. Check it for"
-                          + " throttling.")
+              Step.of("Do not take it out, because the array cannot spare a disk now."),
+              Step.of("Check it for throttling.")
                   .then(Step.run("To see errors", HostCommand.KERNEL_ERRORS)));
       case HUNG_DISK ->
           List.of(
