@@ -1,5 +1,10 @@
 package io.etcdprobe.core.watch.judge;
 
+import org.jspecify.annotations.Nullable;
+import io.etcdprobe.core.common.storage.StorageStack;
+import io.etcdprobe.core.common.storage.StackFaults;
+import io.etcdprobe.core.common.storage.LayerFault;
+import io.etcdprobe.core.common.storage.Layer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.json.Json;
@@ -162,6 +167,50 @@ class StallReasonsTest {
                     Samples.leader().healthy(25), member, Samples.follower("m3").healthy(25))))
         .extracting(Suspicion::cause)
         .containsExactlyInAnyOrder(Cause.CPU_STARVED, Cause.UNRESPONSIVE);
+  }
+
+  private static HostReading onIscsi(boolean lost, @Nullable LayerFault stopped) {
+    Layer disk =
+        new Layer(
+            Layer.Kind.DISK, "sda", "sda", null, "8:0", 1, false, null, Layer.Io.NONE, null, null,
+            List.of(), new Layer.Remote("iSCSI", "iqn.2026-01.example:etcd at 10.9.1.2", lost));
+    HostReading.Volume volume =
+        new HostReading.Volume(
+            1L << 40, 1L << 39, null, false, List.of(), null,
+            new StorageStack("ext4", List.of(disk), stopped));
+    return new HostReading(volume, 4, null, null, new HostReading.Pressure(null, null, null), null);
+  }
+
+  @Test
+  void aLostIscsiTargetIsNamedWithoutAdviceAboutLocalDisks() {
+    HostReading host = onIscsi(true, null);
+    LayerFault lost = new StackFaults(host.stacks().getFirst()).blocking().orElseThrow();
+    Samples member =
+        Samples.follower("m2").value(EtcdMetric.PROPOSALS_APPLIED, 100).healthy(12).unsynced(5);
+    for (int second = 0; second < 13; second++) {
+      member.machine(host).hanging(1);
+    }
+
+    Finding finding = only(member.waited(13, WaitReason.BLOCKED_LAYER, WaitDetail.of(lost)));
+
+    assertThat(finding.cause()).isEqualTo(Cause.DISK_STALL);
+    assertThat(finding.severity()).isEqualTo(Severity.CRITICAL);
+    assertThat(Headline.title(finding)).contains("iSCSI", "10.9.1.2");
+    assertThat(Steps.flat(finding.advice()))
+        .contains("connection to the storage")
+        .doesNotContain("dmesg", "faster disk", "Check the disk");
+  }
+
+  @Test
+  void anAbortedJournalIsCriticalBeforeTheNextWriteFails() {
+    HostReading host =
+        onIscsi(false, new LayerFault(LayerFault.Kind.JOURNAL_ABORTED, "sda", "/var/lib/etcd", 0));
+
+    Finding finding = only(Samples.follower("m2").healthy(24).machine(host).healthy(1));
+
+    assertThat(finding.severity()).isEqualTo(Severity.CRITICAL);
+    assertThat(Headline.title(finding)).doesNotContain("full");
+    assertThat(Steps.flat(finding.advice())).contains("umount /var/lib/etcd");
   }
 
   @Test
