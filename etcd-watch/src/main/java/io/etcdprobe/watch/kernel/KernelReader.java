@@ -35,7 +35,7 @@ public record KernelReader(Source source, NanoClock uptime, InstantSource clock,
           InstantSource.system(),
           Path.of("/sys"));
 
-  private static final Duration LIMIT = Duration.ofMillis(500);
+  private static final Duration LIMIT = Duration.ofSeconds(1);
 
   /** How many lines are looked up in the table, and how many of those are kept. */
   private static final int SEARCHED = 5000;
@@ -122,7 +122,8 @@ public record KernelReader(Source source, NanoClock uptime, InstantSource clock,
       if (!parts.lookingAt()) {
         return false;
       }
-      if (uptime.nanoTime() - start > LIMIT.toNanos()) {
+      // A log of the usual size is read to its end, even on a node that lacks CPU time.
+      if (records > 0 && records % SEARCHED == 0 && uptime.nanoTime() - start > LIMIT.toNanos()) {
         problem = KernelLines.UNFINISHED;
         return false;
       }

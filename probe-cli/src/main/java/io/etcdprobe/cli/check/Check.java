@@ -1,5 +1,6 @@
 package io.etcdprobe.cli.check;
 
+import io.etcdprobe.core.common.storage.LayerFault;
 import io.etcdprobe.export.text.check.KernelText;
 import io.etcdprobe.watch.kernel.KernelLines;
 import io.etcdprobe.core.check.KernelQuestion;
@@ -560,9 +561,13 @@ final class Check {
     Instant recent = environment.now().minus(LookbackPeriod.DEFAULT.recent());
     Supervision node = supervision(target, null);
     Supervision.Unit unit = node.unit();
-    if (log.failedSince(recent) || (unit != null && unit.failedSince(recent))) {
-      return Optional.of(
-          down(MachineCheck.neverStarted(tool(), environment.now()), node, log, target));
+    LayerFault fault = node.blocked();
+    // A file system that has shut down hides etcd's data, however long ago etcd failed.
+    boolean hidden =
+        fault != null && fault.kind().ofFileSystem() && (unit != null || log.time().isPresent());
+    if (hidden || log.failedSince(recent) || (unit != null && unit.failedSince(recent))) {
+      CheckReport present = MachineCheck.neverStarted(tool(), environment.now(), fault != null);
+      return Optional.of(down(present, node, log, target));
     }
     return Optional.empty();
   }

@@ -171,14 +171,19 @@ final class MachineCheck {
     return owner == null || owner.id().equals(members.getFirst().id());
   }
 
-  /** Returns the report for a node on which etcd exits before it has stored anything. */
-  static CheckReport neverStarted(Tool tool, Instant now) {
+  /**
+   * Returns the report for a node on which etcd exits, and no data was found.
+   *
+   * @param blocked whether the storage has a fault, which can hide the data
+   */
+  static CheckReport neverStarted(Tool tool, Instant now, boolean blocked) {
     return new CheckReport(
         tool,
         now,
         Status.CRITICAL,
         "etcd does not start on this node",
-        "Found an installed etcd that is not running. Its data, if any, is not in the usual place",
+        "Found an installed etcd that is not running"
+            + (blocked ? "" : ". Its data, if any, is not in the usual place"),
         List.of(),
         "This node is not a working member of any cluster.",
         List.of(),

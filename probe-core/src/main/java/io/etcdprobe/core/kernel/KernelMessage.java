@@ -29,10 +29,10 @@ public record KernelMessage(
     DELAYED(1),
     /** One of etcd's devices failed a request. */
     FAILED(2),
-    /** etcd's file system found an error. */
-    DAMAGED(3),
     /** etcd's file system takes no more writes. */
-    STOPPED(4),
+    STOPPED(3),
+    /** etcd's file system found an error. */
+    DAMAGED(4),
     /** The interface to the peers lost its link or hung. */
     LINK(5),
     /** The line is about etcd or the whole node, but names no cause. */

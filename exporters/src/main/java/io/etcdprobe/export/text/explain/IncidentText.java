@@ -266,9 +266,15 @@ record IncidentText(
     if (reason == null || culprit.cause() != Cause.DISK_ERROR) {
       return log.resolve(advice(culprit), reason);
     }
-    return List.of(
-        Step.of("The kernel logged that " + reason.meaning() + ". " + reason.fix()),
-        Step.run("If etcd is still down, get the commands", "sudo etcd-probe check"));
+    // A file system stays stopped after its device has returned.
+    Stream<KernelMessage> stopped =
+        log.messages().stream().filter(each -> each.kind() == KernelMessage.Kind.STOPPED).limit(1);
+    return Step.concat(
+        Stream.concat(Stream.of(reason), stopped)
+            .distinct()
+            .map(each -> Step.of("The kernel logged that " + each.meaning() + ". " + each.fix()))
+            .toList(),
+        List.of(Step.run("If etcd is still down, get the commands", "sudo etcd-probe check")));
   }
 
   /** Returns the steps for each fault. The one that was seen last comes first, as it may go on. */
