@@ -218,7 +218,7 @@ public final class LocalMachine {
       return null;
     }
     LayerFault visible = new StackFaults(stack).blocking().orElse(stack.stopped());
-    if (visible != null || !finder.isSystem()) {
+    if (visible != null || data == null || !finder.isSystem()) {
       return visible;
     }
     // Before Linux 6.15, only the log shows an aborted journal that no write has run into yet.
