@@ -1,6 +1,5 @@
 package io.etcdprobe.watch.discovery;
 
-import java.util.stream.Stream;
 import io.etcdprobe.core.finding.InterfaceReading;
 import io.etcdprobe.core.finding.PeersReport;
 import io.etcdprobe.core.finding.MachineReading;
@@ -282,7 +281,8 @@ public final class LocalMachine {
   private static List<StorageStack> stacksByPath(String directory) {
     try {
       Mount mount = Mount.of(Path.of(directory), ProcFs.SYSTEM.ownMounts());
-      return Stream.ofNullable(StackReader.layoutOnly(Path.of("/sys")).read(mount)).toList();
+      StorageStack stack = StackReader.layoutOnly(Path.of("/sys")).read(mount);
+      return stack == null ? List.of() : List.of(stack);
     } catch (InvalidPathException unknown) {
       return List.of();
     }

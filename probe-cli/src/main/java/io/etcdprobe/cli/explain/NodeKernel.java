@@ -16,7 +16,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,9 +32,12 @@ record NodeKernel(LocalMachine machine, Installation installation, @Nullable Pat
    * @param alone explains etcd's log without them
    */
   void feed(EvidenceReader reader, boolean running, Supplier<Explanation> alone) {
+    KernelLines lines = machine.kernelLog(Instant.EPOCH, null, data, installation);
+    if (lines == null) {
+      return;
+    }
     List<KernelMessage> causes =
-        Stream.ofNullable(machine.kernelLog(Instant.EPOCH, null, data, installation))
-            .flatMap(lines -> lines.messages().stream())
+        lines.messages().stream()
             .filter(each ->
                 each.kind() == KernelMessage.Kind.KILLED
                     || KernelErrors.find(each.text()).isPresent())

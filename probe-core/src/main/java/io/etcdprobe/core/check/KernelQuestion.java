@@ -75,9 +75,9 @@ public record KernelQuestion(
             .min(Comparator.comparing(each -> !each.member().equals(member)));
     return Stream.concat(
             problems.stream().map(Finding::since),
-            Stream.ofNullable(problems.isEmpty() ? null : past)
-                .flatMap(each -> each.ongoing().stream())
-                .map(each -> each.time().from()))
+            problems.isEmpty() || past == null
+                ? Stream.<Instant>empty()
+                : past.ongoing().stream().map(each -> each.time().from()))
         .min(Comparator.naturalOrder())
         .map(since ->
             new KernelQuestion(
