@@ -133,6 +133,9 @@ public final class ExplainCommand extends ProbeCommand implements KubernetesOpti
 
   private @Nullable KubernetesOptions kubernetes;
 
+  /** The kernel of this node, if its member's log was read. */
+  private @Nullable NodeKernel kernel;
+
   @Override
   public void use(KubernetesOptions plugin) {
     kubernetes = plugin;
@@ -169,7 +172,7 @@ public final class ExplainCommand extends ProbeCommand implements KubernetesOpti
       if (kubernetes != null) {
         readPods(kubernetes.pods(), reader);
       } else if (sources.isEmpty() && !prometheus.given()) {
-        readThisNode(reader);
+        readThisNode(reader, given);
       } else if (history.given()) {
         readHistory(reader);
       }
@@ -180,7 +183,8 @@ public final class ExplainCommand extends ProbeCommand implements KubernetesOpti
       if (prometheus.given()) {
         reader.read(prometheus.server(), prometheus.selector());
       }
-      return reader.explain(Version.number());
+      Explanation explanation = reader.explain(Version.number());
+      return kernel == null ? explanation : kernel.addTo(explanation);
     }
   }
 
@@ -227,9 +231,9 @@ public final class ExplainCommand extends ProbeCommand implements KubernetesOpti
   }
 
   /** Reads the history and the log. One of them is enough. */
-  private void readThisNode(EvidenceReader reader) throws UsageException, InterruptedException {
+  private void readThisNode(EvidenceReader reader, EvidenceReader.Given given) throws UsageException, InterruptedException {
     boolean recorded = readHistory(reader);
-    String noLog = readLocalLog(reader);
+    String noLog = readLocalLog(reader, given);
     if (noLog != null && !recorded) {
       throw new UsageException(
           "nothing to read" + noLog + ". Pass log files, a directory, or --prometheus URL.");
@@ -257,7 +261,7 @@ public final class ExplainCommand extends ProbeCommand implements KubernetesOpti
    *
    * @return the end of a sentence that says why there is no log, or null if there is one
    */
-  private @Nullable String readLocalLog(EvidenceReader reader) throws InterruptedException {
+  private @Nullable String readLocalLog(EvidenceReader reader, EvidenceReader.Given given) throws InterruptedException {
     if (environment().shell().controlPlane() != null) {
       return ", because this pod cannot read etcd's log";
     }
@@ -283,6 +287,23 @@ public final class ExplainCommand extends ProbeCommand implements KubernetesOpti
                 + Objects.requireNonNullElse(tail.problem(), OneLine.of("reading " + log.name()))
                 + (tail.isCut() ? " (only its end, so line numbers start there)" : ""));
     tail.feed(reader);
+    kernel =
+        found == null
+            ? new NodeKernel(machine, machine.installationWithoutData(environment().shell()), null)
+            : new NodeKernel(
+                machine,
+                machine.installation(found.etcd(), environment().shell()),
+                found.etcd().dataDirectory());
+    kernel.feed(
+        reader,
+        found != null && found.etcd().running(),
+        () -> {
+          EvidenceReader alone =
+              new EvidenceReader(
+                  new EvidenceReader.Given(given.zone(), Long.MIN_VALUE, Long.MAX_VALUE, null));
+          tail.feed(alone);
+          return alone.explain("");
+        });
     return null;
   }
 
