@@ -183,7 +183,7 @@ final class ControlPlaneLines {
     previous = line;
     // The start of an entry has its time, and a stack trace may follow.
     header = ENTRY.matcher(line).lookingAt() ? line : header;
-    line = text.substring(0, Math.min(text.length(), LONGEST_LINE));
+    line = ClientLogError.withoutCanceled(text.substring(0, Math.min(text.length(), LONGEST_LINE)));
     number = lineNumber;
     if (line.contains(LEADER_ELECTION)) {
       lease();

@@ -48,10 +48,11 @@ public record ClientLogError(long line, @Nullable String address, String error) 
   private static final Pattern VALIDITY =
       Pattern.compile("x509: certificate has expired.{0,80}? is (after|before) ([\\w:+-]{1,30})");
 
-  /**
-   * Matches a canceled connection attempt. Clients cancel spare attempts even when etcd is healthy.
-   */
-  private static final Pattern CANCELED = Pattern.compile("(operation was|context) canceled");
+  /** Matches the error of a connection attempt that the client itself canceled or closed. */
+  private static final Pattern CANCELED =
+      Pattern.compile(
+          "(?:transport: |dial tcp|error reading server preface)[^\"\\\\}]{0,400}?"
+              + "(?:(?:operation was|context) canceled|use of closed network connection)");
 
   /**
    * Matches an error response, such as {@code rpc error: code = Unavailable desc = etcdserver:
@@ -165,19 +166,18 @@ public record ClientLogError(long line, @Nullable String address, String error) 
    * Parses a log line that does not come from etcd itself. Returns empty if it contains no client
    * error.
    *
-   * @param line the text, at most a few thousand characters
+   * @param text the line, at most a few thousand characters
    * @param number the line number, from 1
    */
-  public static Optional<ClientLogError> of(String line, long number) {
+  public static Optional<ClientLogError> of(String text, long number) {
+    String line = withoutCanceled(text);
     Matcher dialled = DIALLED.matcher(line);
     if (dialled.find()) {
-      return CANCELED.matcher(dialled.group(2)).lookingAt()
-          ? Optional.empty()
-          : Optional.of(new ClientLogError(number, dialled.group(1), shortened(dialled.group(2))));
+      return Optional.of(new ClientLogError(number, dialled.group(1), shortened(dialled.group(2))));
     }
     Matcher handshake = HANDSHAKE.matcher(line);
     if (handshake.find()) {
-      return handshake(handshake.group(1)).map(error -> new ClientLogError(number, null, error));
+      return Optional.of(new ClientLogError(number, null, handshake(handshake.group(1))));
     }
     Matcher pool = POOL.matcher(line);
     if (pool.find()) {
@@ -204,12 +204,19 @@ public record ClientLogError(long line, @Nullable String address, String error) 
         || line.contains("etcd-endpoints://");
   }
 
-  private static Optional<String> handshake(String error) {
+  /**
+   * Returns a line without the connection attempts that its client gave up by itself. gRPC cancels
+   * spare attempts to a healthy etcd at any stage, and logs each as a failure.
+   */
+  public static String withoutCanceled(String line) {
+    return line.contains(" canceled") || line.contains("use of closed")
+        ? CANCELED.matcher(line).replaceAll("")
+        : line;
+  }
+
+  private static String handshake(String error) {
     Matcher validity = VALIDITY.matcher(error);
-    if (validity.find()) {
-      return Optional.of(validity.group());
-    }
-    return CANCELED.matcher(error).find() ? Optional.empty() : Optional.of(shortened(error));
+    return validity.find() ? validity.group() : shortened(error);
   }
 
   private static String shortened(String error) {
