@@ -203,7 +203,7 @@ class NextStepsIT extends ThreeNodes {
     m1.eventually("journalctl | grep 'already been bootstrapped'");
 
     follow(
-        "lost its data",
+        "",
         screen -> {
           if (screen.tells("Replace a member")) {
             m2.step("Save a snapshot");

@@ -113,12 +113,7 @@ public enum Cause implements Keyed {
           "Check the firewalls and routes between the followers' peer URLs", "member list"),
       Step.of("Do not stop the leader until the link is back.")),
   /** The member is not running or does not respond to anyone. */
-  MEMBER_DOWN(
-      "member down",
-      Step.check("See whether etcd runs, and why not", "%"),
-      Step.of(
-          "If % is gone for good, follow \"Replace a member\" in docs/runbook.md, or \"Recover from"
-              + " a lost majority\" if the others have no quorum.")),
+  MEMBER_DOWN("member down", Step.check("See whether etcd runs, and why not", "%")),
   /** etcd-probe cannot reach the member, but the rest of the cluster can. */
   NOT_REACHABLE(
       "not reachable from here",

@@ -132,15 +132,14 @@ public final class Absence {
   /**
    * Returns how to give up a member. A removal must be committed like any write.
    *
-   * @param local whether the member is this node's, so that the node is there to replace it
+   * @param local whether the member is this node's, so that its node is not gone
    */
   private static List<Step> giveUp(String id, Facts facts, boolean local) {
     if (id.isEmpty() || !facts.quorum().known() || facts.quorum().serving() == 0) {
       return List.of();
     }
     if (local && facts.quorum().margin() >= 0) {
-      return List.of(
-          Step.of("If it has lost its data, follow \"Replace a member\" in docs/runbook.md."));
+      return List.of();
     }
     boolean commits =
         !facts.window().leaderId().isEmpty()

@@ -137,7 +137,8 @@ class NodeRuleTest {
     assertThat(Steps.flat(changed.advice()))
         .contains("member update m3 --peer-urls http://new:2380`");
     assertThat(Steps.flat(judgeDown(stopped("c", "http://m3:2380")).advice()))
-        .contains("Find out why etcd exited", "start it", "Replace a member")
+        .contains("Find out why etcd exited", "start it")
+        .doesNotContain("Replace a member")
         .doesNotContain("member update");
   }
 
