@@ -1,5 +1,7 @@
 package io.etcdprobe.logs.log;
 
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import io.etcdprobe.core.explain.event.ErrorSign;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.KnownError;
@@ -51,10 +53,15 @@ final class MessageEvents {
           "no route to host",
           "network is unreachable",
           "invalid argument",
-          "no such host",
           "tls: internal error",
           "TLS handshake timeout",
           "context deadline exceeded");
+
+  /** Matches Go's error for a failed lookup, with the name, any server, and the reason. */
+  private static final Pattern LOOKUP =
+      Pattern.compile(
+          "lookup ([\\w.-]{1,253})( on \\S{1,60}:\\d+)?: .{0,200}?(no such host|server misbehaving|i/o"
+              + " timeout|connection refused|network is unreachable|no route to host)");
 
   /** etcd traces the requests that take this long (traceThreshold in v3_server.go). */
   private static final double TRACED_SECONDS = 0.1;
@@ -287,9 +294,18 @@ final class MessageEvents {
 
   private void about(LogLine line, EventType type, String peer) {
     peers.peer(peer);
+    Matcher lookup = LOOKUP.matcher(own.contains("dial tcp: lookup ") ? own.error() : "");
+    boolean unresolved = lookup.find();
     if (type == EventType.UNREACHABLE || type == EventType.PEER_INACTIVE) {
-      line.writer().peers().outbound(peer, own.contains("connection refused"));
+      line.writer().peers().outbound(peer, !unresolved && own.contains("connection refused"));
       line.writer().peers().failed(line.at());
+    }
+    if (unresolved) {
+      // The rest of the error is about the DNS server, and says nothing about the peer.
+      peers.host(peer, lookup.group(1));
+      String server = Objects.requireNonNullElse(lookup.group(2), "");
+      line.quoted(type, peer, "lookup " + lookup.group(1) + server + ": " + lookup.group(3));
+      return;
     }
     if (own.contains(NO_DESCRIPTOR)) {
       // Skip lines at level error or above, because classify adds the event for them.

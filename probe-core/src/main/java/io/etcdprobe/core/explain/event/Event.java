@@ -379,6 +379,11 @@ public record Event(
     return is(EventType.CONNECTION_CLOSED) && says(ErrorSign.CLEAN_CLOSE);
   }
 
+  /** Returns whether a peer was unreachable because the lookup of its name failed. */
+  public boolean lookupFailed() {
+    return is(EventType.UNREACHABLE) && origin.error != null;
+  }
+
   /**
    * Returns whether a peer was unreachable because there was no route to its network (ENETUNREACH).
    */

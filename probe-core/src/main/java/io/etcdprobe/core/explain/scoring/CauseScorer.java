@@ -106,6 +106,7 @@ final class CauseScorer {
     cluster();
     sharedStorage();
     expiredCertificates();
+    failedLookups();
     restore();
     wholeClusterDown();
     rankStatedErrorsFirst();
@@ -360,6 +361,26 @@ final class CauseScorer {
           expired,
           key -> key.cause == Cause.CERTIFICATE || key.cause == Cause.CERTIFICATE_EXPIRY);
     }
+  }
+
+  /** Replaces the guesses at why members could not connect with the lookups that failed. */
+  private void failedLookups() {
+    Map<String, List<Event>> failed = StatedCauses.failedLookups(incident);
+    Set<String> apart =
+        failed.values().stream()
+            .flatMap(List::stream)
+            .flatMap(each -> Stream.of(each.member(), each.peer()))
+            .collect(Collectors.toSet());
+    cases.keySet().removeIf(key -> apart.contains(key.member) && onlyAbsent(key));
+    failed.forEach((member, events) -> add(member, Cause.NAME_LOOKUP, DECISIVE, events));
+  }
+
+  /** Returns whether an explanation says only that a member was missing, and it may have run. */
+  private boolean onlyAbsent(Explanation key) {
+    boolean mayRun =
+        !incident.ended(key.member) || !incident.of(key.member, EventType.STARTED).isEmpty();
+    return key.cause.ofLink()
+        || (mayRun && (key.cause == Cause.MEMBER_DOWN || key.cause == Cause.STOPPED));
   }
 
   /**

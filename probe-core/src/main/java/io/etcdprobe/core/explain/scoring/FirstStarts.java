@@ -127,6 +127,7 @@ final class FirstStarts {
             .sorted()
             .toList();
     if (peers.isEmpty()
+        || failed.stream().allMatch(Event::lookupFailed)
         || own.stream().anyMatch(each -> each.is(EventType.LEADER_FOUND) || each.type().stated())) {
       return Optional.empty();
     }

@@ -119,6 +119,7 @@ record Ranking(List<Candidate> candidates) {
       case DEFRAGMENTATION -> cause == Cause.DEFRAGMENTATION;
       case STOPPED -> cause == Cause.STOPPED;
       case CHANGE_REFUSED -> cause == Cause.CHANGE_REFUSED;
+      case UNREACHABLE -> cause == Cause.NAME_LOOKUP && event.lookupFailed();
       case NO_FIRST_QUORUM -> cause == Cause.JOIN_FAILED;
       case SNAPSHOT_FAILED -> cause == Cause.SNAPSHOT_FAILED;
       // CRASHED means that the error was not recognized, so the event does not state a cause.

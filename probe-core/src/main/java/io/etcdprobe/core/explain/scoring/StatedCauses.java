@@ -1,5 +1,7 @@
 package io.etcdprobe.core.explain.scoring;
 
+import java.util.TreeMap;
+import java.util.Map;
 import io.etcdprobe.core.explain.Incident.Kind;
 import io.etcdprobe.core.explain.event.ErrorSign;
 import io.etcdprobe.core.explain.event.Event;
@@ -289,6 +291,48 @@ record StatedCauses(IncidentEvidence incident, EvidenceSink taker) {
               incident.course(EventType.CHANGE_REFUSED),
               event -> event.says(ErrorSign.CHANGE_INVALID)));
     }
+  }
+
+  /**
+   * Returns the failed lookups that kept members apart, by the member at fault. That is the member
+   * that asked, unless its DNS server works and lacks only one peer's name.
+   */
+  static Map<String, List<Event>> failedLookups(IncidentEvidence incident) {
+    List<Event> failed =
+        IncidentEvents.where(
+            incident.course(EventType.UNREACHABLE),
+            each -> each.lookupFailed() && !isAfterCut(incident, each) && !nameLeft(incident, each));
+    Map<String, Set<String>> unresolved =
+        failed.stream()
+            .collect(
+                Collectors.groupingBy(
+                    Event::member, Collectors.mapping(Event::peer, Collectors.toSet())));
+    return failed.stream()
+        .collect(
+            Collectors.groupingBy(
+                each ->
+                    each.says(ErrorSign.NO_SUCH_HOST)
+                            && unresolved.getOrDefault(each.member(), Set.of()).size() == 1
+                        ? each.peer()
+                        : each.member(),
+                TreeMap::new,
+                Collectors.toList()));
+  }
+
+  /** DNS breaks no open connection, but a cut also takes the DNS server away. */
+  private static boolean isAfterCut(IncidentEvidence incident, Event lookup) {
+    return !incident.ended(lookup.member())
+        && !incident.ended(lookup.peer())
+        && incident.of(lookup.member(), EventType.STREAM_LOST).stream()
+            .anyMatch(
+                lost -> lost.peer().equals(lookup.peer()) && lost.toNanos() <= lookup.toNanos());
+  }
+
+  /** A pod has its name only while it runs. */
+  private static boolean nameLeft(IncidentEvidence incident, Event lookup) {
+    return lookup.says(ErrorSign.NO_SUCH_HOST)
+        && incident.ended(lookup.peer())
+        && incident.of(lookup.peer(), EventType.NOT_PUBLISHED).isEmpty();
   }
 
   /**
