@@ -133,6 +133,7 @@ final class LogStream {
   private long slowRequests;
   private long trouble = Long.MIN_VALUE / 2;
   private long died = Long.MIN_VALUE / 2;
+  private boolean reaped;
 
   /**
    * Creates a stream for a time range.
@@ -286,9 +287,14 @@ final class LogStream {
     return lives.latest();
   }
 
-  /** Returns whether an exit with an error was logged in the time range, since the last start. */
+  /** Returns whether an error has ended the process, and its supervisor has not reported that. */
   boolean died() {
-    return died != Long.MIN_VALUE / 2 && inTimeRange(died);
+    return died != Long.MIN_VALUE / 2 && inTimeRange(died) && !reaped;
+  }
+
+  /** Records the supervisor's report of an exit, so that its next one is of another process. */
+  void reaped() {
+    reaped = true;
   }
 
   /** Returns whether the member has started but has no leader yet. */
@@ -539,6 +545,7 @@ final class LogStream {
       retrySeconds = seconds;
       retries++;
     }
+    reaped &= type != EventType.DIED;
     if (type == EventType.DIED && Math.abs(line.at() - died) < END_NANOS) {
       // etcd, zap and the Go runtime each log the same exit, so count it only once.
       return;

@@ -52,6 +52,12 @@ final class StartFailures {
   private static final Pattern NOT_RUN =
       Pattern.compile("Failed at step |Failed to load environment files");
 
+  /** Matches the lines after which no process of the unit runs. */
+  private static final Pattern INACTIVE =
+      Pattern.compile("Deactivated successfully|Succeeded|Failed with result|Scheduled restart");
+
+  private static final String COMMAND_FAILED = "Control process exited, code=exited";
+
   /**
    * Matches any exit but a clean one: status 0, or SIGHUP, SIGINT, SIGPIPE or SIGTERM (see
    * SuccessExitStatus in systemd.service(5)). A wrapper reports SIGINT and SIGTERM as 130 and 143.
@@ -78,6 +84,9 @@ final class StartFailures {
   /** The last line of etcd on each host, if it has no level and no line of systemd followed. */
   private final Map<String, Unleveled> last = new HashMap<>();
 
+  /** The hosts whose unit has ended, and where etcd has logged nothing since. */
+  private final Set<String> inactive = new HashSet<>();
+
   private final boolean usage;
   private boolean untimed;
 
@@ -103,6 +112,7 @@ final class StartFailures {
    * that follows shows that an error was fatal.
    */
   void ofEtcd(LogRecord record, @Nullable LogMessage row, long number) {
+    inactive.remove(record.origin().member());
     if (record.format() == LogRecord.Format.JOURNAL) {
       String own = row == null ? record.message() : row.ownPart(record.message());
       last.put(record.origin().member(), new Unleveled(own, number));
@@ -168,13 +178,19 @@ final class StartFailures {
   private boolean systemd(String message, LogRecord record, long number) {
     String line = record.message();
     String named = record.origin().member();
-    Unleveled error = last.remove(named.isEmpty() ? ForeignLines.host(line) : named);
+    String host = named.isEmpty() ? ForeignLines.host(line) : named;
+    Unleveled error = last.remove(host);
+    if (INACTIVE.matcher(message).lookingAt()) {
+      inactive.add(host);
+    }
+    // While etcd runs, the same line is about ExecStop or ExecReload.
+    boolean beforeStart = message.startsWith(COMMAND_FAILED) && inactive.contains(host);
     if (EXITED.matcher(message).lookingAt() && file.inTimeRange(line)) {
       return addExit(message, record, number, error);
     }
     boolean late = message.contains(TIMED_OUT);
     LogStream stream =
-        late || NOT_RUN.matcher(message).lookingAt()
+        late || beforeStart || NOT_RUN.matcher(message).lookingAt()
             ? streams.of(record, ForeignLines.host(line))
             : null;
     if (stream != null && late) {
@@ -195,9 +211,12 @@ final class StartFailures {
     }
     Timestamp time = file.time(exit.message());
     if (error != null && MessageCatalog.contains(Writer.ANY, error.message)) {
-      return add(new Failure(at(stream, time, error.number), error.message));
+      add(new Failure(at(stream, time, error.number), error.message));
+    } else if (!stream.died()) {
+      add(new Failure(at(stream, time, number), message));
     }
-    return stream.died() || add(new Failure(at(stream, time, number), message));
+    stream.reaped();
+    return true;
   }
 
   private boolean script(LogLine line, String level, String message) {

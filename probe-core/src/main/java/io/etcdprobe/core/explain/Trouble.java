@@ -361,12 +361,20 @@ final class Trouble {
         .toList();
   }
 
-  /** Returns whether a log states the cause, or a sidecar confirms the exit that it suggests. */
+  /** Returns whether a log states the cause or the exit, or a sidecar confirms that exit. */
   private boolean stated() {
     return (best != null
-            && best.culprit().filter(each -> each.confidence() == Confidence.HIGH).isPresent())
+            && best.culprit()
+                .filter(each -> each.confidence() == Confidence.HIGH || loggedExit(each))
+                .isPresent())
         || (family() == Family.EXIT
             && !found(each -> each.finding().cause() == Cause.MEMBER_DOWN).isEmpty());
+  }
+
+  private static boolean loggedExit(Culprit culprit) {
+    return culprit.evidence().stream()
+        .anyMatch(each ->
+            each.is(EventType.DIED, EventType.STARTED) && each.member().equals(culprit.member()));
   }
 
   /** Returns whether this trouble can account for harm or an election at a time. */

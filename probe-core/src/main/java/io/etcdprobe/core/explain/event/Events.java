@@ -1,5 +1,6 @@
 package io.etcdprobe.core.explain.event;
 
+import io.etcdprobe.core.finding.Cause;
 import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableSet;
@@ -51,13 +52,18 @@ public final class Events {
 
   /**
    * Leaves out the exits with another known error than the latest exit. Someone who repairs a
-   * member meets one error after another, and only the last is still there.
+   * member meets one error after another, and only the last is still there. An exit without a
+   * reason does not show that the last error is gone.
    *
    * @param events events in time order
    */
   public static List<Event> withoutEarlierErrors(List<Event> events) {
     List<Event> known =
-        where(events, event -> event.is(EventType.DIED) && event.error().isPresent());
+        where(
+            events,
+            event ->
+                event.is(EventType.DIED)
+                    && event.error().filter(each -> each.cause() != Cause.MEMBER_DOWN).isPresent());
     if (known.isEmpty()) {
       return events;
     }
