@@ -59,6 +59,7 @@ public enum Topic implements Keyed {
           REQUESTS_FAIL,
           UNRESPONSIVE,
           STOPPED,
+          RESTART_LOOP,
           DOWN_TOGETHER,
           RECREATED,
           MEMBER_REMOVED,

@@ -798,8 +798,23 @@ public record Incident(
           && (suspect.cause() == cause || suspect.cause() == alternative);
     }
 
-    /** Describes the cause, and the alternative cause if there is one. */
+    /** Returns how many of the member's starts in a row did not get ready. */
+    public long failedStarts() {
+      return evidence.stream()
+          .filter(each -> each.is(EventType.FAILED_START))
+          .mapToLong(Event::count)
+          .sum();
+    }
+
+    /** Describes the cause, a restart loop that it leads to, and any alternative cause. */
     public String why() {
+      if (failedStarts() == 0 || cause == Cause.RESTART_LOOP) {
+        return causes();
+      }
+      return Cause.RESTART_LOOP.text() + (cause == Cause.MEMBER_DOWN ? "" : ", " + causes());
+    }
+
+    private String causes() {
       if (cause == Cause.DISK_ERROR
           && alternative == null
           && !evidence.isEmpty()

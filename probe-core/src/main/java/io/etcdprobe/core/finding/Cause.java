@@ -298,6 +298,16 @@ public enum Cause implements Keyed {
       Step.of(
           "etcd on % did not crash. To find the person or supervisor that stopped it, follow"
               + " \"stopped\" in docs/runbook.md.")),
+  /** The member keeps starting, and something ends it each time before it is ready. */
+  RESTART_LOOP(
+      "restart loop",
+      Step.allowSlowStart(
+          "If a startup probe, a liveness probe or a start timeout ends etcd on %, give it more"
+              + " time.",
+          "%"),
+      Step.of(
+          "Remove any CPU limit, because it slows the start. If etcd was killed for lack of memory,"
+              + " raise its memory limit.")),
   /** No member was running for a while, and no member's log states an error that explains it. */
   DOWN_TOGETHER(
       "members were down at the same time",
@@ -454,6 +464,7 @@ public enum Cause implements Keyed {
           EnumSet.complementOf(
               EnumSet.of(
                   STOPPED,
+                  RESTART_LOOP,
                   DOWN_TOGETHER,
                   RECREATED,
                   OUT_OF_MEMORY,
@@ -481,6 +492,7 @@ public enum Cause implements Keyed {
           EnumSet.of(
               MEMBER_DOWN,
               STOPPED,
+              RESTART_LOOP,
               DOWN_TOGETHER,
               RECREATED,
               OUT_OF_MEMORY,

@@ -282,6 +282,7 @@ public record Installation(
       case LIFT_POD_LIMITS -> List.of(liftPodLimits(step));
       case MOVE_POD -> movePod(step);
       case START -> List.of(start(step));
+      case ALLOW_SLOW_START -> List.of(allowSlowStart(step));
       case STOP -> List.of(stop(step));
       case RENEW_CERTIFICATES -> renew(step);
     };
@@ -385,6 +386,24 @@ public record Installation(
     return Optional.ofNullable(kind == InstallationKind.KUBEADM && isHere(step) ? flags : null)
         .flatMap(file -> file.removeLimits(empty))
         .orElse(step);
+  }
+
+  /** The drop-in's name sorts after override.conf. kubeadm probes every 10s. */
+  private Step allowSlowStart(Step step) {
+    Step command = Step.of(step.text().replaceFirst("\\.$", "")).on(step.node());
+    if (isHere(step) && kind == InstallationKind.SYSTEMD) {
+      return run(
+          command,
+          "printf '[Service]\\nTimeoutStartSec=infinity\\n' | sudo install -Dm644 /dev/stdin"
+              + " /etc/systemd/system/SERVICE.service.d/start.conf && sudo systemctl daemon-reload"
+              + " && sudo systemctl restart --no-block SERVICE",
+          member);
+    }
+    return isHere(step) && kind == InstallationKind.KUBEADM && flags != null
+        ? command
+            .words("sudo sed -i -E '/startupProbe:/,/failureThreshold:/s/(failureThreshold:).*/\\1 180/'")
+            .value(flags.path(), "FILE")
+        : step;
   }
 
   private Step stop(Step step) {

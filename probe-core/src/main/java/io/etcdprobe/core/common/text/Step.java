@@ -73,6 +73,8 @@ public record Step(
     MOVE_POD,
     /** Starts a member that is down. */
     START,
+    /** Keeps a member's supervisor from ending it while it starts. */
+    ALLOW_SLOW_START,
     /** Stops a member. */
     STOP,
     /** Renews a member's certificates. */
@@ -165,6 +167,11 @@ public record Step(
   /** Creates a step that starts a member. The text is a full sentence. */
   public static Step start(String text, @Nullable String node) {
     return of(text).as(Action.START).on(node);
+  }
+
+  /** Creates a step that gives a member more time to start. The text is a full sentence. */
+  public static Step allowSlowStart(String text, @Nullable String node) {
+    return of(text).as(Action.ALLOW_SLOW_START).on(node);
   }
 
   /** Creates a step that renews a member's certificates. The text is a full sentence. */

@@ -166,6 +166,8 @@ public enum EventType implements Keyed {
   COMPACTION(Weight.HINT, "compacted its database{took}"),
   /** The member's process started. */
   STARTED(Weight.ANCHOR, "started{times}"),
+  /** A start that did not get ready, in a series of such starts. */
+  FAILED_START(Weight.ANCHOR, "had {n} start{s} that did not get ready"),
   /**
    * The member started from a restored snapshot. This event is dropped if {@link #REVISION_BUMPED}
    * follows.
@@ -257,6 +259,7 @@ public enum EventType implements Keyed {
               OTHER_CLUSTER,
               REMOVED,
               DIED,
+              FAILED_START,
               OUT_OF_MEMORY,
               DATA_DAMAGED,
               DATA_LOST,
@@ -296,6 +299,7 @@ public enum EventType implements Keyed {
           CONNECTION_CLOSED,
           NOT_PUBLISHED,
           START_TIMEOUT,
+          FAILED_START,
           NO_FIRST_QUORUM ->
           Harm.Kind.MEMBER_OUT;
       case API_REQUEST_FAILED, API_ETCD_ERROR, CLIENT_ERROR, REQUEST_WITHOUT_LEADER ->

@@ -152,6 +152,7 @@ final class CauseScorer {
         incident.about(member, EventType.STREAM_LOST, EventType.PEER_INACTIVE, EventType.REFUSED);
     Cause cause = StatedCauses.end(incident, member);
     add(member, cause, STRONG + WEAK, ends.isEmpty() ? starts : ends);
+    add(member, cause, STRONG, incident.own(member, EventType.FAILED_START));
     add(member, cause, MEDIUM, incident.of(member, EventType.UNANSWERED));
     add(member, cause, MEDIUM + WEAK, incident.refused(member));
     add(member, cause, MEDIUM + WEAK, incident.closedBy(member));

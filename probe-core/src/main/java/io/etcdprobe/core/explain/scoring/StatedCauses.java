@@ -111,27 +111,27 @@ record StatedCauses(IncidentEvidence incident, EvidenceSink taker) {
     if (!incident.of(member, EventType.DATA_LOST).isEmpty()) {
       return Cause.DATA_LOST;
     }
+    if (!incident.of(member, EventType.FAILED_START).isEmpty()) {
+      return waitsFor(incident, member).orElse(Cause.RESTART_LOOP);
+    }
     if (!incident.of(member, EventType.STOPPED).isEmpty()) {
       return Cause.STOPPED;
     }
     // A problem that blocks the new process does not explain why the previous process exited.
     return incident.gone(member).isEmpty() && incident.closedBy(member).isEmpty()
         ? waitsFor(incident, member)
+            .orElse(incident.joining(member) ? Cause.NOT_SERVING : Cause.MEMBER_DOWN)
         : Cause.MEMBER_DOWN;
   }
 
-  /**
-   * Returns why a started process is stuck, or {@link Cause#MEMBER_DOWN} if nothing shows the
-   * reason.
-   */
-  private static Cause waitsFor(IncidentEvidence incident, String member) {
+  /** Returns why a started process is stuck, if its log says so. */
+  private static Optional<Cause> waitsFor(IncidentEvidence incident, String member) {
     if (!incident.of(member, EventType.DATABASE_LOCKED).isEmpty()) {
-      return Cause.DATABASE_LOCKED;
+      return Optional.of(Cause.DATABASE_LOCKED);
     }
-    if (!incident.of(member, EventType.NAME_UNRESOLVED).isEmpty()) {
-      return Cause.NAME_LOOKUP;
-    }
-    return incident.joining(member) ? Cause.NOT_SERVING : Cause.MEMBER_DOWN;
+    return incident.of(member, EventType.NAME_UNRESOLVED).isEmpty()
+        ? Optional.empty()
+        : Optional.of(Cause.NAME_LOOKUP);
   }
 
   /** Finds the first recognized error in these events, and returns the cause of that error. */
