@@ -32,6 +32,8 @@ public final class LocalEndpoint {
   private static final String IPV4_MAPPED = "0000000000000000FFFF0000";
 
   private static final String LISTENING = "0A";
+  private static final int USER_COLUMN = 7;
+  private static final int INODE_COLUMN = 9;
 
   private LocalEndpoint() {}
 
@@ -85,6 +87,15 @@ public final class LocalEndpoint {
    * there is no such socket, or if the endpoint is not {@linkplain #isLocal local}.
    */
   static OptionalLong listener(Path proc, ClientUrl endpoint) {
+    return listener(proc, endpoint, USER_COLUMN);
+  }
+
+  /** Returns the inode of the socket that listens at an endpoint. Each process opens a new one. */
+  public static OptionalLong socket(ClientUrl endpoint) {
+    return listener(Path.of("/proc"), endpoint, INODE_COLUMN);
+  }
+
+  private static OptionalLong listener(Path proc, ClientUrl endpoint, int column) {
     if (!isLocal(endpoint)) {
       return OptionalLong.empty();
     }
@@ -97,12 +108,12 @@ public final class LocalEndpoint {
     Map<String, Long> owners = new HashMap<>();
     for (String[] socket :
         sockets(proc, all -> all.takeWhile(columns -> columns[3].equals(LISTENING)))) {
-      owners.put(socket[1], Long.valueOf(socket[7]));
+      owners.put(socket[1], Long.valueOf(socket[column]));
     }
     return addresses.stream()
         .map(owners::get)
         .filter(Objects::nonNull)
-        .mapToLong(uid -> uid)
+        .mapToLong(Long::longValue)
         .findFirst();
   }
 

@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.engine;
 
+import java.util.concurrent.CompletableFuture;
 import io.etcdprobe.core.attribution.host.LoadCulprits;
 import io.etcdprobe.core.attribution.keys.KeyEvidence;
 import io.etcdprobe.core.availability.ClusterAvailability;
@@ -293,8 +294,11 @@ public final class ClusterProbe implements AutoCloseable {
     due = setup.clock.nanoTime();
     String unit = setup.installation.service().text() + ".service";
     exits =
-        setup.asksSystemd && host != null && setup.installation.kind() == InstallationKind.SYSTEMD
-            ? new ExitWatch(since -> Systemd.exit(unit, since))
+        setup.asksSystemd && host != null
+            ? new ExitWatch(since ->
+                setup.installation.kind() == InstallationKind.SYSTEMD
+                    ? Systemd.exit(unit, since)
+                    : CompletableFuture.completedFuture(Optional.empty()))
             : null;
     if (setup.sources != null && setup.pods == null) {
       watch.compareNode(setup.sources, () -> setup.machine.finder().stopped(), setup.memberStopped);
@@ -478,6 +482,7 @@ public final class ClusterProbe implements AutoCloseable {
               .addTo(report);
     }
     if (exits != null) {
+      exits.count(localResponds(), () -> LocalEndpoint.socket(ClientUrl.of(endpoint())));
       report = exits.addTo(report, watch.localMember(), localStopped(), System.nanoTime());
     }
     Evaluation evaluation = watch.evaluation();

@@ -1,5 +1,11 @@
 package io.etcdprobe.watch.engine;
 
+import io.etcdprobe.core.finding.Impact;
+import io.etcdprobe.core.finding.Severity;
+import java.util.List;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.function.Supplier;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.ProcessExit;
@@ -12,8 +18,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds to the finding that the local member is down how its process has ended. It asks only while
- * the member is stopped or that finding is open, and never waits. Not thread-safe.
+ * Adds to the finding that the local member is down how its process has ended, and whether it is in
+ * a restart loop. It looks only while the member is away, and never waits. Not thread-safe.
  */
 final class ExitWatch {
 
@@ -32,9 +38,35 @@ final class ExitWatch {
   private long since;
   private long due;
 
+  /** The member's socket when it was last seen without a response, or 0 if it had none. */
+  private @Nullable Long socket;
+
+  /** The processes that have opened the member's port since its last response. */
+  private long starts;
+
+  /** systemd's count of restarts when it was first asked. */
+  private @Nullable Long restartsBefore;
+
   /** Takes a request for the exit, given the monotonic time from which a restart counts. */
   ExitWatch(LongFunction<CompletableFuture<Optional<ProcessExit>>> supervisor) {
     this.supervisor = supervisor;
+  }
+
+  /**
+   * Counts the member's starts. etcd opens its ports first, and responds only when it is ready.
+   *
+   * @param listener reads the inode of the member's listening socket
+   */
+  void count(boolean responds, Supplier<OptionalLong> listener) {
+    if (responds) {
+      socket = null;
+      starts = 0;
+      restartsBefore = null;
+      return;
+    }
+    long now = listener.get().orElse(0);
+    starts += socket != null && now != 0 && now != socket ? 1 : 0;
+    socket = now;
   }
 
   /**
@@ -46,10 +78,11 @@ final class ExitWatch {
   WatchReport addTo(WatchReport report, String member, boolean stopped, long now) {
     Predicate<Finding> down =
         each -> each.cause() == Cause.MEMBER_DOWN && each.member().equals(member);
-    if (!stopped && report.findings().stream().noneMatch(down)) {
+    if (!stopped && starts == 0 && report.findings().stream().noneMatch(down)) {
       away = false;
       request = null;
       known = null;
+      restartsBefore = null;
       return report;
     }
     if (!away) {
@@ -58,19 +91,56 @@ final class ExitWatch {
       due = now;
     }
     if (request != null && request.isDone()) {
-      request.join().ifPresent(later -> known = known == null ? later : known.then(later));
+      request.join().ifPresent(this::learn);
       request = null;
     }
     if (request == null && now - due >= 0) {
       due = now + (now - since < EAGER_NANOS ? SECOND : 10 * SECOND);
       request = supervisor.apply(since - UNNOTICED_NANOS);
     }
-    ProcessExit exit = known;
+    ProcessExit counted = new ProcessExit(ProcessExit.Kind.REPLACED, 1, starts);
+    ProcessExit exit = known != null ? counted.then(known) : counted.loops() ? counted : null;
     return exit == null
         ? report
         : report.withFindings(
             report.findings().stream()
-                .map(each -> down.test(each) ? exit.addTo(each) : each)
+                .map(each -> each.member().equals(member) ? with(exit, each, report) : each)
                 .toList());
+  }
+
+  private void learn(ProcessExit asked) {
+    long before = Objects.requireNonNullElse(restartsBefore, asked.starts());
+    restartsBefore = before;
+    ProcessExit later = asked.after(Math.max(0, asked.starts() - before));
+    known = known == null ? later : known.then(later);
+  }
+
+  /** In a loop, the member is down also in the moments in which a process starts. */
+  private static Finding with(ProcessExit exit, Finding finding, WatchReport report) {
+    boolean starting =
+        exit.loops()
+            && finding.reason() == null
+            && (finding.cause() == Cause.UNRESPONSIVE || finding.cause() == Cause.NOT_SERVING)
+            && report.findings().stream()
+                .noneMatch(
+                    each ->
+                        each.cause() == Cause.MEMBER_DOWN && each.member().equals(finding.member()));
+    if (!starting && finding.cause() != Cause.MEMBER_DOWN) {
+      return finding;
+    }
+    Finding down =
+        starting
+            ? new Finding(
+                finding.member(),
+                Cause.MEMBER_DOWN,
+                finding.severity() == Severity.INFO ? Severity.WARNING : finding.severity(),
+                finding.since(),
+                "none of its last " + exit.starts() + " starts got ready",
+                List.of(),
+                List.of())
+            : finding;
+    Impact impact = finding.impact();
+    Finding ended = exit.addTo(impact == null ? down : down.withImpact(impact));
+    return exit.loops() ? ended.withAdvice(exit.loopSteps(finding.member())) : ended;
   }
 }

@@ -37,6 +37,10 @@ public final class Remedies {
    */
   public static List<Step> usual(Finding finding) {
     String member = finding.member();
+    Optional<ProcessExit> loop = ProcessExit.of(finding).filter(ProcessExit::loops);
+    if (loop.isPresent()) {
+      return loop.get().loopSteps(member);
+    }
     if (Measure.HOST_SILENT.isIn(finding.evidence())) {
       return silentHost(member);
     }

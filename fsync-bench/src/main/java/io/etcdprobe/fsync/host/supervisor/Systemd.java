@@ -184,6 +184,7 @@ public final class Systemd {
   /**
    * Asks how a unit's process has ended, without waiting. This needs no root, because it does not
    * read the journal. The result is empty if that is unknown, or after 5s without a response.
+   * Its starts are all automatic restarts of the unit, including those that got ready.
    *
    * @param sinceNanos the {@link System#nanoTime} from which an automatic restart counts
    */
@@ -192,7 +193,11 @@ public final class Systemd {
         "-pResult,ExecMainCode,ExecMainStatus,ExecMainStartTimestampMonotonic,NRestarts,"
             + "MemoryMax,MemoryLimit";
     return Query.start(List.of("systemctl", "show", wanted, "--", name), 5)
-        .thenApply(shown -> Optional.ofNullable(exit(properties(shown), sinceNanos)));
+        .thenApply(Systemd::properties)
+        .thenApply(unit ->
+            Optional.ofNullable(exit(unit, sinceNanos))
+                .map(
+                    exit -> exit.after(Math.max(0, Cgroups.number(unit.getOrDefault("NRestarts", ""))))));
   }
 
   /** See systemd.exec(5) for the results, and waitid(2) for the codes. */
