@@ -59,6 +59,11 @@ public record LocalLog(
     return explain(LogTail.read(inputs, source, limit, true, scrubbed), zone);
   }
 
+  /** Reads the lines of the last processes, to find a restart loop. See {@link #read}. */
+  public MemberLog readStarts(ZoneId zone, Duration limit) throws InterruptedException {
+    return explain(LogTail.readStarts(inputs, source, limit), zone);
+  }
+
   /**
    * Reads the logs of several members, which together show more than each one does.
    *

@@ -1,5 +1,6 @@
 package io.etcdprobe.logs.local;
 
+import java.util.Objects;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.common.text.SecretNames;
@@ -133,6 +134,10 @@ public final class LogTail {
         inputs.read(
             TEXT.about((lastProcess ? "of last process in " : "in ") + source.name()),
             () -> read(source, limit, lastProcess).scrubbedText());
+    return of(source, text);
+  }
+
+  private static LogTail of(LogSource source, Text text) {
     LogTail tail = new LogTail(source);
     tail.problem = text.problem();
     tail.blocks =
@@ -140,6 +145,24 @@ public final class LogTail {
             .map(file -> new Block(file.name(), file.content().getBytes(StandardCharsets.UTF_8)))
             .toList();
     return tail;
+  }
+
+  /** Reads the lines of all recent processes. They are empty if a recording lacks them. */
+  static LogTail readStarts(Inputs inputs, LogSource source, Duration limit)
+      throws InterruptedException {
+    Text text =
+        inputs.readOrNull(
+            TEXT.about("of starts in " + source.name()).as(Input.Role.OPTIONAL),
+            () -> read(source, limit).keepEnd().scrubbedText());
+    return of(source, Objects.requireNonNullElse(text, new Text(List.of(), null)));
+  }
+
+  /** Keeps about a megabyte, which has the lines of a dozen starts or more. */
+  private LogTail keepEnd() {
+    int first = Math.max(0, blocks.size() - 4);
+    cut |= first > 0;
+    blocks = blocks.subList(first, blocks.size());
+    return this;
   }
 
   private static LogTail read(LogSource source, Duration limit, boolean lastProcess)

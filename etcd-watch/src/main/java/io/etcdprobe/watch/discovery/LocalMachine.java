@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.discovery;
 
+import io.etcdprobe.core.common.stall.Throttling;
 import com.fasterxml.jackson.core.type.TypeReference;
 import io.etcdprobe.core.check.Supervision;
 import io.etcdprobe.core.common.installation.Installation;
@@ -74,6 +75,9 @@ public final class LocalMachine {
   private static final Input<Supervision> SUPERVISION =
       Input.of("supervisor", Supervision.class).as(Input.Role.OPTIONAL);
 
+  private static final Input<Throttling> THROTTLING =
+      Input.of("throttling", Throttling.class).as(Input.Role.OPTIONAL);
+
   private final EtcdFinder finder;
 
   private final Inputs inputs;
@@ -128,6 +132,26 @@ public final class LocalMachine {
   /** See {@link EtcdFinder#log}. */
   public @Nullable LogSource log(LocalEtcd etcd) {
     return inputs.readOrNull(LOG, () -> finder.log(etcd));
+  }
+
+  /** Works like {@link #log}, for a second look that a recording may lack. */
+  public @Nullable LogSource logOfStarts(LocalEtcd etcd) {
+    return inputs.readOrNull(LOG.about("of starts").as(Input.Role.OPTIONAL), () -> finder.log(etcd));
+  }
+
+  /** Returns the CPU limit that has held a running member up for much of its time, or null. */
+  public @Nullable Throttling throttling(LocalEtcd running) {
+    return inputs.readOrNull(
+        THROTTLING,
+        () -> {
+          EtcdProcess process = LocalMembers.serving(running.endpoint());
+          return process == null ? null : limits(process).throttling();
+        });
+  }
+
+  private static LimitOwners limits(EtcdProcess process) {
+    return new LimitOwners(
+        new Cgroups(process.root().resolveSibling(""), Path.of("/sys/fs/cgroup")));
   }
 
   /** See {@link EtcdFinder#installedLog}. */
@@ -187,12 +211,7 @@ public final class LocalMachine {
                   running == null ? null : LocalMembers.serving(running.endpoint());
               return new Supervision(
                   finder.isSystem() ? unit(installation, running != null) : null,
-                  process == null
-                      ? List.of()
-                      : new LimitOwners(
-                              new Cgroups(
-                                  process.root().resolveSibling(""), Path.of("/sys/fs/cgroup")))
-                          .hits(),
+                  process == null ? List.of() : limits(process).hits(),
                   running == null ? blocked(data, installation) : null);
             });
     return Objects.requireNonNullElse(found, new Supervision(null, List.of(), null));

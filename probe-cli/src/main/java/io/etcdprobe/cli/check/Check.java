@@ -300,8 +300,7 @@ final class Check {
       if (Objects.requireNonNull(report.watch()).respondingCount() > 0 || !hasExited(target)) {
         return report.status() == Status.OK || request.monitors()
             ? report
-            : new SupervisionText(report, supervision(target, target.local()), installation(target))
-                .running(report.time().minus(request.recent(report.time())));
+            : running(report, target);
       }
     } catch (ProbeException unreachable) {
       if (!hasExited(target)) {
@@ -309,6 +308,26 @@ final class Check {
       }
     }
     return besideStopped(new Target.Stopped(target.settings(), target.local()), sidecar);
+  }
+
+  /** Adds what this node knows about its member's process, which may be one of many starts. */
+  private CheckReport running(CheckReport present, Target.Running target)
+      throws InterruptedException {
+    Supervision node = supervision(target, target.local());
+    Installation installation = installation(target);
+    CheckReport report =
+        new SupervisionText(present, node, installation)
+            .running(present.time().minus(request.recent(present.time())));
+    WatchReport own = Objects.requireNonNull(report.watch()).of(installation.member());
+    if (own.respondingCount() > 0
+        || own.findings().stream().anyMatch(each -> each.cause() == Cause.DISK_STALL)) {
+      return report;
+    }
+    LogSource log = supervisedLog(target).orElseGet(() -> machine.logOfStarts(target.local()));
+    return log == null
+        ? report
+        : new SupervisionText(report, node, installation)
+            .withRestartLoop(PastCheck.starts(environment, log), false, machine.throttling(target.local()));
   }
 
   /** Returns the report of this node's sidecar, or null if it has no current one on the target. */
@@ -437,12 +456,14 @@ final class Check {
     if (request.monitors()) {
       return present;
     }
+    Supervision node = supervision(target, null);
+    MemberLog last = PastCheck.log(environment, log, request.bundle());
     CheckReport down =
-        down(
-            present,
-            supervision(target, null),
-            PastCheck.log(environment, log, request.bundle()),
-            target);
+        new SupervisionText(down(present, node, last, target), node, installation(target))
+            .withRestartLoop(
+                PastCheck.starts(environment, log),
+                node.knowsExit(last) || last.exit().isPresent() || node.blocked() != null,
+                null);
     Step stray =
         Step.of("A process named etcd outside of etcd's unit was not trusted.")
             .then(Step.run("To see it", HostCommand.ETCD_PROCESSES));

@@ -249,6 +249,12 @@ record PastCheck(
     return report.members().stream().map(MemberReport::name).toList();
   }
 
+  /** Reads the last starts of a member that does not serve. */
+  static MemberLog starts(Environment environment, LogSource source) throws InterruptedException {
+    return new LocalLog(environment.inputs(), source, "", Map.of(), null, true)
+        .readStarts(environment.zone(), LOG_LIMIT);
+  }
+
   /** Reads the log of a member that is down. */
   static MemberLog log(Environment environment, LogSource source, boolean scrubbed)
       throws InterruptedException {

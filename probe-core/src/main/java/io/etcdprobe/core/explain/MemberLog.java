@@ -63,6 +63,23 @@ public record MemberLog(
         .findFirst();
   }
 
+  /** Returns what ends the member's starts, if the log ends in a restart loop. */
+  public Optional<Incident.Culprit> restartLoop() {
+    long lastStart =
+        incidents().stream()
+            .flatMap(each -> each.course().stream())
+            .filter(each -> each.is(EventType.STARTED))
+            .mapToLong(Event::toNanos)
+            .reduce(Long.MIN_VALUE, Math::max);
+    return incidents().reversed().stream()
+        .filter(incident ->
+            incident.course().stream()
+                .anyMatch(each -> each.is(EventType.FAILED_START) && each.toNanos() >= lastStart))
+        .flatMap(each -> each.culprit().stream())
+        .filter(each -> each.failedStarts() > 0)
+        .findFirst();
+  }
+
   /** Returns whether the log ends with an error that is not known to be older than a time. */
   public boolean failedSince(Instant from) {
     return exit()

@@ -1,5 +1,7 @@
 package io.etcdprobe.export.text.check;
 
+import io.etcdprobe.core.timeline.Restart;
+import io.etcdprobe.core.common.stall.Throttling;
 import io.etcdprobe.core.availability.ClusterAvailability;
 import io.etcdprobe.core.availability.MemberAvailability;
 import io.etcdprobe.core.check.CheckReport;
@@ -86,6 +88,63 @@ public record SupervisionText(CheckReport present, Supervision node, Installatio
     return watch.findings().stream().allMatch(each -> each.reason() == null)
         && (watch.findings().stream().anyMatch(each -> each.cause().affectsAllMembers())
             || (earlier != null && earlier.status() == Status.WARNING));
+  }
+
+  /**
+   * Returns the result with the restart loop that the log or the unit shows, and what ends it.
+   *
+   * @param starts the log of the member's last processes
+   * @param explained whether the result already has the reason for the last exit, and its fix
+   * @param throttling what slows the running process; null if nothing does
+   */
+  public CheckReport withRestartLoop(
+      MemberLog starts, boolean explained, @Nullable Throttling throttling) {
+    Unit unit = node.unit();
+    Instant recent = present.time().minus(Restart.LONGEST);
+    Exit exit = unit == null ? null : unit.exit();
+    exit = exit != null && exit.how().failure() && exit.time().isAfter(recent) ? exit : null;
+    Culprit logged =
+        starts
+            .restartLoop()
+            .filter(_ -> starts.time().filter(time -> time.to().isAfter(recent)).isPresent())
+            .orElse(null);
+    boolean restarts =
+        unit == null || unit.state() == State.STARTING || unit.state() == State.RESTARTING;
+    long count =
+        Math.max(logged == null ? 0 : logged.failedStarts(), exit == null ? 0 : exit.times());
+    if ((logged == null && (count < Restart.LOOP || !restarts))
+        || (!restarts && unit != null && unit.state() != State.RUNNING)) {
+      return present;
+    }
+    String headline =
+        "%s. Restart loop: %d starts did not get ready".formatted(present.headline(), count);
+    if (explained) {
+      return present.withLead(headline, present.impact(), present.next());
+    }
+    List<Step> steps = new ArrayList<>();
+    List<Item> rows = new ArrayList<>();
+    if (throttling != null) {
+      rows.add(new Item(Topic.LIMITS, present.status(), "etcd was " + throttling.text()));
+      steps.add(Remedies.lift("Lift the CPU limit, which slows the start", throttling.limit()).here());
+    }
+    if (unit != null && exit != null && exit.how() != How.ERROR) {
+      headline += ", and " + unit.name() + " " + ended(exit, unit);
+      steps.addAll(steps(unit));
+    } else if (logged != null) {
+      boolean silent = logged.cause() == Cause.RESTART_LOOP;
+      headline += silent ? "" : ". Reason in its log: " + logged.cause().text();
+      rows.add(new Item(Topic.LOG, present.status(), "etcd " + logged.evidence().getFirst().text()));
+      steps.addAll(silent ? logged.advice().stream().map(Step::here).toList() : afterExit(logged));
+    }
+    // Without a quorum or a link, etcd does not get ready however long it may take.
+    boolean ownFault =
+        present.watch() == null
+            || Headline.of(present.watch()).finding().stream()
+                .allMatch(each -> !each.cause().ofLink() && !each.cause().ofOutage());
+    return present
+        .withRows(rows)
+        .withLead(
+            headline, present.impact(), ownFault && !steps.isEmpty() ? steps : present.next());
   }
 
   /** Returns the result with the reason why the member is down. */
@@ -228,7 +287,9 @@ public record SupervisionText(CheckReport present, Supervision node, Installatio
                   .value(exit.until()),
               start("If it should run, start it", unit));
       case START_TIMEOUT ->
-          List.of(
+          watch != null && !watch.cluster().leader().isEmpty()
+          ? List.of(Step.allowSlowStart("Turn off the start timeout.", null))
+          : List.of(
               Step.of(
                   "etcd reports that it is ready once it has read its data and has a quorum. Start"
                       + " any members that are down, and check Type=notify and TimeoutStartSec in"

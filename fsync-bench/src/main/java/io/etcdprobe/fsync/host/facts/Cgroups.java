@@ -1,5 +1,6 @@
 package io.etcdprobe.fsync.host.facts;
 
+import io.etcdprobe.core.common.stall.Throttling;
 import static io.etcdprobe.fsync.host.facts.SmallFile.text;
 
 import io.etcdprobe.core.common.latency.LatencyText;
@@ -104,6 +105,21 @@ public record Cgroups(Path process, Path mount) {
       }
     }
     return limits;
+  }
+
+  /** Returns how long one of the {@link #cpuLimits} has throttled its cgroup. */
+  public static Throttling throttling(Limit cpu) {
+    Path group = Path.of(cpu.detail().place()).resolveSibling("");
+    String stat = text(group, "cpu.stat");
+    List<String> max = ProcFs.fields(text(group, "cpu.max"));
+    long period = 1000 * number(max.size() == 2 ? max.getLast() : text(group, "cpu.cfs_period_us"));
+    long summed =
+        Math.max(1000 * after(stat, "", "throttled_usec "), after(stat, "", "throttled_time "));
+    // The kernel adds up the time of each CPU, so the throttled periods are an upper limit.
+    return new Throttling(
+        cpu.detail(),
+        Math.min(summed, cpu.count() * period),
+        after(stat, "", "nr_periods ") * period);
   }
 
   /** Returns the memory limits. */

@@ -1,5 +1,6 @@
 package io.etcdprobe.fsync.host.supervisor;
 
+import io.etcdprobe.core.common.stall.Throttling;
 import io.etcdprobe.core.attribution.host.Place;
 import io.etcdprobe.core.check.Supervision;
 import io.etcdprobe.core.common.stall.LimitOwner;
@@ -45,6 +46,18 @@ public record LimitOwners(Cgroups cgroups) {
                 .filter(limit -> limit.count() > 0 && pages >= LEAST_PAGES)
                 .map(limit -> new Supervision.Hit(WaitReason.MEMORY_LIMIT, limit.detail(), pages)))
         .toList();
+  }
+
+  /** Returns the innermost {@linkplain Throttling#heavy heavy} throttling, or null. */
+  public @Nullable Throttling throttling() {
+    return cgroups.cpuLimits().stream()
+        .map(Cgroups::throttling)
+        .filter(Throttling::heavy)
+        .findFirst()
+        .map(each ->
+            new Throttling(
+                each.limit().with(of(each.limit())), each.throttledNanos(), each.countedNanos()))
+        .orElse(null);
   }
 
   /** Returns the owner of a limit, or null if it has none. This can take a second. */
