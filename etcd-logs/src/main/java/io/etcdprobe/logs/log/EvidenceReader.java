@@ -1,5 +1,7 @@
 package io.etcdprobe.logs.log;
 
+import io.etcdprobe.core.explain.ThrottledMember;
+import io.etcdprobe.core.common.stall.Throttling;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import io.etcdprobe.core.common.json.Tool;
@@ -137,6 +139,7 @@ public final class EvidenceReader {
 
   /** The present, if the sources reach up to it. */
   private @Nullable Instant now;
+  private @Nullable Throttling throttling;
 
   /**
    * The number of files that were skipped because they contain no etcd data. Only files inside
@@ -598,6 +601,11 @@ public final class EvidenceReader {
     names.forEach(logs.peers()::known);
   }
 
+  /** Says that a CPU limit has held up the only member whose log is read. */
+  public void add(Throttling counted) {
+    throttling = counted;
+  }
+
   /** Says that the sources are live, so that what has just happened comes first. */
   public void endsAt(Instant present) {
     now = present;
@@ -708,7 +716,11 @@ public final class EvidenceReader {
             logs.clockDifference().isPresent() ? judged.worstView() : judged.periods(),
             ControlPlaneImpact.add(claims, controlPlane, members),
             judged.voters());
-    Observations counted = logged.withCounters(totals, LookbackPeriod.DEFAULT.recent());
+    Observations counted =
+        (throttling == null || now == null || members.size() != 1
+                ? logged
+                : new ThrottledMember(members.getFirst().member(), throttling, now).addTo(logged))
+            .withCounters(totals, LookbackPeriod.DEFAULT.recent());
     Assessment assessment =
         OwnHarm.keep(
             history.history(),

@@ -1,5 +1,7 @@
 package io.etcdprobe.cli.check;
 
+import io.etcdprobe.core.explain.ThrottledMember;
+import io.etcdprobe.core.common.stall.Throttling;
 import io.etcdprobe.cli.common.Environment;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.settings.AccessOptions;
@@ -201,13 +203,16 @@ record PastCheck(
     boolean onNode = local != null || !member.isEmpty();
     // Unrelated clusters of one member have the same ID if they use etcd's defaults.
     boolean identified = onNode || !podLogs.isEmpty() || (!cluster.isEmpty() && all.known() > 1);
+    Throttling throttling =
+        local == null || !local.running() ? null : environment.machine().throttling(local);
     Retrospect earlier =
         new Retrospect(
             identified ? found.history().of(cluster) : History.empty(present.time()),
             log,
             all.findings(),
             period.apply(present.time()),
-            pods == null ? List.of() : pods.starts());
+            pods == null ? List.of() : pods.starts(),
+            throttling == null ? null : new ThrottledMember(member, throttling, present.time()));
     ElectionTiming timing =
         all.members().stream()
             .flatMap(each -> Stream.ofNullable(each.timing()))

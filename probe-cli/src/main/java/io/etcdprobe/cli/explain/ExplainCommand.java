@@ -1,5 +1,6 @@
 package io.etcdprobe.cli.explain;
 
+import java.util.Optional;
 import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.common.Display;
 import io.etcdprobe.cli.common.ExitStatus;
@@ -271,6 +272,9 @@ public final class ExplainCommand extends ProbeCommand implements KubernetesOpti
     LogSource log = found == null ? machine.installedLog() : machine.log(found.etcd());
     if (log == null) {
       return ", because no etcd log was found on this machine";
+    }
+    if (found != null && found.etcd().running()) {
+      Optional.ofNullable(machine.throttling(found.etcd())).ifPresent(reader::add);
     }
     LogTail tail = LogTail.read(log, LOG_LIMIT);
     if (tail.isEmpty()) {

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.check;
 
+import io.etcdprobe.core.explain.ThrottledMember;
 import io.etcdprobe.core.check.PastReport.Coverage;
 import io.etcdprobe.core.check.PastReport.Source;
 import io.etcdprobe.core.common.limit.Ranked;
@@ -51,13 +52,15 @@ import org.jspecify.annotations.Nullable;
  * @param log the local member's log, or those of all pods; null if there is none
  * @param present the findings of the check itself
  * @param replaced the starts of pods that Kubernetes has replaced
+ * @param throttled the local member, if its CPU limit has held it up; otherwise null
  */
 public record Retrospect(
     History history,
     @Nullable MemberLog log,
     List<Finding> present,
     LookbackPeriod period,
-    List<MemberPeriod> replaced) {
+    List<MemberPeriod> replaced,
+    @Nullable ThrottledMember throttled) {
 
   /** The part of a period that a history must cover to show that nothing happened in it. */
   private static final double MOSTLY = 0.9;
@@ -73,10 +76,10 @@ public record Retrospect(
             .toList();
   }
 
-  /** Creates a view that knows nothing about pods. */
+  /** Creates a view that knows nothing about pods and limits. */
   public Retrospect(
       History history, @Nullable MemberLog log, List<Finding> present, LookbackPeriod period) {
-    this(history, log, present, period, List.of());
+    this(history, log, present, period, List.of(), null);
   }
 
   /**
@@ -102,11 +105,13 @@ public record Retrospect(
    */
   public PastReport report(
       List<ProcessTotals> totals, int members, List<Risk> risks, Predicate<String> shown) {
-    List<CountedProblem> counted = CountedProblems.judge(totals, members, period);
+    List<CountedProblem> ofEtcd = CountedProblems.judge(totals, members, period);
+    List<CountedProblem> counted = throttled == null ? ofEtcd : throttled.addTo(ofEtcd);
     Explanation read = log == null ? null : log.explanation();
     Observations logged =
         Optional.ofNullable(read)
             .map(Explanation::logged)
+            .map(each -> throttled == null ? each : throttled.addTo(each))
             .orElse(Observations.NONE)
             .withCounters(totals, period.length());
     // A follower's log shows a transfer like any election. The counters tell them apart, but they

@@ -103,6 +103,12 @@ public record Claim(
         polled);
   }
 
+  /** Returns a copy with other suspects, for which no input is missing. */
+  Claim withSuspects(List<Suspect> others) {
+    return new Claim(
+        time, kind, elections, others, List.of(), lostLeader, course, leftOut, clients, reported, polled);
+  }
+
   /** Returns a copy with the clients of its time. */
   public Claim withClients(List<ClientRequests> named) {
     return new Claim(

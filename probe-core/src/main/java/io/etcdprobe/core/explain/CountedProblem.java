@@ -1,5 +1,6 @@
 package io.etcdprobe.core.explain;
 
+import io.etcdprobe.core.common.stall.Throttling;
 import static com.fasterxml.jackson.annotation.JsonProperty.Access.READ_ONLY;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -21,9 +22,21 @@ import org.jspecify.annotations.Nullable;
  * @param count how often it happened
  * @param recent whether it is probably recent or recurring, given the member's uptime
  * @param totals the member's counters
+ * @param throttling what its cgroup has counted, if that is the problem; otherwise null
  */
 public record CountedProblem(
-    Kind kind, @Nullable String peer, long count, boolean recent, ProcessTotals totals) {
+    Kind kind,
+    @Nullable String peer,
+    long count,
+    boolean recent,
+    ProcessTotals totals,
+    @Nullable Throttling throttling) {
+
+  /** Creates a problem that etcd itself has counted. */
+  public CountedProblem(
+      Kind kind, @Nullable String peer, long count, boolean recent, ProcessTotals totals) {
+    this(kind, peer, count, recent, totals, null);
+  }
 
   /** Returns the member that counted it. */
   @JsonProperty(access = READ_ONLY)
@@ -45,14 +58,14 @@ public record CountedProblem(
 
   /** Returns a copy that is recent or not, because another source has settled that. */
   public CountedProblem withRecent(boolean known) {
-    return new CountedProblem(kind, peer, count, known, totals);
+    return new CountedProblem(kind, peer, count, known, totals, throttling);
   }
 
   /** Returns whether the member recently stalled, paused or lagged, which can come back. */
   public boolean unsteady() {
     return recent
         && switch (kind) {
-          case DISK_STALLS, SLOW_TO_PEERS, LOST_LEADER, SLOW_READS -> true;
+          case THROTTLED, DISK_STALLS, SLOW_TO_PEERS, LOST_LEADER, SLOW_READS -> true;
           default -> false;
         };
   }
@@ -64,6 +77,8 @@ public record CountedProblem(
 
   /** What was counted. Causes come before their effects. */
   public enum Kind implements Keyed, Ranked<Kind> {
+    /** Delays of a member that its CPU limit has held up for much of its time. */
+    THROTTLED(-1),
     /** WAL fsyncs or database commits that took over a second. */
     DISK_STALLS(0),
     /** WAL fsyncs that took longer than half a heartbeat interval. */
@@ -97,7 +112,7 @@ public record CountedProblem(
     /** Returns what clients lost. */
     public Harm.Kind harm() {
       return switch (this) {
-        case DISK_STALLS, SLOW_FSYNCS, SLOW_TO_PEERS, DISCONNECTS, SLOW_READS ->
+        case THROTTLED, DISK_STALLS, SLOW_FSYNCS, SLOW_TO_PEERS, DISCONNECTS, SLOW_READS ->
             Harm.Kind.SLOW_REQUESTS;
         case FAILED_REQUESTS -> Harm.Kind.FAILED_REQUESTS;
         case LATE_START, LOST_LEADER -> Harm.Kind.MEMBER_OUT;
@@ -108,6 +123,7 @@ public record CountedProblem(
     /** Returns the cause that the count suggests, or null if it suggests none. */
     public @Nullable Cause cause() {
       return switch (this) {
+        case THROTTLED -> Cause.CPU_STARVED;
         case DISK_STALLS -> Cause.DISK_STALL;
         case SLOW_FSYNCS -> Cause.DISK_SLOW;
         case SLOW_TO_PEERS -> Cause.UNRESPONSIVE;
@@ -122,7 +138,7 @@ public record CountedProblem(
 
     /** Returns whether the count says that the member itself is at fault. */
     public boolean blamesMember() {
-      return this == DISK_STALLS || this == SLOW_FSYNCS;
+      return this == THROTTLED || this == DISK_STALLS || this == SLOW_FSYNCS;
     }
   }
 }

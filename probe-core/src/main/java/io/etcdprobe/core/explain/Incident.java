@@ -798,6 +798,11 @@ public record Incident(
           && (suspect.cause() == cause || suspect.cause() == alternative);
     }
 
+    /** Returns whether the cause is the throttling that the member's cgroup has counted. */
+    public boolean throttled() {
+      return evidence.stream().anyMatch(each -> each.is(EventType.THROTTLED));
+    }
+
     /** Returns how many of the member's starts in a row did not get ready. */
     public long failedStarts() {
       return evidence.stream()
@@ -815,6 +820,9 @@ public record Incident(
     }
 
     private String causes() {
+      if (throttled()) {
+        return "etcd hit its CPU limit";
+      }
       if (cause == Cause.DISK_ERROR
           && alternative == null
           && !evidence.isEmpty()

@@ -265,7 +265,7 @@ record IncidentRow(Incident incident, Instant now) {
               ? Role.OTHER_MEMBERS
               : Where.of(incident.member());
       steps.add(Step.check("This node's log does not show the reason. Look for it", where));
-    } else if (culprit().filter(Culprit::hostSilent).isPresent()) {
+    } else if (culprit().filter(each -> each.hostSilent() || each.throttled()).isPresent()) {
       steps.addAll(IncidentSummary.general(incident, culprit().orElseThrow()));
     } else if (culprit().filter(each -> each.cause().affectsAllMembers()).isPresent()) {
       steps.add(HistoryText.WATCH);

@@ -1,5 +1,6 @@
 package io.etcdprobe.export.text.check;
 
+import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.timeline.Restart;
 import io.etcdprobe.core.common.stall.Throttling;
 import io.etcdprobe.core.availability.ClusterAvailability;
@@ -77,9 +78,17 @@ public record SupervisionText(CheckReport present, Supervision node, Installatio
     if (unit != null && failed && watch.status() == Status.OK) {
       report = report.withNext(Step.concat(moreMemory(unit), report.next()));
     }
-    return lacksReason(watch)
+    return lacksReason(watch) && !isThrottled()
         ? report.withRows(node.limits().stream().limit(2).map(SupervisionText::row).toList())
         : report;
+  }
+
+  /** Returns whether the past already has a CPU limit as its cause. */
+  private boolean isThrottled() {
+    PastReport earlier = present.earlier();
+    return earlier != null
+        && (earlier.counts().stream().anyMatch(each -> each.throttling() != null)
+            || earlier.first().flatMap(Incident::culprit).filter(Culprit::throttled).isPresent());
   }
 
   /** Returns whether there is or was trouble that a limit can cause, and no reason was measured. */

@@ -1,5 +1,7 @@
 package io.etcdprobe.export.text.explain;
 
+import io.etcdprobe.core.explain.ThrottledMember;
+import java.util.Objects;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.text.Plural;
 import io.etcdprobe.core.common.text.Step;
@@ -25,6 +27,7 @@ public final class CounterText {
             ? "The cluster"
             : problem.totals().member())
         + switch (problem.kind()) {
+          case THROTTLED -> ": etcd was " + Objects.requireNonNull(problem.throttling()).text();
           case DISK_STALLS -> ": disk stalled or etcd paused " + times(count) + during;
           case SLOW_FSYNCS -> ": disk was slow for " + Plural.of(count, "fsync") + during;
           case SLOW_TO_PEERS -> " was slow to respond to all its peers at least once" + during;
@@ -45,6 +48,8 @@ public final class CounterText {
       case SLOW_TO_PEERS ->
           "every peer measured round trips of over 200ms to " + member + ", which measured none";
       case LOST_LEADER -> "only " + member + " counted that, and a quorum kept its leader";
+      case THROTTLED ->
+          member + " has counted " + problem.totals().text() + ", including its waits for a CPU";
       case DISK_STALLS ->
           member
               + " has counted since its start: "
@@ -61,6 +66,9 @@ public final class CounterText {
 
   /** Returns the way to the time and the cause, which only the members' logs have. */
   public static List<Step> next(CountedProblem problem) {
+    if (problem.throttling() != null) {
+      return Cause.forMember(List.of(ThrottledMember.lift(problem.throttling())), problem.member());
+    }
     if (problem.kind() == CountedProblem.Kind.SLOW_FSYNCS) {
       // etcd logs no fsync under 1s.
       return List.of(Cause.DISK_SLOW.advice(problem.totals().member()).getLast());

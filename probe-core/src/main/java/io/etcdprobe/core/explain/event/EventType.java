@@ -22,6 +22,8 @@ public enum EventType implements Keyed {
    * The leader sent a heartbeat more than two heartbeat intervals after the previous one (raft.go).
    */
   LATE_HEARTBEAT(Weight.ANCHOR, "sent {n} heartbeat{s} late{by}"),
+  /** The member's cgroup has counted that its CPU limit held it up. */
+  THROTTLED(Weight.HINT, "hit its CPU limit"),
   /** A request took longer than 100ms. */
   SLOW_REQUEST(Weight.FREQUENT, "had {n} slow request{s}{took}"),
   /** The member was slow to apply a change to its database. */
