@@ -5,7 +5,6 @@ import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.KnownError;
-import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Remedies;
 import java.time.Instant;
@@ -47,17 +46,13 @@ public record ThrottledMember(String member, Throttling throttling, Instant now)
         .toList();
   }
 
-  private TimeRange time() {
-    return TimeRange.of(now.minusNanos(throttling.countedNanos()), now);
-  }
-
   private boolean explains(Claim claim) {
     List<Event> delays =
         claim.course().stream()
             .filter(each -> each.member().equals(member) && each.timed())
             .toList();
     return claim.polled() == null
-        && claim.time().gapNanos(time()) == 0
+        && claim.time().to().isAfter(now.minusNanos(throttling.countedNanos()))
         && !delays.isEmpty()
         && delays.stream()
             .allMatch(each -> each.atLeastSeconds() * 1e9 <= throttling.throttledNanos())

@@ -575,12 +575,26 @@ final class Trouble {
   private boolean isCurrent(Claim claim, List<Claim> open) {
     return open.isEmpty()
         || claim.lasts()
+        || open.stream().anyMatch(each -> isLoopBehind(claim, each))
         || (claim.finding() != null
             && support(claim).atLeast(Support.RULE)
             && slowsDown(cause(claim))
             && open.stream().allMatch(this::hidesCause)
             && open.stream()
                 .anyMatch(each -> each.time().gapNanos(claim.time()) <= Grouping.NEAR_NANOS));
+  }
+
+  /** Returns whether a log shows the restart loop of a member that a sidecar only misses. */
+  private static boolean isLoopBehind(Claim logged, Claim open) {
+    RecordedFinding found = open.finding();
+    return found != null
+        && found.absent()
+        && logged.time().gapNanos(open.time()) <= Grouping.NEAR_NANOS
+        && logged
+            .culprit()
+            .filter(each -> each.failedStarts() > 0)
+            .filter(each -> each.member().equals(found.finding().member()))
+            .isPresent();
   }
 
   /** The end of a cut, an exit or an alarm is seen directly, so no symptom can hide that. */

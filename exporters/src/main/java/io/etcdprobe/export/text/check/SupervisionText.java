@@ -1,6 +1,5 @@
 package io.etcdprobe.export.text.check;
 
-import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.timeline.Restart;
 import io.etcdprobe.core.common.stall.Throttling;
 import io.etcdprobe.core.availability.ClusterAvailability;
@@ -88,7 +87,7 @@ public record SupervisionText(CheckReport present, Supervision node, Installatio
     PastReport earlier = present.earlier();
     return earlier != null
         && (earlier.counts().stream().anyMatch(each -> each.throttling() != null)
-            || earlier.first().flatMap(Incident::culprit).filter(Culprit::throttled).isPresent());
+            || earlier.warnings().stream().flatMap(each -> each.culprit().stream()).anyMatch(Culprit::throttled));
   }
 
   /** Returns whether there is or was trouble that a limit can cause, and no reason was measured. */
@@ -126,14 +125,18 @@ public record SupervisionText(CheckReport present, Supervision node, Installatio
       return present;
     }
     String headline =
-        "%s. Restart loop: %d starts did not get ready".formatted(present.headline(), count);
+        "%s. %s is in a restart loop (%d failed starts)"
+            .formatted(
+                present.headline(), installation.member().isEmpty() ? "etcd" : installation.member(), count);
     if (explained) {
       return present.withLead(headline, present.impact(), present.next());
     }
     List<Step> steps = new ArrayList<>();
     List<Item> rows = new ArrayList<>();
     if (throttling != null) {
-      rows.add(new Item(Topic.LIMITS, present.status(), "etcd was " + throttling.text()));
+      if (present.items().stream().noneMatch(each -> each.topic() == Topic.LIMITS)) {
+        rows.add(new Item(Topic.LIMITS, present.status(), "etcd was " + throttling.text()));
+      }
       steps.add(Remedies.lift("Lift the CPU limit, which slows the start", throttling.limit()).here());
     }
     if (unit != null && exit != null && exit.how() != How.ERROR) {
@@ -143,7 +146,13 @@ public record SupervisionText(CheckReport present, Supervision node, Installatio
       boolean silent = logged.cause() == Cause.RESTART_LOOP;
       headline += silent ? "" : ". Reason in its log: " + logged.cause().text();
       rows.add(new Item(Topic.LOG, present.status(), "etcd " + logged.evidence().getFirst().text()));
-      steps.addAll(silent ? logged.advice().stream().map(Step::here).toList() : afterExit(logged));
+      steps.addAll(
+          silent
+              ? logged.advice().stream()
+                  .filter(step -> throttling == null || step.action() != null)
+                  .map(Step::here)
+                  .toList()
+              : afterExit(logged));
     }
     // Without a quorum or a link, etcd does not get ready however long it may take.
     boolean ownFault =

@@ -1,5 +1,6 @@
 package io.etcdprobe.export.text.explain;
 
+import io.etcdprobe.core.finding.ProcessExit;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.WordList;
@@ -196,6 +197,11 @@ public final class IncidentSummary {
   public static List<Step> general(Incident incident, Culprit culprit) {
     String member = culprit.member();
     boolean over = !incident.ongoing() && incident.phase() != Phase.UNKNOWN;
+    Optional<ProcessExit> loop =
+        incident.main().flatMap(RecordedFinding::exit).filter(ProcessExit::loops);
+    if (!over && loop.isPresent() && incident.member().equals(member)) {
+      return loop.get().loopSteps(member);
+    }
     if (culprit.cause() == Cause.MEMBER_DOWN
         && (over || incident.noQuorum().filter(Harm::ended).isPresent())) {
       return List.of(Step.readLog("See why it was down", WordList.of(culprits(incident, culprit))));

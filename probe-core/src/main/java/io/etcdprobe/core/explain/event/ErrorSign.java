@@ -35,6 +35,8 @@ public enum ErrorSign {
   NO_ROUTE("^network is unreachable$"),
   /** The other host acknowledges nothing. Its kernel would, even if its etcd did not run. */
   HOST_SILENT("^(no route to host|connection timed out)$"),
+  /** The lookup of a name failed, so no connection was tried. */
+  LOOKUP("^lookup "),
   /** A DNS server responded that it does not know a name. */
   NO_SUCH_HOST("no such host"),
   /** A client asked for a revision that the member does not have yet. */

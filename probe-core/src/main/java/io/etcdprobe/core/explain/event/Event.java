@@ -381,7 +381,7 @@ public record Event(
 
   /** Returns whether a peer was unreachable because the lookup of its name failed. */
   public boolean lookupFailed() {
-    return is(EventType.UNREACHABLE) && origin.error != null;
+    return is(EventType.UNREACHABLE) && says(ErrorSign.LOOKUP);
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.explain.evidence;
 
+import io.etcdprobe.core.explain.event.ErrorSign;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.TimeRange;
@@ -165,7 +166,8 @@ public final class LoggedPeriods {
       }
       case LEADER_LOST, QUORUM_INACTIVE, HIGHER_TERM, CAMPAIGN, NOT_PUBLISHED -> loseLeader(at);
       case PEER_ACTIVE, PEER_INACTIVE, CONNECTION_CLOSED, STREAM_LOST, UNREACHABLE, REFUSED -> {
-        if (!event.peer().isEmpty()) {
+        // A failed lookup shows nothing about the peer.
+        if (!event.peer().isEmpty() && !event.says(ErrorSign.LOOKUP)) {
           links.computeIfAbsent(event.peer(), Link::new).read(event, at);
         }
       }

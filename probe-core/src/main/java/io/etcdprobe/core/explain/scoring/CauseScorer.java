@@ -147,12 +147,13 @@ final class CauseScorer {
     List<Event> ends =
         Events.withoutEarlierErrors(
             incident.own(member, EventType.STOPPED, EventType.DIED, EventType.OUT_OF_MEMORY));
-    List<Event> starts = incident.own(member, EventType.STARTED);
+    List<Event> failed = incident.own(member, EventType.FAILED_START);
+    List<Event> starts = failed.isEmpty() ? incident.own(member, EventType.STARTED) : failed;
     List<Event> missed =
         incident.about(member, EventType.STREAM_LOST, EventType.PEER_INACTIVE, EventType.REFUSED);
     Cause cause = StatedCauses.end(incident, member);
     add(member, cause, STRONG + WEAK, ends.isEmpty() ? starts : ends);
-    add(member, cause, STRONG, incident.own(member, EventType.FAILED_START));
+    add(member, cause, STRONG, failed);
     add(member, cause, MEDIUM, incident.of(member, EventType.UNANSWERED));
     add(member, cause, MEDIUM + WEAK, incident.refused(member));
     add(member, cause, MEDIUM + WEAK, incident.closedBy(member));
