@@ -42,6 +42,8 @@ class RecordedFaultsTest {
     "one-of-two-killed, m2, MEMBER_DOWN",
     "one-of-two-frozen, m2, DISK_STALL",
     "cpu-limit, m1, CPU_STARVED",
+    "killed-while-starting, node3, RESTART_LOOP",
+    "dns-silent, node1, NAME_LOOKUP",
     "different-backups, cluster, DATA_DIVERGED",
     "leftover-database, m1, OPERATION_FAILED",
     "no-descriptors, m1, OPEN_FILES",
@@ -67,6 +69,22 @@ class RecordedFaultsTest {
     assertThat(said.blames())
         .extracting(Explanation.Blame::member, Explanation.Blame::cause)
         .containsExactly(tuple(member, Cause.NETWORK_SLOW));
+  }
+
+  @Test
+  void doesNotTakeAPeerWhoseLookupFailsForDown() throws IOException {
+    Explanation said = Answer.explained(List.of(LOGS.resolve("dns-silent.tar.gz")));
+
+    assertThat(said.incidents()).noneMatch(each -> each.stoppedWrites());
+  }
+
+  /** kube-apiserver 1.34 starts beside a healthy member, and cancels its spare connections. */
+  @Test
+  void ignoresConnectionsThatAnApiServerCanceled() throws IOException {
+    Explanation said = Answer.explained(List.of(LOGS.resolve("canceled-connections.tar.gz")));
+
+    assertThat(said.incidents()).isEmpty();
+    assertThat(said.connectionError()).isEmpty();
   }
 
   /** In the first case the link of node2 was full. In the second, the leader node1 lost packets. */

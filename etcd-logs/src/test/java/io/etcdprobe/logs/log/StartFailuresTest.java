@@ -1,5 +1,8 @@
 package io.etcdprobe.logs.log;
 
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -171,6 +174,73 @@ class StartFailuresTest {
 
     assertThat(answer(HEALTHY + log + EXIT + EXIT.replace("30:00", "30:10")))
         .isEqualTo("EXPLAINED m2: certificate-file");
+  }
+
+  private static String start(int minute, String... more) {
+    String prefix = "Dec  1 06:%d:00 m2 ".formatted(minute);
+    return prefix
+        + "etcd[7]: starting server... [version: 3.4.23, cluster version: to_be_decided]\n"
+        + Stream.of(more).map(line -> prefix + line + "\n").collect(Collectors.joining());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          restart-loop     | 3 | etcd[7]: a routine line
+          restart-loop     | 3 | systemd[1]: etcd.service: start operation timed out. Terminating.
+          out-of-memory    | 3 | kernel: Out of memory: Killed process 7 (etcd) total-vm:1kB
+          data-damaged     | 3 | etcd[7]: panic: page 812 already freed
+          member-down      | 0 | etcd[7]: raft2026/12/01 06:30:00 INFO: raft.node: 13c14e0a6ed74f4 elected leader 13c14e0a6ed74f4 at term 2
+          """)
+  void namesWhatEndsTheStartsOfARestartLoop(String cause, long starts, String end) {
+    String log = HEALTHY + start(30, end) + start(31, end) + start(32, end);
+
+    assertThat(Answer.explained(log).incidents().getLast().culprit().orElseThrow())
+        .matches(each -> each.member().equals("m2"))
+        .returns(cause, each -> each.cause().key())
+        .returns(starts, each -> each.failedStarts());
+  }
+
+  @Test
+  void takesTwoStartsForNoLoop() {
+    assertThat(answer(HEALTHY + start(30) + start(31))).doesNotContain("restart-loop");
+  }
+
+  @Test
+  void countsExitsThatLeaveNoLineOfEtcd() {
+    String log =
+        IntStream.range(0, 5)
+            .mapToObj(i -> EXIT.replace("30:00", "30:" + i + "0"))
+            .collect(Collectors.joining());
+
+    assertThat(Answer.explained(HEALTHY + log).incidents().getFirst().culprit().orElseThrow())
+        .returns(4L, each -> each.failedStarts());
+  }
+
+  @Test
+  void keepsAKnownErrorIfALaterStartFailsWithoutAReason() {
+    String log =
+        "Dec  1 06:30:00 m2 etcd[7]: open /etc/etcd/m.key: permission denied\n"
+            + EXIT
+            + start(31)
+            + EXIT.replace("30:00", "31:01");
+
+    assertThat(answer(HEALTHY + log)).isEqualTo("EXPLAINED m2: certificate-file");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Deactivated successfully., configuration", "Reloading., stopped"})
+  void blamesAFailedCommandOnlyBeforeAStart(String state, String cause) {
+    String log =
+        """
+        Dec  1 06:29:57 m2 etcd[6]: received terminated signal, shutting down...
+        Dec  1 06:29:59 m2 systemd[1]: etcd.service: %s
+        Dec  1 06:30:00 m2 systemd[1]: etcd.service: Control process exited, code=exited, status=1/FAILURE
+        """;
+
+    assertThat(answer(HEALTHY + log.formatted(state))).isEqualTo("EXPLAINED m2: " + cause);
   }
 
   @Test

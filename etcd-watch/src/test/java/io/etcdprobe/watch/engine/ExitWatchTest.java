@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.engine;
 
+import java.util.OptionalLong;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.finding.Cause;
@@ -55,6 +56,29 @@ class ExitWatchTest {
     evaluate(false, "m2");
 
     assertThat(requests).isEmpty();
+  }
+
+  @Test
+  void countsNewSocketsUntilTheMemberResponds() {
+    for (long socket : new long[] {7, 7, 0, 8, 8, 9}) {
+      watch.count(false, () -> socket == 0 ? OptionalLong.empty() : OptionalLong.of(socket));
+      assertThat(evaluate(false, "m1")).isEmpty();
+    }
+    watch.count(false, () -> OptionalLong.of(10));
+    assertThat(evaluate(false, "m1")).containsExactly(new ProcessExit(Kind.REPLACED, 1, 3));
+
+    watch.count(true, OptionalLong::empty);
+    assertThat(evaluate(false, "m1")).isEmpty();
+  }
+
+  @Test
+  void countsOnlyTheRestartsSinceTheMemberWentAway() {
+    evaluate(true);
+    requests.getLast().complete(Optional.of(KILLED.after(40)));
+    assertThat(evaluate(true, "m1")).containsExactly(KILLED);
+    requests.getLast().complete(Optional.of(KILLED.after(43)));
+
+    assertThat(evaluate(true, "m1")).containsExactly(KILLED.after(3));
   }
 
   @Test

@@ -151,6 +151,17 @@ class SupervisorIT extends ThreeNodes {
   }
 
   @Test
+  void endsARestartLoopAtTheStartTimeout() throws Exception {
+    start();
+    override("TimeoutStartSec=1\nRestart=always\nRestartSec=2\nExecStartPre=/bin/sleep 2");
+    m1.run("systemctl restart --no-block etcd");
+    m1.eventually("(($(systemctl show --value -p NRestarts etcd) >= 3))");
+
+    assertThat(follow("")).contains("restart loop", "start timeout");
+    assertLasts("TimeoutStartUSec", "infinity");
+  }
+
+  @Test
   void reportsAUnitThatCannotBeLaunched() throws Exception {
     override("User=missing");
     m1.run("! systemctl start etcd");
