@@ -189,6 +189,7 @@ public final class LogReader {
             });
         number = all;
       }
+      understood += starts.endExcerpt();
     }
 
     /**
@@ -229,7 +230,9 @@ public final class LogReader {
     /** Describes the entries of etcd that could not be read, or returns null if there are none. */
     @Nullable String unread() {
       if (firstUnread > 0) {
-        return Exports.adviceForLine(firstUnread);
+        return starts.bare()
+            ? "has lines without their times. Export the journal again without -o cat"
+            : Exports.adviceForLine(firstUnread);
       }
       return omitted == 0
           ? null

@@ -87,6 +87,13 @@ final class StartFailures {
   /** The hosts whose unit has ended, and where etcd has logged nothing since. */
   private final Set<String> inactive = new HashSet<>();
 
+  /** The previous line, if it is short and in no known format. */
+  private @Nullable Unleveled plain;
+
+  /** An exit without a time or a reason, which the rest of a short excerpt may still give. */
+  private @Nullable Failure bareExit;
+
+  private boolean bare;
   private final boolean usage;
   private boolean untimed;
 
@@ -100,6 +107,17 @@ final class StartFailures {
   int end() {
     pending.values().forEach(this::add);
     return pending.size();
+  }
+
+  /** Adds an exit that no line of the file has explained, and returns how many there were. */
+  int endExcerpt() {
+    Failure exit = bareExit;
+    return exit != null && (exit.line.writer().died() || add(exit)) ? 1 : 0;
+  }
+
+  /** Returns whether systemd's lines have no prefix, as with {@code journalctl -o cat}. */
+  boolean bare() {
+    return bare;
   }
 
   /** Returns whether the file has a failure whose time is unknown. */
@@ -124,6 +142,8 @@ final class StartFailures {
   /** Reads a line, and returns whether it shows that etcd failed. */
   boolean read(LogRecord record, long number) {
     String line = record.message();
+    Unleveled before = plain;
+    plain = line.length() > LONGEST_LINE ? null : new Unleveled(line, number);
     if (!streams.program().mayBeEtcd() || !marked(line)) {
       return false;
     }
@@ -132,6 +152,14 @@ final class StartFailures {
     int unit = text.startsWith(UNIT) ? 0 : text.indexOf(" " + UNIT);
     if (unit >= 0) {
       String message = text.substring(text.indexOf(UNIT, unit) + UNIT.length());
+      if (text.startsWith(UNIT) && record.origin().prefix().isEmpty()) {
+        bare = true;
+        // Without prefixes, only its place shows that the previous line is etcd's.
+        if (before != null && before.number == number - 1 && !before.message.startsWith(UNIT)) {
+          LogMessage row = MessageCatalog.find(before.message);
+          last.put("", new Unleveled(row == null ? before.message : row.ownPart(before.message), before.number));
+        }
+      }
       return systemd(message, record, number);
     }
     Matcher matcher = PREFIX.matcher(text);
@@ -212,6 +240,9 @@ final class StartFailures {
     Timestamp time = file.time(exit.message());
     if (error != null && MessageCatalog.contains(Writer.ANY, error.message)) {
       add(new Failure(at(stream, time, error.number), error.message));
+    } else if (time == null && !stream.isMember()) {
+      bareExit = new Failure(at(stream, null, number), message);
+      return false;
     } else if (!stream.died()) {
       add(new Failure(at(stream, time, number), message));
     }

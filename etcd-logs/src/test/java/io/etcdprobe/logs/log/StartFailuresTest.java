@@ -203,6 +203,21 @@ class StartFailuresTest {
         .returns(starts, each -> each.failedStarts());
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          port-in-use  | listen tcp 192.0.2.1:2380: bind: address already in use
+          data-damaged | panic: page 812 already freed~goroutine 1 [running]:~go.etcd.io/bbolt.(*freelist).free()
+          member-down  | a reason that nobody has seen yet
+          """)
+  void readsTheErrorBeforeAnExitWithoutATime(String cause, String lines) {
+    String exit = "\netcd.service: Main process exited, code=exited, status=2/INVALIDARGUMENT\n";
+
+    assertThat(answer(lines.replace('~', '\n') + exit)).isEqualTo("EXPLAINED m1: " + cause);
+  }
+
   @Test
   void takesTwoStartsForNoLoop() {
     assertThat(answer(HEALTHY + start(30) + start(31))).doesNotContain("restart-loop");
