@@ -192,7 +192,7 @@ class StartFailuresTest {
           restart-loop     | 3 | systemd[1]: etcd.service: start operation timed out. Terminating.
           out-of-memory    | 3 | kernel: Out of memory: Killed process 7 (etcd) total-vm:1kB
           data-damaged     | 3 | etcd[7]: panic: page 812 already freed
-          member-down      | 0 | etcd[7]: raft2026/12/01 06:30:00 INFO: raft.node: 13c14e0a6ed74f4 elected leader 13c14e0a6ed74f4 at term 2
+          member-down      | 0 | etcd[7]: raft.node: 13c14e0a6ed74f4 elected leader 13c14e0a6ed74f4 at term 2
           """)
   void namesWhatEndsTheStartsOfARestartLoop(String cause, long starts, String end) {
     String log = HEALTHY + start(30, end) + start(31, end) + start(32, end);

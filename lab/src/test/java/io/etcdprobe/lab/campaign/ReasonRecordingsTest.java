@@ -55,6 +55,18 @@ class ReasonRecordingsTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"restart-loop, ongoing, restart-loop", "throttled-earlier, incidents, cpu-starved"})
+  void liftsTheCpuLimitThatTheCgroupHasCounted(String name, String list, String cause)
+      throws IOException {
+    JsonNode result = new ObjectMapper().readTree(replay(RECORDINGS, name, "json"));
+
+    Generated.assertFile(RECORDINGS.resolve(name + ".out"), replay(RECORDINGS, name, "text"));
+    assertThat(result.at("/earlier/" + list + "/0/member").asText()).isEqualTo("node3");
+    assertThat(result.at("/earlier/" + list + "/0/cause").asText()).isEqualTo(cause);
+    assertThat(result.path("next").findValues("command").toString()).contains("cpu.cfs_quota_us");
+  }
+
   /**
    * m2 was down, and m1's flushes took 1.5s for 66s. No write succeeded in that time. The row about
    * m3 is wrong, because an earlier build wrote the recorded history.

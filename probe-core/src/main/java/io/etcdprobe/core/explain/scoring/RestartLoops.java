@@ -29,6 +29,9 @@ final class RestartLoops {
   /** All lines about one exit are logged within this time. */
   private static final long EXIT_NANOS = Duration.ofSeconds(1).toNanos();
 
+  /** Between exits that are further apart, a process that logs only warnings may have been ready. */
+  private static final long AGAIN_NANOS = Duration.ofMinutes(1).toNanos();
+
   /** The kubelet numbers a container's logs by its restarts, and keeps only the last two. */
   private static final Pattern RESTARTED_TWICE = Pattern.compile(".*/etcd/([2-9]|\\d\\d+)\\.log");
 
@@ -66,7 +69,7 @@ final class RestartLoops {
     Map<String, RestartLoops> members = new HashMap<>();
     IncidentEvents.where(events, each -> !each.origin().metrics() && ofProcess(each)).stream()
         .sorted(
-            Comparator.comparingLong(Event::toNanos)
+            Comparator.comparingLong((Event each) -> each.is(EventType.STARTED) ? each.toNanos() : each.fromNanos())
                 .thenComparing(each -> each.origin().source())
                 .thenComparing(each -> each.origin().line(), Comparator.nullsFirst(Long::compare)))
         .forEach(each -> members.computeIfAbsent(each.member(), _ -> new RestartLoops()).read(each));
@@ -97,7 +100,8 @@ final class RestartLoops {
             && last != null
             && last.end != null
             && !last.end.is(EventType.START_TIMEOUT)
-            && event.fromNanos() - last.end.toNanos() >= EXIT_NANOS;
+            && event.fromNanos() - last.end.toNanos() >= EXIT_NANOS
+            && event.fromNanos() - last.end.toNanos() <= AGAIN_NANOS;
     if (last == null || event.is(EventType.STARTED) || exitsAgain) {
       if (last != null && (last.ready || event.toNanos() - last.first.toNanos() > GAP_NANOS)) {
         endSeries();
