@@ -153,7 +153,7 @@ class SupervisorIT extends ThreeNodes {
   @Test
   void endsARestartLoopAtTheStartTimeout() throws Exception {
     start();
-    override("TimeoutStartSec=1\nRestart=always\nRestartSec=2\nExecStartPre=/bin/sleep 2");
+    override("TimeoutStartSec=1\nRestartSec=3\nCPUQuota=2%");
     m1.run("systemctl restart --no-block etcd");
     m1.eventually("(($(systemctl show --value -p NRestarts etcd) >= 3))");
 

@@ -396,7 +396,7 @@ public record Installation(
           command,
           "printf '[Service]\\nTimeoutStartSec=infinity\\n' | sudo install -Dm644 /dev/stdin"
               + " /etc/systemd/system/SERVICE.service.d/start.conf && sudo systemctl daemon-reload"
-              + " && sudo systemctl restart --no-block SERVICE",
+              + " && sudo systemctl reset-failed SERVICE && sudo systemctl restart --no-block SERVICE",
           member);
     }
     return isHere(step) && kind == InstallationKind.KUBEADM && flags != null
