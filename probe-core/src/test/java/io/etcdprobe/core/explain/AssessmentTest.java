@@ -170,6 +170,17 @@ class AssessmentTest {
   }
 
   @Test
+  void keepsLoggedCrashesApartFromAnotherMembersDisk() {
+    found("m2", Cause.DISK_STALL, 100, 200);
+    Event[] exits = {line(EventType.DIED, "m1", 120), line(EventType.DIED, "m1", 150)};
+    logged(0, List.of(new Suspect("m1", Cause.CRASHED, Confidence.MEDIUM, List.of(exits))), exits);
+
+    assertThat(assess(300).incidents())
+        .extracting(Incident::member, Incident::cause)
+        .containsExactly(tuple("m2", Cause.DISK_STALL), tuple("m1", Cause.CRASHED));
+  }
+
+  @Test
   void prefersCountedLossToAnInferredHang() {
     found("m1", Cause.NETWORK_LOSS, 100, 249);
     allAreWarnings();
