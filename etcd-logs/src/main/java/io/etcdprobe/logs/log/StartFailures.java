@@ -52,6 +52,12 @@ final class StartFailures {
   private static final Pattern NOT_RUN =
       Pattern.compile("Failed at step |Failed to load environment files");
 
+  /** Matches the lines after which no process of the unit runs. */
+  private static final Pattern INACTIVE =
+      Pattern.compile("Deactivated successfully|Succeeded|Failed with result|Scheduled restart");
+
+  private static final String COMMAND_FAILED = "Control process exited, code=exited";
+
   /**
    * Matches any exit but a clean one: status 0, or SIGHUP, SIGINT, SIGPIPE or SIGTERM (see
    * SuccessExitStatus in systemd.service(5)). A wrapper reports SIGINT and SIGTERM as 130 and 143.
@@ -78,6 +84,16 @@ final class StartFailures {
   /** The last line of etcd on each host, if it has no level and no line of systemd followed. */
   private final Map<String, Unleveled> last = new HashMap<>();
 
+  /** The hosts whose unit has ended, and where etcd has logged nothing since. */
+  private final Set<String> inactive = new HashSet<>();
+
+  /** The previous line, if it is short and in no known format. */
+  private @Nullable Unleveled plain;
+
+  /** An exit without a time or a reason, which the rest of a short excerpt may still give. */
+  private @Nullable Failure bareExit;
+
+  private boolean bare;
   private final boolean usage;
   private boolean untimed;
 
@@ -93,6 +109,17 @@ final class StartFailures {
     return pending.size();
   }
 
+  /** Adds an exit that no line of the file has explained, and returns how many there were. */
+  int endExcerpt() {
+    Failure exit = bareExit;
+    return exit != null && (exit.line.writer().died() || add(exit)) ? 1 : 0;
+  }
+
+  /** Returns whether systemd's lines have no prefix, as with {@code journalctl -o cat}. */
+  boolean bare() {
+    return bare;
+  }
+
   /** Returns whether the file has a failure whose time is unknown. */
   boolean untimed() {
     return untimed;
@@ -103,6 +130,7 @@ final class StartFailures {
    * that follows shows that an error was fatal.
    */
   void ofEtcd(LogRecord record, @Nullable LogMessage row, long number) {
+    inactive.remove(record.origin().member());
     if (record.format() == LogRecord.Format.JOURNAL) {
       String own = row == null ? record.message() : row.ownPart(record.message());
       last.put(record.origin().member(), new Unleveled(own, number));
@@ -114,6 +142,8 @@ final class StartFailures {
   /** Reads a line, and returns whether it shows that etcd failed. */
   boolean read(LogRecord record, long number) {
     String line = record.message();
+    Unleveled before = plain;
+    plain = line.length() > LONGEST_LINE ? null : new Unleveled(line, number);
     if (!streams.program().mayBeEtcd() || !marked(line)) {
       return false;
     }
@@ -122,6 +152,14 @@ final class StartFailures {
     int unit = text.startsWith(UNIT) ? 0 : text.indexOf(" " + UNIT);
     if (unit >= 0) {
       String message = text.substring(text.indexOf(UNIT, unit) + UNIT.length());
+      if (text.startsWith(UNIT) && record.origin().prefix().isEmpty()) {
+        bare = true;
+        // Without prefixes, only its place shows that the previous line is etcd's.
+        if (before != null && before.number == number - 1 && !before.message.startsWith(UNIT)) {
+          LogMessage row = MessageCatalog.find(before.message);
+          last.put("", new Unleveled(row == null ? before.message : row.ownPart(before.message), before.number));
+        }
+      }
       return systemd(message, record, number);
     }
     Matcher matcher = PREFIX.matcher(text);
@@ -168,13 +206,19 @@ final class StartFailures {
   private boolean systemd(String message, LogRecord record, long number) {
     String line = record.message();
     String named = record.origin().member();
-    Unleveled error = last.remove(named.isEmpty() ? ForeignLines.host(line) : named);
+    String host = named.isEmpty() ? ForeignLines.host(line) : named;
+    Unleveled error = last.remove(host);
+    if (INACTIVE.matcher(message).lookingAt()) {
+      inactive.add(host);
+    }
+    // While etcd runs, the same line is about ExecStop or ExecReload.
+    boolean beforeStart = message.startsWith(COMMAND_FAILED) && inactive.contains(host);
     if (EXITED.matcher(message).lookingAt() && file.inTimeRange(line)) {
       return addExit(message, record, number, error);
     }
     boolean late = message.contains(TIMED_OUT);
     LogStream stream =
-        late || NOT_RUN.matcher(message).lookingAt()
+        late || beforeStart || NOT_RUN.matcher(message).lookingAt()
             ? streams.of(record, ForeignLines.host(line))
             : null;
     if (stream != null && late) {
@@ -195,9 +239,15 @@ final class StartFailures {
     }
     Timestamp time = file.time(exit.message());
     if (error != null && MessageCatalog.contains(Writer.ANY, error.message)) {
-      return add(new Failure(at(stream, time, error.number), error.message));
+      add(new Failure(at(stream, time, error.number), error.message));
+    } else if (time == null && !stream.isMember()) {
+      bareExit = new Failure(at(stream, null, number), message);
+      return false;
+    } else if (!stream.died()) {
+      add(new Failure(at(stream, time, number), message));
     }
-    return stream.died() || add(new Failure(at(stream, time, number), message));
+    stream.reaped();
+    return true;
   }
 
   private boolean script(LogLine line, String level, String message) {

@@ -361,12 +361,20 @@ final class Trouble {
         .toList();
   }
 
-  /** Returns whether a log states the cause, or a sidecar confirms the exit that it suggests. */
+  /** Returns whether a log states the cause or the exit, or a sidecar confirms that exit. */
   private boolean stated() {
     return (best != null
-            && best.culprit().filter(each -> each.confidence() == Confidence.HIGH).isPresent())
+            && best.culprit()
+                .filter(each -> each.confidence() == Confidence.HIGH || loggedExit(each))
+                .isPresent())
         || (family() == Family.EXIT
             && !found(each -> each.finding().cause() == Cause.MEMBER_DOWN).isEmpty());
+  }
+
+  private static boolean loggedExit(Culprit culprit) {
+    return culprit.evidence().stream()
+        .anyMatch(each ->
+            each.is(EventType.DIED, EventType.STARTED) && each.member().equals(culprit.member()));
   }
 
   /** Returns whether this trouble can account for harm or an election at a time. */
@@ -567,12 +575,26 @@ final class Trouble {
   private boolean isCurrent(Claim claim, List<Claim> open) {
     return open.isEmpty()
         || claim.lasts()
+        || open.stream().anyMatch(each -> isLoopBehind(claim, each))
         || (claim.finding() != null
             && support(claim).atLeast(Support.RULE)
             && slowsDown(cause(claim))
             && open.stream().allMatch(this::hidesCause)
             && open.stream()
                 .anyMatch(each -> each.time().gapNanos(claim.time()) <= Grouping.NEAR_NANOS));
+  }
+
+  /** Returns whether a log shows the restart loop of a member that a sidecar only misses. */
+  private static boolean isLoopBehind(Claim logged, Claim open) {
+    RecordedFinding found = open.finding();
+    return found != null
+        && found.absent()
+        && logged.time().gapNanos(open.time()) <= Grouping.NEAR_NANOS
+        && logged
+            .culprit()
+            .filter(each -> each.failedStarts() > 0)
+            .filter(each -> each.member().equals(found.finding().member()))
+            .isPresent();
   }
 
   /** The end of a cut, an exit or an alarm is seen directly, so no symptom can hide that. */

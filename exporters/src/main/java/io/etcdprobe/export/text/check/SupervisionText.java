@@ -1,5 +1,7 @@
 package io.etcdprobe.export.text.check;
 
+import io.etcdprobe.core.timeline.Restart;
+import io.etcdprobe.core.common.stall.Throttling;
 import io.etcdprobe.core.availability.ClusterAvailability;
 import io.etcdprobe.core.availability.MemberAvailability;
 import io.etcdprobe.core.check.CheckReport;
@@ -75,9 +77,17 @@ public record SupervisionText(CheckReport present, Supervision node, Installatio
     if (unit != null && failed && watch.status() == Status.OK) {
       report = report.withNext(Step.concat(moreMemory(unit), report.next()));
     }
-    return lacksReason(watch)
+    return lacksReason(watch) && !isThrottled()
         ? report.withRows(node.limits().stream().limit(2).map(SupervisionText::row).toList())
         : report;
+  }
+
+  /** Returns whether the past already has a CPU limit as its cause. */
+  private boolean isThrottled() {
+    PastReport earlier = present.earlier();
+    return earlier != null
+        && (earlier.counts().stream().anyMatch(each -> each.throttling() != null)
+            || earlier.warnings().stream().flatMap(each -> each.culprit().stream()).anyMatch(Culprit::throttled));
   }
 
   /** Returns whether there is or was trouble that a limit can cause, and no reason was measured. */
@@ -86,6 +96,73 @@ public record SupervisionText(CheckReport present, Supervision node, Installatio
     return watch.findings().stream().allMatch(each -> each.reason() == null)
         && (watch.findings().stream().anyMatch(each -> each.cause().affectsAllMembers())
             || (earlier != null && earlier.status() == Status.WARNING));
+  }
+
+  /**
+   * Returns the result with the restart loop that the log or the unit shows, and what ends it.
+   *
+   * @param starts the log of the member's last processes
+   * @param explained whether the result already has the reason for the last exit, and its fix
+   * @param throttling what slows the running process; null if nothing does
+   */
+  public CheckReport withRestartLoop(
+      MemberLog starts, boolean explained, @Nullable Throttling throttling) {
+    Unit unit = node.unit();
+    Instant recent = present.time().minus(Restart.LONGEST);
+    Exit exit = unit == null ? null : unit.exit();
+    exit = exit != null && exit.how().failure() && exit.time().isAfter(recent) ? exit : null;
+    Culprit logged =
+        starts
+            .restartLoop()
+            .filter(_ -> starts.time().filter(time -> time.to().isAfter(recent)).isPresent())
+            .orElse(null);
+    boolean restarts =
+        unit == null || unit.state() == State.STARTING || unit.state() == State.RESTARTING;
+    long count =
+        Math.max(logged == null ? 0 : logged.failedStarts(), exit == null ? 0 : exit.times());
+    if ((logged == null && (count < Restart.LOOP || !restarts))
+        || (!restarts && unit != null && unit.state() != State.RUNNING)) {
+      return present;
+    }
+    String headline =
+        "%s. %s is in a restart loop (%d failed starts)"
+            .formatted(
+                present.headline(), installation.member().isEmpty() ? "etcd" : installation.member(), count);
+    if (explained) {
+      return present.withLead(headline, present.impact(), present.next());
+    }
+    List<Step> steps = new ArrayList<>();
+    List<Item> rows = new ArrayList<>();
+    if (throttling != null) {
+      if (present.items().stream().noneMatch(each -> each.topic() == Topic.LIMITS)) {
+        rows.add(new Item(Topic.LIMITS, present.status(), "etcd was " + throttling.text()));
+      }
+      steps.add(Remedies.lift("Lift the CPU limit, which slows the start", throttling.limit()).here());
+    }
+    if (unit != null && exit != null && exit.how() != How.ERROR) {
+      headline += ", and " + unit.name() + " " + ended(exit, unit);
+      steps.addAll(steps(unit));
+    } else if (logged != null) {
+      boolean silent = logged.cause() == Cause.RESTART_LOOP;
+      headline += silent ? "" : ". Reason in its log: " + logged.cause().text();
+      rows.add(new Item(Topic.LOG, present.status(), "etcd " + logged.evidence().getFirst().text()));
+      steps.addAll(
+          silent
+              ? logged.advice().stream()
+                  .filter(step -> throttling == null || step.action() != null)
+                  .map(Step::here)
+                  .toList()
+              : afterExit(logged));
+    }
+    // Without a quorum or a link, etcd does not get ready however long it may take.
+    boolean ownFault =
+        present.watch() == null
+            || Headline.of(present.watch()).finding().stream()
+                .allMatch(each -> !each.cause().ofLink() && !each.cause().ofOutage());
+    return present
+        .withRows(rows)
+        .withLead(
+            headline, present.impact(), ownFault && !steps.isEmpty() ? steps : present.next());
   }
 
   /** Returns the result with the reason why the member is down. */
@@ -246,7 +323,9 @@ public record SupervisionText(CheckReport present, Supervision node, Installatio
                   .value(exit.until()),
               start("If it should run, start it", unit));
       case START_TIMEOUT ->
-          List.of(
+          watch != null && !watch.cluster().leader().isEmpty()
+          ? List.of(Step.allowSlowStart("Turn off the start timeout.", null))
+          : List.of(
               Step.of(
                   "etcd reports that it is ready once it has read its data and has a quorum. Start"
                       + " any members that are down, and check Type=notify and TimeoutStartSec in"

@@ -106,6 +106,7 @@ final class CauseScorer {
     cluster();
     sharedStorage();
     expiredCertificates();
+    failedLookups();
     restore();
     wholeClusterDown();
     rankStatedErrorsFirst();
@@ -146,11 +147,13 @@ final class CauseScorer {
     List<Event> ends =
         Events.withoutEarlierErrors(
             incident.own(member, EventType.STOPPED, EventType.DIED, EventType.OUT_OF_MEMORY));
-    List<Event> starts = incident.own(member, EventType.STARTED);
+    List<Event> failed = incident.own(member, EventType.FAILED_START);
+    List<Event> starts = failed.isEmpty() ? incident.own(member, EventType.STARTED) : failed;
     List<Event> missed =
         incident.about(member, EventType.STREAM_LOST, EventType.PEER_INACTIVE, EventType.REFUSED);
     Cause cause = StatedCauses.end(incident, member);
     add(member, cause, STRONG + WEAK, ends.isEmpty() ? starts : ends);
+    add(member, cause, STRONG, failed);
     add(member, cause, MEDIUM, incident.of(member, EventType.UNANSWERED));
     add(member, cause, MEDIUM + WEAK, incident.refused(member));
     add(member, cause, MEDIUM + WEAK, incident.closedBy(member));
@@ -360,6 +363,26 @@ final class CauseScorer {
           expired,
           key -> key.cause == Cause.CERTIFICATE || key.cause == Cause.CERTIFICATE_EXPIRY);
     }
+  }
+
+  /** Replaces the guesses at why members could not connect with the lookups that failed. */
+  private void failedLookups() {
+    Map<String, List<Event>> failed = StatedCauses.failedLookups(incident);
+    Set<String> apart =
+        failed.values().stream()
+            .flatMap(List::stream)
+            .flatMap(each -> Stream.of(each.member(), each.peer()))
+            .collect(Collectors.toSet());
+    cases.keySet().removeIf(key -> apart.contains(key.member) && onlyAbsent(key));
+    failed.forEach((member, events) -> add(member, Cause.NAME_LOOKUP, DECISIVE, events));
+  }
+
+  /** Returns whether an explanation says only that a member was missing, and it may have run. */
+  private boolean onlyAbsent(Explanation key) {
+    boolean mayRun =
+        !incident.ended(key.member) || !incident.of(key.member, EventType.STARTED).isEmpty();
+    return key.cause.ofLink()
+        || (mayRun && (key.cause == Cause.MEMBER_DOWN || key.cause == Cause.STOPPED));
   }
 
   /**

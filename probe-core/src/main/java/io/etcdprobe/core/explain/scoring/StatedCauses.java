@@ -1,5 +1,7 @@
 package io.etcdprobe.core.explain.scoring;
 
+import java.util.TreeMap;
+import java.util.Map;
 import io.etcdprobe.core.explain.Incident.Kind;
 import io.etcdprobe.core.explain.event.ErrorSign;
 import io.etcdprobe.core.explain.event.Event;
@@ -109,27 +111,27 @@ record StatedCauses(IncidentEvidence incident, EvidenceSink taker) {
     if (!incident.of(member, EventType.DATA_LOST).isEmpty()) {
       return Cause.DATA_LOST;
     }
+    if (!incident.of(member, EventType.FAILED_START).isEmpty()) {
+      return waitsFor(incident, member).orElse(Cause.RESTART_LOOP);
+    }
     if (!incident.of(member, EventType.STOPPED).isEmpty()) {
       return Cause.STOPPED;
     }
     // A problem that blocks the new process does not explain why the previous process exited.
     return incident.gone(member).isEmpty() && incident.closedBy(member).isEmpty()
         ? waitsFor(incident, member)
+            .orElse(incident.joining(member) ? Cause.NOT_SERVING : Cause.MEMBER_DOWN)
         : Cause.MEMBER_DOWN;
   }
 
-  /**
-   * Returns why a started process is stuck, or {@link Cause#MEMBER_DOWN} if nothing shows the
-   * reason.
-   */
-  private static Cause waitsFor(IncidentEvidence incident, String member) {
+  /** Returns why a started process is stuck, if its log says so. */
+  private static Optional<Cause> waitsFor(IncidentEvidence incident, String member) {
     if (!incident.of(member, EventType.DATABASE_LOCKED).isEmpty()) {
-      return Cause.DATABASE_LOCKED;
+      return Optional.of(Cause.DATABASE_LOCKED);
     }
-    if (!incident.of(member, EventType.NAME_UNRESOLVED).isEmpty()) {
-      return Cause.NAME_LOOKUP;
-    }
-    return incident.joining(member) ? Cause.NOT_SERVING : Cause.MEMBER_DOWN;
+    return incident.of(member, EventType.NAME_UNRESOLVED).isEmpty()
+        ? Optional.empty()
+        : Optional.of(Cause.NAME_LOOKUP);
   }
 
   /** Finds the first recognized error in these events, and returns the cause of that error. */
@@ -289,6 +291,48 @@ record StatedCauses(IncidentEvidence incident, EvidenceSink taker) {
               incident.course(EventType.CHANGE_REFUSED),
               event -> event.says(ErrorSign.CHANGE_INVALID)));
     }
+  }
+
+  /**
+   * Returns the failed lookups that kept members apart, by the member at fault. That is the member
+   * that asked, unless its DNS server works and lacks only one peer's name.
+   */
+  static Map<String, List<Event>> failedLookups(IncidentEvidence incident) {
+    List<Event> failed =
+        IncidentEvents.where(
+            incident.course(EventType.UNREACHABLE),
+            each -> each.lookupFailed() && !isAfterCut(incident, each) && !nameLeft(incident, each));
+    Map<String, Set<String>> unresolved =
+        failed.stream()
+            .collect(
+                Collectors.groupingBy(
+                    Event::member, Collectors.mapping(Event::peer, Collectors.toSet())));
+    return failed.stream()
+        .collect(
+            Collectors.groupingBy(
+                each ->
+                    each.says(ErrorSign.NO_SUCH_HOST)
+                            && unresolved.getOrDefault(each.member(), Set.of()).size() == 1
+                        ? each.peer()
+                        : each.member(),
+                TreeMap::new,
+                Collectors.toList()));
+  }
+
+  /** DNS breaks no open connection, but a cut also takes the DNS server away. */
+  private static boolean isAfterCut(IncidentEvidence incident, Event lookup) {
+    return !incident.ended(lookup.member())
+        && !incident.ended(lookup.peer())
+        && incident.of(lookup.member(), EventType.STREAM_LOST).stream()
+            .anyMatch(
+                lost -> lost.peer().equals(lookup.peer()) && lost.toNanos() <= lookup.toNanos());
+  }
+
+  /** A pod has its name only while it runs. */
+  private static boolean nameLeft(IncidentEvidence incident, Event lookup) {
+    return lookup.says(ErrorSign.NO_SUCH_HOST)
+        && incident.ended(lookup.peer())
+        && incident.of(lookup.peer(), EventType.NOT_PUBLISHED).isEmpty();
   }
 
   /**
