@@ -61,10 +61,6 @@ class HostCommandsIT {
           "timedatectl(1)",
           "zfs",
           "zfs-get(8)",
-          "cat /proc/mdstat",
-          "md(4)",
-          "sysctl net.netfilter",
-          "the kernel's nf_conntrack-sysctl documentation",
           "kubectl",
           "kubectl's reference");
 
@@ -185,6 +181,7 @@ class HostCommandsIT {
                       .formatted(disk.device(), mount, command);
               case UNMOUNT, UNMOUNT_AND_CHECK ->
                   "unshare -m sh -ec 'mount %s %s; %s'".formatted(disk.device(), mount, command);
+              case SET_SYSCTL -> "unshare -n " + command + " 'net.ipv4.tcp_rmem=4096 8192 16384'";
               case MOUNT -> "unshare -m " + command;
               case MTU_PROBING, CLEAR_CACHED_MTU -> "unshare -n " + command;
               case LINK_CHANGES, STEAL_AND_SWAP -> "timeout 1 " + command;

@@ -735,6 +735,7 @@ class LayersTest {
             "Target", // the user's options
             "Throttle", // the kernel
             "LayerSteps", // the kernel
+            "TableReading", // the kernel
             "WaitDetail", // the kernel and the supervisor
             "Supervision", // the supervisor
             "Installations", // the supervisor

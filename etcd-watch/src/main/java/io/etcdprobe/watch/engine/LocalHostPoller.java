@@ -1,5 +1,7 @@
 package io.etcdprobe.watch.engine;
 
+import io.etcdprobe.fsync.host.facts.ProcFs;
+import io.etcdprobe.fsync.host.TableReader;
 import io.etcdprobe.core.attribution.host.LoadCulprits;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.finding.WatchReport;
@@ -44,6 +46,7 @@ final class LocalHostPoller implements AutoCloseable {
   private final Consumer<DiskSample> samples;
   private final Runnable stalled;
   private final PauseWatch pauses;
+  private final TableReader tables = new TableReader(ProcFs.SYSTEM);
   private final MemberUsers users = new MemberUsers();
   private final Thread thread = Thread.ofPlatform().daemon().name("host").unstarted(this::run);
   private @Nullable HostStateReader reader;
@@ -186,7 +189,7 @@ final class LocalHostPoller implements AutoCloseable {
         readerPlace = place;
       }
       HostReading reading =
-          reader.read().with(found).withMemory(memory == null ? null : memory.read());
+          reader.read().with(found).withMemory(memory == null ? null : memory.read()).withTables(tables.read(start));
       return ReadResult.answered(start, System.nanoTime(), reading);
     } catch (IOException | RuntimeException failed) {
       return ReadResult.failed(

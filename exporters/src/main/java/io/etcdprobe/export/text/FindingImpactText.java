@@ -114,6 +114,15 @@ public final class FindingImpactText {
               + " wait for these entries, and at the limit writes fail at once.";
       case OPEN_FILES ->
           "Open connections keep working, but at the limit new clients of " + name + " hang.";
+      case KERNEL_TABLE ->
+          Measure.TABLE_FULL.isIn(finding.evidence())
+              ? "Open connections may keep working, but new clients of %s can fail, and so can a restart of any member."
+                  .formatted(name)
+              : "Clients are not affected yet, but at the limit new clients of " + name + " fail.";
+      case BOND_DEGRADED ->
+          "Clients are not affected, but "
+              + name
+              + " is cut off if the rest of the bond fails too.";
       case QUOTA -> "At the quota, etcd rejects all writes except deletes. " + leases();
       case ALARM -> "etcd rejects writes until the alarm is disarmed. " + leases();
       case NOT_COMPACTED ->

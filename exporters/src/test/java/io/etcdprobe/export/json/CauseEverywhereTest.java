@@ -57,6 +57,9 @@ class CauseEverywhereTest {
           Cause.LAYER_NOT_VISIBLE,
           Cause.STORAGE_DEGRADED,
           Cause.MEMORY_LIMIT,
+          // lab/kernel has a recording of a full table. A bond needs a kernel module.
+          Cause.KERNEL_TABLE,
+          Cause.BOND_DEGRADED,
           // A scenario for this cause would need a database of over 200 MB in which half of the
           // space is free. Nobody has written that scenario yet.
           Cause.FRAGMENTATION,

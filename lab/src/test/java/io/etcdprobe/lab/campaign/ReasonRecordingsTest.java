@@ -286,8 +286,8 @@ class ReasonRecordingsTest {
   @CsvSource({
     "healthy+crypt, ok,,",
     "snapshot, ok,,",
-    "multipath, warning, storage-degraded, dmsetup status mpatha",
-    "degraded, warning, storage-degraded, mdadm --detail /dev/md0",
+    "multipath, warning, storage-degraded,",
+    "degraded, warning, storage-degraded,",
     "lvm-raid, warning, storage-degraded, lvs",
     "pool-low+crypt, critical, pool-full, lvextend -L +1g vg/pool",
     "pool-full+crypt, critical, disk-stall blocked-layer, lvextend -L +1g vg/pool",

@@ -29,13 +29,15 @@ final class AlertKinds {
           critical || fullSoon(finding) ? Kind.IN_DANGER : Kind.MAINTENANCE;
       case CERTIFICATE_EXPIRY,
           DATA_DIVERGED,
+          KERNEL_TABLE,
           MEMORY_LIMIT,
           OPEN_FILES,
           OTHER_CLUSTER,
           REVISION_WENT_BACK ->
           critical ? Kind.IN_DANGER : Kind.MAINTENANCE;
       case APPLY_BACKLOG -> critical ? Kind.IN_DANGER : Kind.DEGRADED;
-      case CLOCK,
+      case BOND_DEGRADED,
+          CLOCK,
           FILE_SYSTEM,
           NOT_COMPACTED,
           NOT_DURABLE,

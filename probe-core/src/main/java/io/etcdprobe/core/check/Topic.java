@@ -79,10 +79,12 @@ public enum Topic implements Keyed {
           STORAGE_DEGRADED ->
           DISK;
       case MEMORY_LIMIT -> MEMORY;
+      case KERNEL_TABLE -> LIMITS;
       case CPU_STARVED, CLIENT_LOAD, OVERLOAD, OUT_OF_MEMORY -> CPU;
       case NETWORK_SLOW,
           NETWORK_LOSS,
           NETWORK_MTU,
+          BOND_DEGRADED,
           NETWORK_PARTITION,
           PEER_LINK_DOWN,
           NAME_LOOKUP,

@@ -37,7 +37,7 @@ public final class StackWarnings {
                     TargetWarning.RAID,
                     fault.text() + ", which can slow writes",
                     false,
-                    Step.run("Wait for it to finish", HostCommand.RAID_STATE))));
+                    Step.of("Wait for it to finish."))));
     for (Layer layer : stack.layers()) {
       if (layer.kind() == Layer.Kind.SNAPSHOT) {
         all.add(

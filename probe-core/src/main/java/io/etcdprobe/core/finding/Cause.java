@@ -197,6 +197,10 @@ public enum Cause implements Keyed {
       Step.of(
           "If all are needed, raise etcd's open file limit, and restart it when can-stop says"
               + " yes.")),
+  /** A kernel table of the member's node, such as that of conntrack, is full or nearly so. */
+  KERNEL_TABLE("kernel table filling up", Step.check("See which table it is, and get the fix", "%")),
+  /** The bond that carries the member's peer traffic has lost a link. */
+  BOND_DEGRADED("network bond degraded", Step.check("See which link is down", "%")),
   /** The member is rewriting its database and serves no reads in the meantime. */
   DEFRAGMENTATION(
       "defragmentation",
@@ -571,6 +575,7 @@ public enum Cause implements Keyed {
         || this == FILE_SYSTEM
         || this == LAYER_NOT_VISIBLE
         || this == STORAGE_DEGRADED
+        || this == BOND_DEGRADED
         || this == CERTIFICATE_EXPIRY
         || this == VIEW_MISSING
         || this == SETTINGS_DIFFER;

@@ -236,6 +236,9 @@ public record Headline(String title, Optional<Finding> finding) {
     if (cause == Cause.DISK_FULL) {
       return noRoom(finding);
     }
+    if (Measure.TABLE_FULL.isIn(evidence)) {
+      return "kernel table full";
+    }
     if (cause == Cause.MAINTENANCE) {
       return maintenance(evidence);
     }

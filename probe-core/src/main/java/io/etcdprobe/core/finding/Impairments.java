@@ -33,6 +33,7 @@ public final class Impairments {
           Cause.CLIENT_LOAD,
           Cause.APPLY_BACKLOG,
           Cause.OPEN_FILES,
+          Cause.KERNEL_TABLE,
           Cause.OVERLOAD,
           Cause.REQUESTS_FAIL);
 

@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.live.loop;
 
+import io.etcdprobe.fsync.host.Bonds;
 import io.etcdprobe.core.finding.InterfaceReading;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.watch.sidecar.PeerConnection;
@@ -212,6 +213,6 @@ final class PeerAddresses {
             .sorted(Comparator.comparingLong(tcp -> tcp.receiving().agoNanos()))
             .limit(CLIENTS)
             .forEach(tcp -> clients.add(new PeerConnection(peer, true, tcp))));
-    return new PeerReading(here, connections, clients, counters);
+    return new PeerReading(here, connections, clients, counters, counters == null ? null : Bonds.SYSTEM.under(counters.name()));
   }
 }

@@ -1,5 +1,8 @@
 package io.etcdprobe.fsync.host.facts;
 
+import io.etcdprobe.core.common.storage.Layer.Redundancy;
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
 import static io.etcdprobe.fsync.host.facts.SmallFile.text;
 
 import io.etcdprobe.core.common.storage.Layer.Remote;
@@ -67,6 +70,35 @@ record RemoteDevices(Path sys) {
         "NVMe-oF",
         at(text(first, "subsysnqn"), text(first, "address").replaceAll("^traddr=|,.*", "")),
         controllers.stream().noneMatch(each -> text(each, "state").equals("live")));
+  }
+
+  /** Returns the paths of an NVMe namespace, or the copies of a DRBD device; otherwise null. */
+  @Nullable Redundancy redundancy(Path directory) {
+    String name = String.valueOf(directory.getFileName());
+    if (name.startsWith("drbd")) {
+      return replicas(name.substring("drbd".length()));
+    }
+    List<Path> controllers = name.startsWith("nvme") ? controllers(directory) : List.of();
+    List<String> live =
+        controllers.stream()
+            .filter(each -> text(each, "state").equals("live"))
+            .map(each -> String.valueOf(each.getFileName()))
+            .toList();
+    return controllers.size() < 2 || live.isEmpty()
+        ? null
+        : new Redundancy(null, controllers.size(), live, List.of(), 1, null, 0);
+  }
+
+  /** DRBD 8 lists the state of both disks in /proc/drbd. DRBD 9 lists no devices there. */
+  private @Nullable Redundancy replicas(String minor) {
+    Matcher disks =
+        Pattern.compile("(?m)^ *" + Pattern.quote(minor) + ": cs:.* ds:(\\w+)/(\\w+)")
+            .matcher(text(sys.resolveSibling("proc"), "drbd"));
+    if (!disks.find()) {
+      return null;
+    }
+    List<String> current = Stream.of(disks.group(1), disks.group(2)).filter("UpToDate"::equals).toList();
+    return new Redundancy("drbd", 2, current, List.of(), 1, null, 0);
   }
 
   /** With native multipath, a namespace's parent is a subsystem, which links to its controllers. */

@@ -1,5 +1,6 @@
 package io.etcdprobe.fsync.host.facts;
 
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -18,12 +19,8 @@ public final class SmallFile {
    * empty. Accepts any bytes.
    */
   public static @Nullable String text(Path file) {
-    try {
-      String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8).strip();
-      return text.isEmpty() ? null : text;
-    } catch (IOException missing) {
-      return null;
-    }
+    String all = head(file, Integer.MAX_VALUE);
+    return all == null || all.isBlank() ? null : all.strip();
   }
 
   /** Returns the text of a file that is often missing, or an empty string. */
@@ -33,9 +30,12 @@ public final class SmallFile {
     return Files.exists(path) ? Objects.requireNonNullElse(text(path), "") : "";
   }
 
-  /** Returns the first bytes of a file as text, or null if the file cannot be read. */
+  /**
+   * Returns the first bytes of a file as text, or null if the file cannot be read. A number in
+   * /proc/sys must be read in one call, whereas {@link Files#readAllBytes} gets only its first digit.
+   */
   public static @Nullable String head(Path file, int bytes) {
-    try (InputStream in = Files.newInputStream(file)) {
+    try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
       return new String(in.readNBytes(bytes), StandardCharsets.UTF_8);
     } catch (IOException missing) {
       return null;

@@ -215,6 +215,7 @@ public final class StackReader {
           case RAID -> array(directory, below);
           case LVM_RAID -> images(status.apply(mapping), below);
           case MULTIPATH -> paths(status.apply(mapping), below);
+          case DISK, UNKNOWN -> new RemoteDevices(sys).redundancy(directory);
           default -> null;
         },
         below.stream().map(Layer::device).toList(),

@@ -43,7 +43,11 @@ public record Headroom(Kind kind, String name, double used, double limit, List<S
     /** Bytes that the kernel cannot reclaim, which leaves out the page cache. */
     MEMORY(0.8, "stalls or is killed at the limit"),
     /** etcd itself warns from 80% (server/etcdserver/metrics.go). */
-    DESCRIPTORS(0.8, "accepts no more clients");
+    DESCRIPTORS(0.8, "accepts no more clients"),
+    /** Entries of a kernel table. Its level alone is never critical. */
+    TABLE(0.9, ""),
+    /** The same for a table whose count includes entries that its limit does not apply to. */
+    OVERCOUNTED_TABLE(Double.POSITIVE_INFINITY, "");
 
     private final double warningRatio;
     private final String effect;
@@ -91,6 +95,7 @@ public record Headroom(Kind kind, String name, double used, double limit, List<S
           case POOL_METADATA -> 0.02 * limit;
           case MEMORY -> 0.05 * limit;
           case DESCRIPTORS -> 1;
+          case TABLE, OVERCOUNTED_TABLE -> 0;
         };
     if (free() < reserve) {
       return Status.CRITICAL;
@@ -108,6 +113,9 @@ public record Headroom(Kind kind, String name, double used, double limit, List<S
           case DESCRIPTORS ->
               "it has %s of %s possible files and connections open"
                   .formatted(Math.round(used), Math.round(limit));
+          case TABLE, OVERCOUNTED_TABLE ->
+              "%s is %s full (%d of %d in use)"
+                  .formatted(name, ValueText.percent(used / limit), Math.round(used), Math.round(limit));
           default ->
               "%s has %s free (%s)"
                   .formatted(name, amount(free()), ValueText.percent(free() / limit));
@@ -120,6 +128,7 @@ public record Headroom(Kind kind, String name, double used, double limit, List<S
     return switch (kind) {
       case INODES -> Plural.of(Math.round(value), "inode");
       case DESCRIPTORS -> Plural.of(Math.round(value), "file");
+      case TABLE, OVERCOUNTED_TABLE -> Math.round(value) + " more";
       default -> ValueText.bytes(value);
     };
   }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *     activate; null if this device is not suspended, or if unknown
  * @param io what it has done
  * @param pool the state of a thin pool; null for other kinds
- * @param redundancy the state of an array or a multipath device; null for other kinds, or if
+ * @param redundancy the state of an array, a multipath device, NVMe's paths or DRBD; null for other kinds, or if
  *     unknown
  * @param below the kernel's names of the devices that it is built on
  * @param remote the server that has its data; null if it is not known to be on the network

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param kind the kind of fault
  * @param layer the layer's name, as its tools take it
- * @param part the slow disk of an array, the action that it is busy with, the logical volume
+ * @param part the slow disk of an array, the disks or paths that have failed, the action that an array is busy with, the logical volume
  *     that a suspended device belongs to, the storage on the network, or the only mount point of a
  *     stopped file system; otherwise null
  * @param amount the number of missing disks or paths, the size in bytes of what is full, the rough
@@ -35,6 +35,10 @@ public record LayerFault(Kind kind, String layer, @Nullable String part, long am
     PATHS_LOST,
     /** An array lacks a disk. */
     DEGRADED,
+    /** An array lacks a disk, and is busy with a rebuild or a check. */
+    DEGRADED_AND_SYNCING,
+    /** DRBD has only one current copy of the data. */
+    REPLICA_LOST,
     /** A logical volume with RAID lacks a disk. */
     DEGRADED_VOLUME,
     /** One disk of an array completes no request. */
@@ -76,15 +80,18 @@ public record LayerFault(Kind kind, String layer, @Nullable String part, long am
       case METADATA_FULL -> "the metadata of the thin pool " + name + " is full";
       case POOL_FAILED -> "the thin pool " + name + " is read-only or has failed";
       case NO_PATH -> "all paths of " + name + " are down";
-      case PATHS_LOST -> name + " has lost " + amount + " of its paths";
+      case PATHS_LOST -> name + " has lost " + amount + " of its paths" + (part == null ? "" : " (" + target() + ")");
+      case REPLICA_LOST -> name + " has only one current copy of its data";
       case HUNG_DISK -> about + ", one disk of the array " + name + ", hangs";
-      case DEGRADED, DEGRADED_VOLUME ->
+      case DEGRADED, DEGRADED_AND_SYNCING, DEGRADED_VOLUME ->
           "the array "
               + name
               + " is missing "
               + amount
               + " of its disks"
-              + (part == null ? "" : ", and is " + syncing(about));
+              + (kind == Kind.DEGRADED_AND_SYNCING
+                  ? ", and is " + syncing(about)
+                  : part == null ? "" : " (not in use: " + about + ")");
       case SYNCING -> "the array " + name + " is " + syncing(about);
       case SLOW_DISK, SLOW_NEEDED_DISK -> about + ", one disk of the array " + name + ", is slow";
       case SLOW_CRYPT -> "writes wait in dm-crypt (" + name + ")";

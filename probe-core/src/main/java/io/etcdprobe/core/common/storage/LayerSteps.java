@@ -59,21 +59,17 @@ public record LayerSteps(Function<String, Argument> origin) {
                   .then(Step.run("To see why it failed", HostCommand.KERNEL_ERRORS)));
       case NO_PATH, PATHS_LOST ->
           List.of(
-              run(
-                  "Restore the connection to the storage. The failed paths have an F",
-                  HostCommand.DEVICE_STATUS,
-                  layer));
+              Step.of(
+                  "Restore the connection to the storage: check the cables, the switches and the"
+                      + " storage's ports on the lost paths."));
       case DEGRADED ->
+          List.of(Step.of("Replace the failed disk, and add the new one with mdadm --add."));
+      case DEGRADED_AND_SYNCING -> List.of(Step.of("Remove no disk until that has finished."));
+      case REPLICA_LOST ->
           List.of(
-              fault.part() == null
-                  ? Step.of("Add a working disk to the array.")
-                      .then(
-                          run(
-                              "To see which one is missing",
-                              HostCommand.RAID_DETAILS,
-                              "/dev/" + layer))
-                  : Step.of("Remove no disk until that has finished.")
-                      .then(Step.run("To see the progress", HostCommand.RAID_STATE)));
+              Step.of(
+                  "Restore DRBD's other node, its link or the failed disk, and wait until both are"
+                      + " in sync."));
       case SYNCING ->
           List.of(
               Step.run(

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.common.storage;
 
+import java.util.stream.Collectors;
 import io.etcdprobe.core.common.storage.LayerFault.Kind;
 import java.util.Comparator;
 import java.util.List;
@@ -36,21 +37,38 @@ public record StackFaults(StorageStack stack) {
     return lowest(this::blocks);
   }
 
-  /** Returns an array or a multipath device that has lost redundancy. */
+  /** Returns a layer that has lost a disk, a path or a replica. */
   public Optional<LayerFault> degraded() {
     return lowest(layer ->
         Optional.ofNullable(layer.redundancy())
             .filter(state -> state.missing() > 0)
-            .map(state ->
-                new LayerFault(
-                    switch (layer.kind()) {
-                      case MULTIPATH -> Kind.PATHS_LOST;
-                      case LVM_RAID -> Kind.DEGRADED_VOLUME;
-                      default -> Kind.DEGRADED;
-                    },
-                    layer.name(),
-                    state.action(),
-                    state.missing())));
+            .map(state -> lost(layer, state)));
+  }
+
+  private LayerFault lost(Layer layer, Layer.Redundancy state) {
+    Layer.Remote remote = layer.remote();
+    String unused =
+        stack
+            .below(layer)
+            .filter(each -> !state.working().contains(each.device()))
+            .map(each -> each.name() + (each.remote() == null ? "" : " to " + each.remote().text()))
+            .collect(Collectors.joining(", "));
+    String named = unused.isEmpty() ? null : unused;
+    int missing = state.missing();
+    return switch (layer.kind()) {
+      case MULTIPATH -> new LayerFault(Kind.PATHS_LOST, layer.name(), named, missing);
+      case LVM_RAID -> new LayerFault(Kind.DEGRADED_VOLUME, layer.name(), null, missing);
+      case RAID ->
+          state.action() == null
+              ? new LayerFault(Kind.DEGRADED, layer.name(), named, missing)
+              : new LayerFault(Kind.DEGRADED_AND_SYNCING, layer.name(), state.action(), missing);
+      // NVMe has paths of its own, without the device mapper.
+      default ->
+          state.level() == null
+              ? new LayerFault(
+                  Kind.PATHS_LOST, layer.name(), remote == null ? null : "to " + remote.text(), missing)
+              : new LayerFault(Kind.REPLICA_LOST, layer.name(), null, missing);
+    };
   }
 
   /** Returns an array that is being rebuilt or checked, which need not harm anyone. */

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.fact;
 
+import io.etcdprobe.core.watch.sidecar.TableReading;
 import io.etcdprobe.core.common.storage.Headroom;
 import io.etcdprobe.core.common.storage.Headroom.Kind;
 import io.etcdprobe.core.common.storage.StorageStack;
@@ -66,7 +67,7 @@ public final class Supplies {
     return all;
   }
 
-  /** Returns the space, the inodes, the thin pools and the memory limit. */
+  /** Returns the space, the inodes, the thin pools, the memory limit and the kernel's tables. */
   public static List<Headroom> of(HostReading host) {
     List<Headroom> all = new ArrayList<>();
     for (Use use : volumes(host)) {
@@ -87,6 +88,17 @@ public final class Supplies {
       }
     }
     all.addAll(of(host.stacks(), host.memory()));
+    for (TableReading table : host.tables()) {
+      if (!table.roomy()) {
+        all.add(
+            new Headroom(
+                table.kind().overcounts() ? Kind.OVERCOUNTED_TABLE : Kind.TABLE,
+                table.kind().text(),
+                table.used(),
+                table.limit(),
+                table.steps()));
+      }
+    }
     return all;
   }
 

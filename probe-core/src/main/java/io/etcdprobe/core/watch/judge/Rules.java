@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.judge;
 
+import io.etcdprobe.core.watch.rule.network.BondRule;
 import io.etcdprobe.core.watch.rule.Rule;
 import io.etcdprobe.core.watch.rule.database.CompactionRule;
 import io.etcdprobe.core.watch.rule.database.DefragmentationRule;
@@ -69,6 +70,7 @@ public final class Rules {
           new DiskHangRule(),
           new DiskSlowRule(),
           new LinkRule(),
+          new BondRule(),
           new SilentPeerRule(),
           new RaftRule(),
           new QuotaRule(),

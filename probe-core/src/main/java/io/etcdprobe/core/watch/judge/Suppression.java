@@ -41,6 +41,8 @@ public record Suppression(
     CLUSTER,
     /** The cause is on any member, while the effect concerns the whole cluster. */
     ANY_MEMBER,
+    /** The cause is on one member, while the effect is on another. */
+    OTHER_MEMBER,
     /** The effect is on a member that we see through a bad link, and the cause is that link's. */
     BEHIND_LINK
   }
@@ -123,6 +125,8 @@ public record Suppression(
       // The followers name a leader that is too slow to respond to us.
       case LEADER -> !cause.equals(effect) && cause.equals(facts.window().leaderName());
       case ANY_MEMBER -> !cause.equals(effect) && effect.equals(Finding.CLUSTER);
+      case OTHER_MEMBER ->
+          !cause.equals(effect) && !cause.equals(Finding.CLUSTER) && !effect.equals(Finding.CLUSTER);
       case BEHIND_LINK -> behindLink(cause, problem, facts);
       case CLUSTER -> !cause.equals(effect) && cause.equals(Finding.CLUSTER);
     };
@@ -169,7 +173,7 @@ public record Suppression(
       return true;
     }
     return switch (cause.cause()) {
-      case MAINTENANCE, CLIENT_LOAD -> true;
+      case MAINTENANCE, CLIENT_LOAD, KERNEL_TABLE -> true;
       case NETWORK_SLOW, NETWORK_LOSS, NETWORK_MTU, NETWORK_PARTITION -> cause.measured();
       default -> false;
     };

@@ -119,6 +119,16 @@ public final class SuppressionTable {
               .lingering()
               .because("one large message blocks the heartbeats behind it"),
 
+          row(
+                  Set.of(Cause.KERNEL_TABLE),
+                  union(union(LATE_OR_ABSENT, BLOCKED), union(ANY_SLOW, CONGESTED)))
+              .when(CAUSE_IS_MEASURED, CAUSE_IS_WARNING)
+              .because("a node with a full table drops packets, including those of the probe"),
+          row(Set.of(Cause.KERNEL_TABLE), Set.of(NOT_REACHABLE, NETWORK_LOSS))
+              .on(Suppression.Scope.OTHER_MEMBER)
+              .when(CAUSE_IS_MEASURED, CAUSE_IS_WARNING)
+              .because("a node with a full table cannot connect to the other members"),
+
           // In these rows, a fault of one member explains other problems of the same member.
           row(BLOCKED, union(BACKLOG, ANY_SLOW))
               .lingering()

@@ -1,5 +1,7 @@
 package io.etcdprobe.core.watch.sidecar;
 
+import com.fasterxml.jackson.annotation.Nulls;
+import com.fasterxml.jackson.annotation.JsonSetter;
 import io.etcdprobe.core.common.storage.StorageStack;
 import io.etcdprobe.core.common.storage.TargetWarning;
 import java.util.List;
@@ -18,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param device the volume's block device
  * @param memberVolumes the volumes of the member's database and WAL; null if they are unknown
  * @param memory the memory of the member's process; null if it is not visible
+ * @param tables the kernel's tables that have a limit
  */
 public record HostReading(
     Volume volume,
@@ -27,7 +30,13 @@ public record HostReading(
     Pressure pressure,
     @Nullable Device device,
     @Nullable MemberVolumes memberVolumes,
-    @Nullable MemberMemory memory) {
+    @Nullable MemberMemory memory,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) List<TableReading> tables) {
+
+  /** Copies the list. */
+  public HostReading {
+    tables = List.copyOf(tables);
+  }
 
   /** Creates an instance without the volumes of the member's database and WAL. */
   public HostReading(
@@ -37,18 +46,24 @@ public record HostReading(
       @Nullable Long stealNanos,
       Pressure pressure,
       @Nullable Device device) {
-    this(volume, cpus, busyNanos, stealNanos, pressure, device, null, null);
+    this(volume, cpus, busyNanos, stealNanos, pressure, device, null, null, List.of());
   }
 
   /** Returns a copy with the given volumes of the member's database and WAL. */
   public HostReading with(@Nullable MemberVolumes volumes) {
-    return new HostReading(volume, cpus, busyNanos, stealNanos, pressure, device, volumes, memory);
+    return new HostReading(volume, cpus, busyNanos, stealNanos, pressure, device, volumes, memory, tables);
   }
 
   /** Returns a copy with the memory of the member's process. */
   public HostReading withMemory(@Nullable MemberMemory read) {
     return new HostReading(
-        volume, cpus, busyNanos, stealNanos, pressure, device, memberVolumes, read);
+        volume, cpus, busyNanos, stealNanos, pressure, device, memberVolumes, read, tables);
+  }
+
+  /** Returns a copy with the kernel's tables. */
+  public HostReading withTables(List<TableReading> read) {
+    return new HostReading(
+        volume, cpus, busyNanos, stealNanos, pressure, device, memberVolumes, memory, read);
   }
 
   /**

@@ -14,12 +14,23 @@ import org.jspecify.annotations.Nullable;
  * @param clients the most active connections from this node to the peers' client ports. They take
  *     the same path, and two followers exchange too few packets to measure loss
  * @param device the interface that has the member's peer address; null if unknown
+ * @param bond the bond that this interface is, or is built on; null if there is none
  */
 public record PeerReading(
     boolean here,
     List<PeerConnection> connections,
     List<PeerConnection> clients,
-    @Nullable InterfaceReading device) {
+    @Nullable InterfaceReading device,
+    @Nullable Bond bond) {
+
+  /** Creates a reading without a bond. */
+  public PeerReading(
+      boolean here,
+      List<PeerConnection> connections,
+      List<PeerConnection> clients,
+      @Nullable InterfaceReading device) {
+    this(here, connections, clients, device, null);
+  }
 
   public PeerReading {
     connections = List.copyOf(connections);

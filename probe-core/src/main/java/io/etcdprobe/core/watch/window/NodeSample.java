@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.window;
 
+import io.etcdprobe.core.watch.sidecar.TableReading;
 import io.etcdprobe.core.common.stall.Wait;
 import io.etcdprobe.core.common.stall.WaitDetail;
 import io.etcdprobe.core.member.ReadResult;
@@ -127,7 +128,15 @@ public record NodeSample(
                 used.limitBytes(),
                 used.heldBytes(),
                 used.swappedBytes(),
-                limited.swap()));
+                limited.swap()),
+        foreign.tables().stream().filter(each -> own != null && hasLimit(own, each)).toList());
+  }
+
+  /** A step's new limit comes from the old one, so a wrong one could lower it. */
+  private static boolean hasLimit(HostReading own, TableReading foreign) {
+    return foreign.used() / 4 <= foreign.limit()
+        && own.tables().stream()
+            .anyMatch(each -> each.kind() == foreign.kind() && each.limit() == foreign.limit());
   }
 
   private static Storage replacePlaces(Storage foreign, @Nullable Storage own) {

@@ -220,10 +220,8 @@ record PathText(KernelLink link, Blame blame, String from, String to) {
         .evidence("peer_unanswered_dials", link.state().unansweredDials(), SOCKETS)
         .evidence(Measure.PEER_SILENT_SECONDS, path().silentNanos() / 1e9, SOCKETS)
         .advice(
-            Step.run(
-                "Check the firewall rules for the peer port, and whether the conntrack table is"
-                    + " full on either host",
-                HostCommand.CONNTRACK))
+            Step.of("Check the firewall rules for the peer port."),
+            Step.check("See whether its conntrack table is full", to))
         .after(Thresholds.CONFIRM_NANOS);
   }
 

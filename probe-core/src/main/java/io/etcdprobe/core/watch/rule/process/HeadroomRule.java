@@ -37,7 +37,7 @@ public final class HeadroomRule implements Rule {
   private static final long SPACING_NANOS = 9 * Lookback.SECOND;
 
   /**
-   * After a start or a rise in load, etcd's memory and connections grow for minutes and then level
+   * After a start or a rise in load, etcd's memory, its connections and the kernel's tables grow for minutes and then level
    * off. So a forecast of them reaches only this far.
    */
   private static final double PROCESS_HORIZON_SECONDS = 900;
@@ -48,6 +48,8 @@ public final class HeadroomRule implements Rule {
   /** A member has one finding for each cause, which must be about what runs out first. */
   private static final Comparator<Suspicion> URGENCY =
       Ranked.by(Suspicion::severity)
+          .thenComparing(each -> Measure.TABLE_FULL.isIn(each.evidence()))
+          .thenComparing(Suspicion::measured)
           .thenComparing(each -> Measure.SECONDS_UNTIL_FULL.isIn(each.evidence()))
           .thenComparingDouble(each -> -Measure.SECONDS_UNTIL_FULL.of(each.evidence()));
 
@@ -63,14 +65,15 @@ public final class HeadroomRule implements Rule {
     long now = facts.window().nowNanos();
     List<Suspicion> found = new ArrayList<>();
     for (MemberWindow member : facts.window().members()) {
-      Stream.concat(
+      Stream<Suspicion> filling = Stream.concat(
               series(
                   Stream.concat(member.local().trend().stream(), member.local().host().stream())
                       .toList(),
                   Supplies::of,
                   now),
               series(member.metrics(), Supplies::of, now))
-          .flatMap(series -> judge(member, series).stream())
+          .flatMap(series -> judge(member, series).stream());
+      Stream.concat(new FullTables(member, facts.window()).find(), filling)
           .collect(
               Collectors.toMap(
                   Suspicion::cause, each -> each, BinaryOperator.maxBy(URGENCY), TreeMap::new))
@@ -104,12 +107,14 @@ public final class HeadroomRule implements Rule {
 
   private static Optional<Suspicion> judge(MemberWindow member, List<Reading> series) {
     Headroom room = series.getLast().room;
-    boolean ofProcess =
-        room.kind() == Headroom.Kind.MEMORY || room.kind() == Headroom.Kind.DESCRIPTORS;
+    boolean levelsOff =
+        room.kind() == Headroom.Kind.MEMORY
+            || room.kind() == Headroom.Kind.DESCRIPTORS
+            || isTable(room);
     Optional<Growth> growth =
         Growth.of(series, room.free())
             .filter(each ->
-                room.free() > 0 && (!ofProcess || each.secondsLeft() < PROCESS_HORIZON_SECONDS));
+                room.free() > 0 && (!levelsOff || each.secondsLeft() < PROCESS_HORIZON_SECONDS));
     return Stream.concat(
             Stream.of(Severity.WARNING, Severity.CRITICAL)
                 .filter(each -> each.status() == room.status()),
@@ -117,7 +122,7 @@ public final class HeadroomRule implements Rule {
         .max(Ranked.order())
         .map(severity ->
             describe(member, room, severity)
-                .after(severity == Severity.CRITICAL && !ofProcess ? 0 : Thresholds.LASTING_NANOS))
+                .after(severity == Severity.CRITICAL && !levelsOff ? 0 : Thresholds.LASTING_NANOS))
         .map(level -> growth.map(each -> withForecast(level, room, each)).orElse(level));
   }
 
@@ -126,12 +131,19 @@ public final class HeadroomRule implements Rule {
    * distant forecast is only a note. Lasting growth still warns after half of its time.
    */
   private static Severity severity(Growth growth, Headroom room) {
+    if (isTable(room)) {
+      return room.kind() == Headroom.Kind.TABLE ? Severity.WARNING : Severity.INFO;
+    }
     if (growth.imminent()) {
       return Severity.CRITICAL;
     }
     return room.free() > room.used() && growth.secondsLeft() >= SOON_SECONDS
         ? Severity.INFO
         : Severity.WARNING;
+  }
+
+  private static boolean isTable(Headroom room) {
+    return room.kind() == Headroom.Kind.TABLE || room.kind() == Headroom.Kind.OVERCOUNTED_TABLE;
   }
 
   private static Suspicion describe(MemberWindow member, Headroom room, Severity severity) {
@@ -156,11 +168,16 @@ public final class HeadroomRule implements Rule {
               Suspicion.of(member, Cause.OPEN_FILES, severity)
                   .evidence("open_descriptors", room.used(), EtcdMetric.DESCRIPTORS)
                   .evidence("descriptor_limit", room.limit(), EtcdMetric.DESCRIPTOR_LIMIT);
+          case TABLE, OVERCOUNTED_TABLE ->
+              Suspicion.of(member, Cause.KERNEL_TABLE, severity)
+                  .evidence("table_used", room.used(), "/proc")
+                  .evidence("table_limit", room.limit(), "/proc");
         };
-    return found
+    Suspicion described = found
         .text(room.text())
-        .advice(room.steps().isEmpty() ? found.advice() : Remedies.on(member.name(), room.steps()))
-        .asMeasured();
+        .advice(room.steps().isEmpty() ? found.advice() : Remedies.on(member.name(), room.steps()));
+    // A table that still has room explains no other problem.
+    return isTable(room) ? described : described.asMeasured();
   }
 
   private static Suspicion withForecast(Suspicion level, Headroom room, Growth growth) {
@@ -175,7 +192,7 @@ public final class HeadroomRule implements Rule {
     return switch (room.kind()) {
       case SPACE, DATABASE_SPACE, POOL_DATA ->
           found.evidence(Measure.FILL_BYTES_PER_SECOND, growth.perSecond(), source);
-      case INODES, POOL_METADATA, MEMORY, DESCRIPTORS -> found;
+      case INODES, POOL_METADATA, MEMORY, DESCRIPTORS, TABLE, OVERCOUNTED_TABLE -> found;
     };
   }
 }
