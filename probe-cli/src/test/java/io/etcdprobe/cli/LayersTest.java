@@ -117,6 +117,7 @@ class LayersTest {
         "core.availability",
         "core.finding",
         "core.kernel",
+        "core.look",
         "core.member",
         "core.timeline",
         "fsync",

@@ -1,5 +1,11 @@
 package io.etcdprobe.watch.discovery;
 
+import java.util.concurrent.Callable;
+import java.nio.file.Files;
+import java.time.Duration;
+import io.etcdprobe.fsync.host.look.TimeLimit;
+import io.etcdprobe.core.look.Seen;
+import io.etcdprobe.core.look.Look;
 import io.etcdprobe.core.finding.InterfaceReading;
 import io.etcdprobe.core.finding.PeersReport;
 import io.etcdprobe.core.finding.MachineReading;
@@ -85,6 +91,8 @@ public final class LocalMachine {
 
   private static final Input<KernelLines> KERNEL =
       Input.of("kernel log", KernelLines.class).as(Input.Role.OPTIONAL);
+
+  private static final Input<Seen> LOOK = Input.of("look at", Seen.class).as(Input.Role.OPTIONAL);
 
   private final EtcdFinder finder;
 
@@ -276,6 +284,17 @@ public final class LocalMachine {
                   : machine.stacks(),
               network == null ? null : network.name());
         });
+  }
+
+  /** Returns what a reader sees within 4s, or null without root, which sees only a part. */
+  public @Nullable Seen look(Look look, Callable<@Nullable Seen> reader)
+      throws InterruptedException {
+    return inputs.readOrNull(
+        LOOK.about(look.key()),
+        () ->
+            finder.isSystem() && Files.isReadable(Path.of("/proc/1/environ"))
+                ? TimeLimit.read(Duration.ofSeconds(4), reader)
+                : null);
   }
 
   private static List<StorageStack> stacksByPath(String directory) {

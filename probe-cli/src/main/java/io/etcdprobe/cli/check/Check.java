@@ -160,7 +160,16 @@ final class Check {
           case Target.Remote remote -> remote(remote, nodeSidecar);
           case Target.Stopped stopped -> atStopped(stopped, nodeSidecar);
         };
-    return target instanceof Target.Sidecar ? report : withKernelLog(fit(report, target), target);
+    return target instanceof Target.Sidecar
+        ? report
+        : withLooks(withKernelLog(fit(report, target), target), target);
+  }
+
+  /** Does the steps that only look, if this node has a member. */
+  private CheckReport withLooks(CheckReport report, Target target) throws InterruptedException {
+    return request.monitors() || report.next().isEmpty() || (target.local() == null && exit == null)
+        ? report
+        : new NodeLooks(report, machine, installation(target), target.local()).resolve();
   }
 
   /** Reads the kernel's log if this node has a member, and the result has a problem. */

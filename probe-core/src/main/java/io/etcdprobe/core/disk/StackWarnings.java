@@ -8,7 +8,6 @@ import io.etcdprobe.core.common.storage.LayerSteps;
 import io.etcdprobe.core.common.storage.StackFaults;
 import io.etcdprobe.core.common.storage.StorageStack;
 import io.etcdprobe.core.common.storage.TargetWarning;
-import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import java.util.ArrayList;
 import java.util.List;

@@ -180,7 +180,7 @@ public enum Cause implements Keyed {
   SLOW_WATCHERS(
       "watchers fall behind",
       Step.of("Restart the client that hangs or is short of CPU.")
-          .then(Step.run("To find one with a large Send-Q", HostCommand.CONNECTIONS))
+          .then(Step.run("To find one with a large Send-Q", HostCommand.SEND_QUEUES))
           .on("%")),
   /**
    * The member has so many committed entries waiting to be applied that it rejects writes, or soon

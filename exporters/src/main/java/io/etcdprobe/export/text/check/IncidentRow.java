@@ -244,9 +244,7 @@ record IncidentRow(Incident incident, Instant now) {
     } else if (main != null) {
       steps.addAll(HistoryText.next(main.finding(), recorded.test(incident.member())));
     } else if (incident.cause() == Cause.NETWORK_PARTITION && incident.member().equals(local)) {
-      steps.add(
-          Step.of("Check the cable and the switch port.")
-              .then(Step.run("To see each change of the link", HostCommand.LINK_CHANGES)));
+      steps.add(Step.of("Check the cable and the switch port."));
     } else if (mayBeOwnNetwork(local)) {
       steps.add(Step.of("Either this node was cut off, or its peers hung. Their logs show which."));
       steps.add(

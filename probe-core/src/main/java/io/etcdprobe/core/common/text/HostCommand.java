@@ -46,6 +46,7 @@ public enum HostCommand {
   HOST_DROPS("cat /proc/net/softnet_stat"),
   CONNECTION_RATES("sudo ss -tinp"),
   CONNECTIONS("sudo ss -tnp"),
+  SEND_QUEUES("sudo ss -tnpo"),
   CONNECTION_DETAILS("ss -ti"),
   LISTENERS("sudo ss -ltnp"),
   LOOK_UP_NAME("getent hosts NAME"),

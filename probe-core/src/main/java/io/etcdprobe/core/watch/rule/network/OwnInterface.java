@@ -77,9 +77,7 @@ record OwnInterface(NavigableMap<Long, InterfaceReading> readings) {
                       Plural.of(last.carrierLosses(), "time")))
           .evidence(Measure.CARRIER_LOSSES, carrierLosses(), SOURCE)
           .advice(
-              Step.of("Check the cable, the transceiver and the switch port.")
-                  .then(Step.run("To see each change of the link", HostCommand.LINK_CHANGES))
-                  .on(fault.member()));
+              Step.of("Check the cable, the transceiver and the switch port."));
     }
     double received = plateau(InterfaceReading::receivedBytes);
     double rate = Math.max(received, plateau(InterfaceReading::sentBytes));

@@ -1,7 +1,6 @@
 package io.etcdprobe.core.watch.rule.raft;
 
 import io.etcdprobe.core.common.latency.ValueText;
-import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
@@ -190,12 +189,7 @@ public final class RaftRule implements Rule {
                     Step.concat(
                         Cause.FOLLOWER_LAGGING.advice(member.name()),
                         List.of(
-                            Step.run(
-                                    "To see whether the link is too narrow, look for a large"
-                                        + " Send-Q",
-                                    HostCommand.CONNECTIONS)
-                                .optional()
-                                .on(leader.name()))))
+                            Step.check("See whether the link is too narrow", leader.name()))))
                 .after(Thresholds.LASTING_NANOS));
       }
     }

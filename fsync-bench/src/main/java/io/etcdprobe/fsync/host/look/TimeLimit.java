@@ -1,0 +1,31 @@
+package io.etcdprobe.fsync.host.look;
+
+import io.etcdprobe.core.look.Seen;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/** Reads on another thread, because a call into a file system can block forever. */
+public final class TimeLimit {
+
+  private TimeLimit() {}
+
+  /** Returns what the reader saw, {@link Seen#TIMED_OUT} if it hangs, or null if it failed. */
+  public static @Nullable Seen read(Duration limit, Callable<@Nullable Seen> reader)
+      throws InterruptedException {
+    FutureTask<@Nullable Seen> task = new FutureTask<>(reader);
+    Thread.ofPlatform().daemon().name("look").start(task);
+    try {
+      return task.get(limit.toNanos(), TimeUnit.NANOSECONDS);
+    } catch (TimeoutException hangs) {
+      task.cancel(true);
+      return Seen.TIMED_OUT;
+    } catch (ExecutionException unreadable) {
+      return null;
+    }
+  }
+}
