@@ -356,6 +356,24 @@ class ReasonRecordingsTest {
         .startsWith(firstCommand);
   }
 
+  /** The leader's table or volume was filled by lab/kernel/record. */
+  @ParameterizedTest
+  @CsvSource({
+    "conntrack-full, kernel-table, net.netfilter.nf_conntrack_max=524288",
+    "disk-filling, disk-full, /var/lib/app/log"
+  })
+  void namesWhatIsFull(String name, String cause, String fix) throws IOException {
+    Path kernel = Path.of("kernel");
+    JsonNode result = new ObjectMapper().readTree(replay(kernel, name, "json"));
+
+    Generated.assertFile(kernel.resolve(name + ".out"), replay(kernel, name, "text"));
+    assertThat(result.at("/watch/findings").valueStream())
+        .filteredOn(each -> each.path("severity").asText().equals("critical"))
+        .extracting(each -> each.path("cause").asText())
+        .containsExactly(cause);
+    assertThat(result.at("/next/0").toString()).contains(fix);
+  }
+
   private static String claim(JsonNode finding) {
     return Stream.of("/member", "/cause", "/reason/kind")
         .map(key -> finding.at(key).asText())

@@ -1,5 +1,6 @@
 package io.etcdprobe.cli.check;
 
+import java.time.Duration;
 import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.check.Topic;
 import io.etcdprobe.core.common.installation.Installation;
@@ -36,6 +37,9 @@ record NodeLooks(
   /** Matches Go's error for a port that is in use. */
   private static final Pattern BIND = Pattern.compile(":(\\d{1,5}): bind");
 
+  /** The longest search for the processes that own sockets. */
+  private static final Duration OWNERS = Duration.ofSeconds(2);
+
   CheckReport resolve() throws InterruptedException {
     List<Step> steps = new ArrayList<>();
     for (Step step : report.next()) {
@@ -56,9 +60,9 @@ record NodeLooks(
       case CPU -> processes.busiest();
       case MEMORY -> processes.largest();
       case ETCD_PROCESSES -> processes.named("etcd");
-      case CONNECTIONS -> new Sockets(processes).connections(port);
-      case SEND_QUEUES -> new Sockets(processes).sendQueues(port);
-      case LISTENER -> takenPort().map(new Sockets(processes)::listener).orElse(null);
+      case CONNECTIONS -> new Sockets(processes, OWNERS).connections(port);
+      case SEND_QUEUES -> new Sockets(processes, OWNERS).sendQueues(port);
+      case LISTENER -> takenPort().map(new Sockets(processes, OWNERS)::listener).orElse(null);
       case INTERFACE -> errors();
     };
   }

@@ -1,5 +1,6 @@
 package io.etcdprobe.fsync.host.look;
 
+import java.time.Duration;
 import io.etcdprobe.core.look.Seen;
 import io.etcdprobe.core.look.Share;
 import io.etcdprobe.fsync.host.facts.ProcFs;
@@ -17,7 +18,6 @@ import java.util.stream.Stream;
 /** Finds the clients and the listener of a TCP port in this network namespace, as ss -p does. */
 public final class Sockets {
 
-  private static final long OWNERS_NANOS = 1_500_000_000;
   private static final String LISTENING = "0A";
 
   /** One line of /proc/net/tcp. An end has the form HEXADECIMAL_ADDRESS:PORT. */
@@ -33,8 +33,8 @@ public final class Sockets {
   /** The process of each socket, by the target of its file descriptor. */
   private final Map<String, Long> owners = new HashMap<>();
 
-  /** Reads all sockets and their processes. */
-  public Sockets(Processes processes) {
+  /** Reads all sockets, and as many of their processes as can be found in time. */
+  public Sockets(Processes processes, Duration limit) {
     this.processes = processes;
     ProcFs proc = new ProcFs(processes.proc());
     Stream.of("net/tcp", "net/tcp6")
@@ -50,7 +50,7 @@ public final class Sockets {
                     Long.parseLong(fields.get(4).substring(0, 8), 16),
                     "socket:[" + fields.get(9) + "]")));
     processes
-        .openFiles(System.nanoTime() + OWNERS_NANOS)
+        .openFiles(System.nanoTime() + limit.toNanos())
         .forEach(each -> owners.putIfAbsent(each.target(), each.pid()));
   }
 

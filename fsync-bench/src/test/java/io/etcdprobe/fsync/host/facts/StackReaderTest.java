@@ -266,6 +266,39 @@ class StackReaderTest {
         .isEqualTo(Optional.ofNullable(lost));
   }
 
+  @ParameterizedTest
+  @CsvSource({"live, live, false", "live, connecting, true", "connecting, connecting, false"})
+  void findsALostNvmePath(String first, String second, boolean degraded) throws IOException {
+    attached("virtual/nvme-subsystem/nvme-subsys0", "nvme0n1");
+    List<String> states = List.of(first, second);
+    for (int i = 0; i < states.size(); i++) {
+      Path controller =
+          Files.createDirectory(sys.resolve("devices/virtual/nvme-subsystem/nvme-subsys0/nvme" + i));
+      Files.writeString(controller.resolve("transport"), "tcp");
+      Files.writeString(controller.resolve("state"), states.get(i));
+    }
+
+    assertThat(new StackFaults(read("nvme0n1")).degraded().map(LayerFault::kind))
+        .isEqualTo(Optional.of(Kind.PATHS_LOST).filter(_ -> degraded));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"UpToDate/UpToDate, false", "UpToDate/DUnknown, true"})
+  void findsALostDrbdReplica(String disks, boolean degraded, @TempDir Path root)
+      throws IOException {
+    Path drbd = Files.createDirectories(root.resolve("sys/class/block/drbd0"));
+    Files.writeString(drbd.resolve("size"), "8");
+    Files.writeString(
+        Files.createDirectory(root.resolve("proc")).resolve("drbd"),
+        "version: 8.4.11\n 0: cs:Connected ro:Primary/Secondary ds:" + disks + " C r-----\n");
+
+    assertThat(
+            new StackFaults(StackReader.layoutOnly(root.resolve("sys")).read("ext4", "drbd0"))
+                .degraded()
+                .map(LayerFault::kind))
+        .isEqualTo(Optional.of(Kind.REPLICA_LOST).filter(_ -> degraded));
+  }
+
   /** The journal's thread started at second 1500. */
   @ParameterizedTest
   @CsvSource({
