@@ -237,7 +237,7 @@ public record Headline(String title, Optional<Finding> finding) {
       return noRoom(finding);
     }
     if (Measure.TABLE_FULL.isIn(evidence)) {
-      return "kernel table full";
+      return Measure.CONNTRACK_FULL.isIn(evidence) ? "conntrack table full" : "kernel table full";
     }
     if (cause == Cause.MAINTENANCE) {
       return maintenance(evidence);

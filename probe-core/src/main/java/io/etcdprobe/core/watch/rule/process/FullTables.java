@@ -70,6 +70,9 @@ record FullTables(MemberWindow member, ClusterWindow cluster) {
             .evidence("table_limit", table.limit(), table.kind().setting())
             .evidence(Measure.TABLE_FULL, 1, table.kind().setting())
             .advice(Remedies.on(member.name(), table.steps()));
+    if (table.kind() == TableReading.Kind.CONNTRACK) {
+      found = found.evidence(Measure.CONNTRACK_FULL, 1, table.kind().setting());
+    }
     if (refused > 0) {
       found = found.evidence("table_refusals", refused, "/proc/net/stat");
     }
