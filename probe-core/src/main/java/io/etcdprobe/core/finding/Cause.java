@@ -83,7 +83,7 @@ public enum Cause implements Keyed {
       "packet loss",
       Felt.THROUGH_ALL,
       Step.check("See which link loses packets", "%"),
-      Step.run("Look for drops and errors on the interfaces", HostCommand.INTERFACE_ERRORS)
+      Step.run("Check the cables and the interfaces", HostCommand.INTERFACE_ERRORS)
           .on("%")),
   /**
    * Requests that need the member's peers are slow. Without disk metrics, the cause could be either

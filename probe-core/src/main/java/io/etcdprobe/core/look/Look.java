@@ -100,11 +100,11 @@ public enum Look implements Keyed {
               "%s runs now. Stop it if it should not."
                   .formatted(WordList.of(seen.largest().stream().map(Look::name).toList()));
           case INTERFACE ->
-              first.amount() > 0
-                  ? "%s has counted %s since the boot. Check its cable and its switch port, and then the routes and the firewall."
-                      .formatted(name(first), Plural.of(Math.round(first.amount()), "error"))
-                  : "%s has its link and has counted no errors, so check the routes, the firewall and the switches."
-                      .formatted(name(first));
+              "%s %s has its link, and has counted %s since the boot."
+                  .formatted(
+                      said(step, step.text() + "."),
+                      name(first),
+                      first.amount() > 0 ? Plural.of(Math.round(first.amount()), "error") : "no errors");
           case SPACE, INODES -> throw new IllegalStateException("a volume has its own text");
         };
     return List.of(Step.of((this == ETCD_PROCESSES ? said(step, "") + " " + text : text).strip()));

@@ -69,13 +69,9 @@ record PathText(KernelLink link, Blame blame, String from, String to) {
     }
     if (blame.member().equals(from)) {
       return List.of(
-          Step.run(
-                  "Look for errors, drops and traffic on the interface",
-                  HostCommand.INTERFACE_ERRORS)
-              .on(from),
-          Step.of(
-              "If it has none, check the firewall for the peer port, the cable and the switch"
-                  + " port."));
+          Step.of("Check the firewall for the peer port, the cable and the switch port.")
+              .then(Step.run("To see the interface's errors", HostCommand.INTERFACE_ERRORS))
+              .on(from));
     }
     return List.of(
         Step.check("See its interface and its other links", blame.member()),
