@@ -24,8 +24,10 @@ record FullTables(MemberWindow member, ClusterWindow cluster) {
 
   Stream<Suspicion> find() {
     HostReading latest = Lookback.fresh(member.local().host(), cluster.nowNanos());
-    return Stream.ofNullable(latest)
-        .flatMap(host -> host.tables().stream())
+    if (latest == null) {
+      return Stream.empty();
+    }
+    return latest.tables().stream()
         .filter(table -> !table.roomy())
         .flatMap(table -> judge(table).stream());
   }
