@@ -117,6 +117,7 @@ class LayersTest {
         "core.availability",
         "core.finding",
         "core.kernel",
+        "core.look",
         "core.member",
         "core.timeline",
         "fsync",
@@ -735,6 +736,7 @@ class LayersTest {
             "Target", // the user's options
             "Throttle", // the kernel
             "LayerSteps", // the kernel
+            "TableReading", // the kernel
             "WaitDetail", // the kernel and the supervisor
             "Supervision", // the supervisor
             "Installations", // the supervisor

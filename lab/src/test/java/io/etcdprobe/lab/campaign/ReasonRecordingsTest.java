@@ -298,8 +298,8 @@ class ReasonRecordingsTest {
   @CsvSource({
     "healthy+crypt, ok,,",
     "snapshot, ok,,",
-    "multipath, warning, storage-degraded, dmsetup status mpatha",
-    "degraded, warning, storage-degraded, mdadm --detail /dev/md0",
+    "multipath, warning, storage-degraded,",
+    "degraded, warning, storage-degraded,",
     "lvm-raid, warning, storage-degraded, lvs",
     "pool-low+crypt, critical, pool-full, lvextend -L +1g vg/pool",
     "pool-full+crypt, critical, disk-stall blocked-layer, lvextend -L +1g vg/pool",
@@ -366,6 +366,24 @@ class ReasonRecordingsTest {
         .first()
         .asString()
         .startsWith(firstCommand);
+  }
+
+  /** The leader's table or volume was filled by lab/kernel/record. */
+  @ParameterizedTest
+  @CsvSource({
+    "conntrack-full, kernel-table, net.netfilter.nf_conntrack_max=524288",
+    "disk-filling, disk-full, /var/lib/app/log"
+  })
+  void namesWhatIsFull(String name, String cause, String fix) throws IOException {
+    Path kernel = Path.of("kernel");
+    JsonNode result = new ObjectMapper().readTree(replay(kernel, name, "json"));
+
+    Generated.assertFile(kernel.resolve(name + ".out"), replay(kernel, name, "text"));
+    assertThat(result.at("/watch/findings").valueStream())
+        .filteredOn(each -> each.path("severity").asText().equals("critical"))
+        .extracting(each -> each.path("cause").asText())
+        .containsExactly(cause);
+    assertThat(result.at("/next/0").toString()).contains(fix);
   }
 
   private static String claim(JsonNode finding) {

@@ -8,7 +8,6 @@ import io.etcdprobe.core.common.storage.LayerSteps;
 import io.etcdprobe.core.common.storage.StackFaults;
 import io.etcdprobe.core.common.storage.StorageStack;
 import io.etcdprobe.core.common.storage.TargetWarning;
-import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +36,7 @@ public final class StackWarnings {
                     TargetWarning.RAID,
                     fault.text() + ", which can slow writes",
                     false,
-                    Step.run("Wait for it to finish", HostCommand.RAID_STATE))));
+                    Step.of("Wait for it to finish."))));
     for (Layer layer : stack.layers()) {
       if (layer.kind() == Layer.Kind.SNAPSHOT) {
         all.add(

@@ -83,7 +83,7 @@ public enum Cause implements Keyed {
       "packet loss",
       Felt.THROUGH_ALL,
       Step.check("See which link loses packets", "%"),
-      Step.run("Look for drops and errors on the interfaces", HostCommand.INTERFACE_ERRORS)
+      Step.run("Check the cables and the interfaces", HostCommand.INTERFACE_ERRORS)
           .on("%")),
   /**
    * Requests that need the member's peers are slow. Without disk metrics, the cause could be either
@@ -175,7 +175,7 @@ public enum Cause implements Keyed {
   SLOW_WATCHERS(
       "watchers fall behind",
       Step.of("Restart the client that hangs or is short of CPU.")
-          .then(Step.run("To find one with a large Send-Q", HostCommand.CONNECTIONS))
+          .then(Step.run("To find one with a large Send-Q", HostCommand.SEND_QUEUES))
           .on("%")),
   /**
    * The member has so many committed entries waiting to be applied that it rejects writes, or soon
@@ -192,6 +192,10 @@ public enum Cause implements Keyed {
       Step.of(
           "If all are needed, raise etcd's open file limit, and restart it when can-stop says"
               + " yes.")),
+  /** A kernel table of the member's node, such as that of conntrack, is full or nearly so. */
+  KERNEL_TABLE("kernel table filling up", Step.check("See which table it is, and get the fix", "%")),
+  /** The bond that carries the member's peer traffic has lost a link. */
+  BOND_DEGRADED("network bond degraded", Step.check("See which link is down", "%")),
   /** The member is rewriting its database and serves no reads in the meantime. */
   DEFRAGMENTATION(
       "defragmentation",
@@ -578,6 +582,7 @@ public enum Cause implements Keyed {
         || this == FILE_SYSTEM
         || this == LAYER_NOT_VISIBLE
         || this == STORAGE_DEGRADED
+        || this == BOND_DEGRADED
         || this == CERTIFICATE_EXPIRY
         || this == VIEW_MISSING
         || this == SETTINGS_DIFFER;
