@@ -179,7 +179,7 @@ class HostCommandsIT {
               case THAW_FILE_SYSTEM ->
                   "unshare -m sh -ec 'mount %1$s %2$s; fsfreeze -f %2$s; %3$s %2$s'"
                       .formatted(disk.device(), mount, command);
-              case MTU_PROBING, CLEAR_CACHED_MTU -> "unshare -n " + command;
+              case MTU_PROBING, CLEAR_CACHED_MTU, CLOSE_PEER_CONNECTIONS -> "unshare -n " + command;
               case LINK_CHANGES, STEAL_AND_SWAP -> "timeout 1 " + command;
               case null, default -> command;
             };

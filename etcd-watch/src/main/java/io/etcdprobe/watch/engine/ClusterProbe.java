@@ -665,6 +665,7 @@ public final class ClusterProbe implements AutoCloseable {
         // A hanging member that was discovered late looks like a new one at first.
         || latest.findings().stream().anyMatch(found -> found.cause() == Cause.NOT_SERVING)
         || lacksCause()
+        || watch.climbing()
         || Finding.worst(latest.unconfirmed()).above(latest.status())
         || (latest.status() == Status.OK && cluster != null && cluster.countingLinks());
   }

@@ -93,6 +93,8 @@ public final class FindingImpactText {
           finding.severity() == Severity.INFO
               ? "Clients may be unaffected, but a problem on " + name + " would go unnoticed."
               : "Clients on this network path cannot use " + name + ".";
+      case NAME_LOOKUP ->
+          "Open connections keep working, but " + name + " cannot rejoin after a restart.";
       case PEER_LINK_DOWN ->
           "Clients are not affected now, but if the leader fails, the others may not be able to"
               + " elect one.";

@@ -73,6 +73,10 @@ class CauseEverywhereTest {
           Cause.NETWORK_MTU,
           // StopTruthIT tests this cause instead, by blocking individual links between members.
           Cause.PEER_LINK_DOWN,
+          // lab/ladder causes these, and ReasonRecordingsTest replays them.
+          Cause.ADDRESS_MISMATCH,
+          Cause.CERTIFICATE,
+          Cause.NAME_LOOKUP,
           // lab/waits causes this, and ReasonRecordingsTest replays it.
           Cause.COMPACTION,
           // This is a fault of a sidecar, and not of etcd. PeerSidecarsIT tests it.

@@ -171,6 +171,8 @@ class ProblemTextTest {
   @CsvSource({
     "connection refused, ' (connection refused)'",
     "timed out after 2s, ' (timed out after 2s)'",
+    "ports 2379 and 2380: no ARP reply on eth0, ' (ports 2379 and 2380: no ARP reply)'",
+    "client port 2379: connection refused; other, ' (client port 2379: connection refused)'",
     "connection refused) other (text, ' (connection refused)'",
     ") other (text, ''"
   })

@@ -34,6 +34,7 @@ final class AlertKinds {
           OTHER_CLUSTER,
           REVISION_WENT_BACK ->
           critical ? Kind.IN_DANGER : Kind.MAINTENANCE;
+      case NAME_LOOKUP -> critical ? Kind.DEGRADED : Kind.MAINTENANCE;
       case APPLY_BACKLOG -> critical ? Kind.IN_DANGER : Kind.DEGRADED;
       case CLOCK,
           FILE_SYSTEM,

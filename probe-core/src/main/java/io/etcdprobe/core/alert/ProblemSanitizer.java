@@ -27,12 +27,19 @@ public final class ProblemSanitizer {
 
   /** The causes whose text quotes an error, in parentheses. Whoever holds the port chooses it. */
   private static final Set<Cause> QUOTE_ERRORS =
-      Set.of(Cause.MEMBER_DOWN, Cause.NOT_REACHABLE, Cause.NETWORK_PARTITION, Cause.NO_LEADER);
+      Set.of(
+          Cause.MEMBER_DOWN,
+          Cause.NOT_REACHABLE,
+          Cause.NETWORK_PARTITION,
+          Cause.NO_LEADER,
+          Cause.CERTIFICATE);
 
   /** Matches up to the last parenthesis, so that an error cannot close its own. */
   private static final Pattern ERROR =
       Pattern.compile(
-          "(?s) \\((connection refused|(?:connection )?timed out(?: after [\\d.]{1,5}m?s)?)?.*\\)");
+          "(?s) \\(((?:ports \\d{1,5} and \\d{1,5}: |client port \\d{1,5}: )?"
+              + "(?:connection refused|rejected by a firewall|no ARP reply"
+              + "|(?:connection |DNS lookup )?timed out(?: after [\\d.]{1,5}m?s)?))?.*\\)");
 
   private ProblemSanitizer() {}
 

@@ -85,6 +85,7 @@ public enum Topic implements Keyed {
           NETWORK_PARTITION,
           PEER_LINK_DOWN,
           NAME_LOOKUP,
+          ADDRESS_MISMATCH,
           SNAPSHOT_FAILED ->
           NETWORK;
       case QUOTA,

@@ -124,6 +124,10 @@ public enum Cause implements Keyed {
       "not reachable from here",
       Step.of("Check the firewall for the client port of %, or pass --endpoints that reach it."),
       Step.check("Or check it from its own node", "%")),
+  /** The member runs, but does not listen at its peer URL in the member list. */
+  ADDRESS_MISMATCH(
+      "address differs from the member list",
+      Step.check("Compare its addresses, and get the fix", "%")),
   /** The member was added but never started, so it counts toward the quorum but cannot vote. */
   NOT_STARTED(
       "never started",
@@ -467,14 +471,12 @@ public enum Cause implements Keyed {
                   JOIN_FAILED,
                   DISK_ERROR,
                   MEMBER_REMOVED,
-                  CERTIFICATE,
                   CERTIFICATE_FILE,
                   PORT_IN_USE,
                   CONFIGURATION,
                   DATA_VERSION,
                   ONE_SIDED_TLS,
                   CRASHED,
-                  NAME_LOOKUP,
                   DATABASE_LOCKED,
                   CHANGE_REFUSED,
                   HIGHER_TERM,
@@ -498,6 +500,7 @@ public enum Cause implements Keyed {
               CONFIGURATION,
               CERTIFICATE_FILE,
               PORT_IN_USE,
+              ADDRESS_MISMATCH,
               NAME_LOOKUP,
               DATABASE_LOCKED,
               NOT_STARTED,

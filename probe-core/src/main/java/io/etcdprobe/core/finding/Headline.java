@@ -239,6 +239,9 @@ public record Headline(String title, Optional<Finding> finding) {
     if (cause == Cause.MAINTENANCE) {
       return maintenance(evidence);
     }
+    if (Measure.BACKOFF_SECONDS.isIn(evidence)) {
+      return "the network is back, but TCP waits to retransmit";
+    }
     if (Measure.CARRIER_LOSSES.isIn(evidence)) {
       return "network link went down";
     }

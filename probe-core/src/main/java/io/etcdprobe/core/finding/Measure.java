@@ -5,6 +5,7 @@ import java.util.Locale;
 
 /** The {@link Evidence} that decisions depend on. Other evidence is only shown. */
 public enum Measure {
+  BACKOFF_SECONDS,
   BLOCKED_SECONDS,
   CARRIER_LOSSES,
   COMPACTION_SECONDS,

@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.client.access;
 
+import java.util.stream.Stream;
 import io.etcdprobe.core.member.PeerCertificate;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -126,6 +127,16 @@ public final class PeerHandshake {
           || hosts.stream().anyMatch(this::mayBeLocal);
     } catch (CertificateParsingException | IllegalArgumentException malformed) {
       return false;
+    }
+  }
+
+  /** Returns the IP addresses and host names for which a certificate is valid. */
+  public static List<String> names(X509Certificate certificate) {
+    try {
+      Collection<List<?>> all = certificate.getSubjectAlternativeNames();
+      return Stream.concat(values(all, IP_ADDRESS).stream(), values(all, DNS_NAME).stream()).toList();
+    } catch (CertificateParsingException malformed) {
+      return List.of();
     }
   }
 

@@ -158,7 +158,7 @@ final class TransportFault {
     return causes.getLast().getClass().getSimpleName();
   }
 
-  private static String text(Duration duration) {
+  static String text(Duration duration) {
     return duration.toNanos() % 1_000_000_000 == 0
         ? duration.toSeconds() + "s"
         : duration.toMillis() + "ms";

@@ -250,7 +250,7 @@ final class ClusterMembers {
     }
     for (WatchedMember member : watched()) {
       if (stopped != null && member.id.equals(stopped.id()) && !member.name.isEmpty()) {
-        return new NodeReading(null, null, stopped.withName(member.name), null);
+        return new NodeReading(null, null, stopped.withName(member.name), null, local.ladder());
       }
     }
     return local;

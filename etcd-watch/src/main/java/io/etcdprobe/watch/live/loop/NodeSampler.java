@@ -257,7 +257,13 @@ final class NodeSampler implements AutoCloseable {
     List<MemberInfo> members =
         own.error() == null || data == null ? own.members() : StoredMembers.members(Path.of(data));
     MemberInfo self =
-        members.stream().filter(each -> each.hasPeerUrl(flags.peerUrls())).findAny().orElse(null);
+        members.stream()
+            .filter(each -> each.hasPeerUrl(flags.peerUrls()))
+            .findAny()
+            // After a change of address, the flags no longer match the member list.
+            .or(() ->
+                members.stream().filter(each -> each.name().equals(flags.value("name"))).findAny())
+            .orElse(null);
     if (self == null) {
       return null;
     }

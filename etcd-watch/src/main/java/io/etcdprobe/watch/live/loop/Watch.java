@@ -83,11 +83,13 @@ public final class Watch implements AutoCloseable {
    *
    * @param list the result of the request for the member list; null if none has finished
    * @param peers the connections to the peers; null if this machine is not measured
+   * @param climbing whether the step that fails at an unreachable member is still being sought
    */
   public record Details(
       @Nullable ReadResult<List<MemberInfo>> list,
       Inspection inspection,
-      @Nullable PeersReport peers) {}
+      @Nullable PeersReport peers,
+      boolean climbing) {}
 
   private final Inputs inputs;
 
@@ -124,6 +126,8 @@ public final class Watch implements AutoCloseable {
 
   private @Nullable LeaderProtection protection;
   private @Nullable NodeSampler node;
+  private @Nullable LadderSampler ladder;
+  private boolean climbing;
 
   /** Whether a sampler had not finished its first work at the last report. */
   private boolean busy;
@@ -205,8 +209,8 @@ public final class Watch implements AutoCloseable {
   }
 
   /**
-   * Compares the flags and files of this node's member with the cluster. Call this once, from the
-   * thread that calls {@link #judge}.
+   * Compares the flags and files of this node's member with the cluster, and looks for the step
+   * that fails at unreachable members. Call this once, from the thread that calls {@link #judge}.
    *
    * @param files reads this node's member, and returns null unless it is stopped
    * @param stopped whether that member is known to be stopped
@@ -214,6 +218,7 @@ public final class Watch implements AutoCloseable {
   public void compareNode(
       MemberSources sources, Supplier<NodeReading.@Nullable Stopped> files, boolean stopped) {
     node = new NodeSampler(clock, sources, machine, files, stopped);
+    ladder = new LadderSampler(clock, sources, machine, options.endpoints().getFirst());
   }
 
   /**
@@ -448,6 +453,11 @@ public final class Watch implements AutoCloseable {
     return judge.tracker().causes().stream().allMatch(causes);
   }
 
+  /** Returns whether the last report still lacks the step that fails at an unreachable member. */
+  public boolean climbing() {
+    return climbing;
+  }
+
   /** Returns whether the local member's flags are visible. */
   public boolean seesFlags() {
     return members.first().start != null;
@@ -550,6 +560,7 @@ public final class Watch implements AutoCloseable {
 
     yieldCpu();
     Details details = inputs.read(DETAILS, () -> details(window));
+    climbing = details.climbing();
     busy =
         inputs.read(
             BUSY,
@@ -591,7 +602,9 @@ public final class Watch implements AutoCloseable {
             .allMatch(each -> WriteGate.tried(each.member.members, clock.nanoTime()));
     members.update(
         clock.nanoTime(),
-        node == null ? NodeReading.NONE : node.update(members.samplers().iterator().next()));
+        node == null || ladder == null
+            ? NodeReading.NONE
+            : node.update(members.samplers().iterator().next()).with(ladder.reading()));
     // The update may have discovered more members.
     ready = wasReady && polled();
     long now = clock.nanoTime();
@@ -618,7 +631,8 @@ public final class Watch implements AutoCloseable {
     return new Details(
         members.list(),
         inspector.update(members.listed(), responding, certificates.ofPeers(), data, onDemand),
-        local.peersReport());
+        local.peersReport(),
+        ladder != null && ladder.refresh(window));
   }
 
   /** Returns {@link WatchReadings#awaited}. */
@@ -743,6 +757,9 @@ public final class Watch implements AutoCloseable {
     }
     if (node != null) {
       node.close();
+    }
+    if (ladder != null) {
+      ladder.close();
     }
     inspector.close();
     kubernetes.close();

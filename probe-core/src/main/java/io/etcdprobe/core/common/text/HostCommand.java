@@ -46,6 +46,7 @@ public enum HostCommand {
   CONNECTION_RATES("sudo ss -tinp"),
   CONNECTIONS("sudo ss -tnp"),
   CONNECTION_DETAILS("ss -ti"),
+  CLOSE_PEER_CONNECTIONS("sudo ss -K state established '( sport = :2380 or dport = :2380 )'"),
   LISTENERS("sudo ss -ltnp"),
   LOOK_UP_NAME("getent hosts NAME"),
   PEER_MEMBERS("curl PEER_URL/members"),

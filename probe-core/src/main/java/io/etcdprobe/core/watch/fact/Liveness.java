@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.fact;
 
+import io.etcdprobe.core.member.Climb;
 import io.etcdprobe.core.member.CertificateChain;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.RaftReading;
@@ -26,6 +27,9 @@ final class Liveness {
   static @Nullable ReadError unreachable(MemberWindow member, ClusterWindow cluster) {
     ReadError raft = error(member.raft());
     ReadError status = error(member.status());
+    if (lookupHangs(member, cluster)) {
+      return lasting(member, cluster) ? raft : null;
+    }
     boolean gone =
         gone(raft, member)
             && (member.status().isEmpty()
@@ -34,6 +38,12 @@ final class Liveness {
                 // status request may fail with NO_CONNECTION instead.
                 || (status != null && status.kind() == ReadError.Kind.NO_CONNECTION));
     return gone && lasting(member, cluster) ? raft : null;
+  }
+
+  /** Returns whether our requests time out before they are sent, because the resolver is silent. */
+  static boolean lookupHangs(MemberWindow member, ClusterWindow cluster) {
+    Climb client = Reach.of(member, cluster).client();
+    return client != null && client.lookupHangs();
   }
 
   /** Returns whether a member has refused a connection, and has not responded since. */
@@ -209,6 +219,7 @@ final class Liveness {
   static boolean unresponsive(MemberWindow member, ClusterWindow cluster) {
     long silent = Lookback.failing(member.raft(), cluster.nowNanos());
     return timesOut(member.raft())
+        && !lookupHangs(member, cluster)
         && member.raft().getLast().nanos() >= cluster.timing(member).heartbeatNanos()
         && silent(member.status())
         && silent >= Thresholds.OUTAGE_NANOS

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.fact;
 
+import io.etcdprobe.core.member.Climb;
 import io.etcdprobe.core.finding.InterfaceReading;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.watch.Thresholds;
@@ -26,6 +27,8 @@ public record PathState(PeerPath path, Fault fault) {
   public enum Fault {
     /** The peer's host acknowledges no packets. */
     CUT,
+    /** New connections work again after a cut, but TCP has not retried the old ones yet. */
+    BACKOFF,
     /** Large packets are dropped, but small packets get through (an MTU black hole). */
     HOLE,
     /** The peer's host acknowledges all packets, but its etcd process sends nothing. */
@@ -102,6 +105,9 @@ public record PathState(PeerPath path, Fault fault) {
    */
   private static final int ENOUGH_DIALS = 3;
 
+  /** After this many retransmissions, TCP waits over 6s for the next one. */
+  private static final int BACKED_OFF = 5;
+
   /**
    * Returns the links from a member to its peers. The list is empty unless the member runs on this
    * machine.
@@ -110,6 +116,24 @@ public record PathState(PeerPath path, Fault fault) {
     return PeerPath.of(member.local().connections(), cluster.nowNanos()).stream()
         .map(path -> new PathState(path, fault(path, member, cluster)))
         .toList();
+  }
+
+  /** Returns the longest time between two retransmissions of a stuck connection, or 0. */
+  public long backoffNanos() {
+    return path.stuck(1).stream().mapToLong(tcp -> tcp.path().resendNanos()).max().orElse(0);
+  }
+
+  /** Returns whether any peer has just acknowledged data from this member's peer port. */
+  private static boolean ownPortWorks(PeerReading reading) {
+    return reading.connections().stream()
+        .filter(each -> !each.dialled() && each.tcp().open())
+        .map(each -> each.tcp().sending())
+        .anyMatch(sent -> sent.timeouts() == 0 && sent.acknowledgedAgoNanos() < SILENT_NANOS);
+  }
+
+  /** Returns whether the segments in flight are too small for any MTU to block them. */
+  private static boolean small(TcpConnection tcp) {
+    return tcp.sending().queuedBytes() < LARGE_BYTES * Math.max(1L, tcp.sending().unackedSegments());
   }
 
   /** Returns the loss in the direction that has more of it. */
@@ -163,7 +187,7 @@ public record PathState(PeerPath path, Fault fault) {
               || TRIPS_PER_REQUEST * path.roundTripNanos()
                   >= Math.min(waitNanos, 2 * Lookback.SECOND);
       case SPIKES -> TRIPS_PER_REQUEST * path.traffic().spikeNanos() >= waitNanos;
-      case LOSES_FEW, MUTE, NONE -> false;
+      case BACKOFF, LOSES_FEW, MUTE, NONE -> false;
     };
   }
 
@@ -226,6 +250,7 @@ public record PathState(PeerPath path, Fault fault) {
    */
   public boolean cutPending() {
     return fault != Fault.CUT
+        && fault != Fault.BACKOFF
         && !path.stuck(UNANSWERED).isEmpty()
         && path.unacknowledgedNanos() >= UNANSWERED_NANOS;
   }
@@ -248,6 +273,14 @@ public record PathState(PeerPath path, Fault fault) {
       return Fault.CUT;
     }
     boolean loses = loses(path, cluster);
+    // Only a small segment rules out an MTU black hole. If a firewall blocks only our own peer
+    // port, new connections to the peer work too, but then its data keeps arriving on ours.
+    if (!loses
+        && path.stuck(BACKED_OFF).stream().anyMatch(PathState::small)
+        && Reach.peer(path.peer(), cluster).filter(Climb::connected).isPresent()
+        && (silent || (latest != null && ownPortWorks(latest)))) {
+      return Fault.BACKOFF;
+    }
     // Heavy loss silences a connection for seconds, but the others still get packets through.
     if (((silent && path.unacknowledgedNanos() >= LINK_HEARTBEAT_NANOS) || oneWay(path))
         && (unanswered(path) || noRoute || failsWith(ReadError.Kind.NO_CONNECTION, path, cluster))

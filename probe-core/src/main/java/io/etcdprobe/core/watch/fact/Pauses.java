@@ -73,7 +73,8 @@ final class Pauses {
    * @param inbound the link from this node to the member, if the kernel shows one
    */
   static List<Pause> of(MemberWindow member, ClusterWindow cluster, List<PathState> inbound) {
-    if (!ResponseTimes.anyLate(member, cluster.timing(member).heartbeatNanos())) {
+    if (!ResponseTimes.anyLate(member, cluster.timing(member).heartbeatNanos())
+        || Liveness.lookupHangs(member, cluster)) {
       return List.of();
     }
     Pauses pauses = new Pauses(member, cluster, inbound);

@@ -1,5 +1,7 @@
 package io.etcdprobe.core.watch.fact;
 
+import java.util.stream.Stream;
+import java.util.Optional;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.member.MetricsReading;
@@ -101,6 +103,34 @@ public enum PeerReachability {
       case UNREACHED -> false;
       case UNKNOWN -> !member.everAnswered() && quorumWorksWithout(member, cluster);
     };
+  }
+
+  /**
+   * Returns another member that has received Raft messages from this one since it stopped
+   * responding to us. A member without a leader keeps asking for votes, so this shows that it runs.
+   */
+  public static Optional<MemberWindow> heardBy(MemberWindow member, ClusterWindow cluster) {
+    // The last messages of a member that has stopped can still arrive for a moment.
+    long nanos =
+        Math.min(
+            Lookback.failing(member.raft(), cluster.nowNanos()) - Thresholds.CONFIRM_NANOS,
+            Thresholds.EVENT_WINDOW_NANOS);
+    return cluster.members().stream()
+        .filter(other -> {
+          List<MetricsReading> pages =
+              other.metrics().stream()
+                  .filter(each -> cluster.nowNanos() - each.startNanos() <= nanos)
+                  .flatMap(each -> Stream.ofNullable(each.answer()))
+                  .toList();
+          return pages.size() > 1
+              && pages.getLast().sameProcess(pages.getFirst())
+              && pages
+                      .getLast()
+                      .growthByLabel(EtcdMetric.PEER_RECEIVED_BYTES, pages.getFirst())
+                      .getOrDefault(member.id(), 0.0)
+                  > 0;
+        })
+        .findFirst();
   }
 
   /** Returns whether the last request failed because this machine has no route to the member. */

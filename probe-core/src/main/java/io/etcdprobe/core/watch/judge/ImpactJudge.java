@@ -222,7 +222,9 @@ final class ImpactJudge {
               COMPACTION,
               MAINTENANCE ->
               severity == Severity.INFO ? latency() : delay();
-          case MEMBER_DOWN, NOT_SERVING, NOT_STARTED -> redundancy();
+          case MEMBER_DOWN, NOT_SERVING, NOT_STARTED, ADDRESS_MISMATCH, CERTIFICATE -> redundancy();
+          case NAME_LOOKUP ->
+              member != null && facts.of(member).unresponsive() ? redundancy() : Effect.IMPLIED;
           default -> Effect.IMPLIED;
         };
     long nanos =

@@ -142,6 +142,13 @@ public final class SuppressionTable {
                   Set.of(OTHER_CLUSTER),
                   Set.of(MEMBER_DOWN, NOT_REACHABLE, NOT_SERVING, NETWORK_PARTITION))
               .because("a member that runs in another cluster is missing from this one"),
+          row(
+                  Set.of(Cause.ADDRESS_MISMATCH, Cause.CERTIFICATE),
+                  with(
+                      union(LATE_OR_ABSENT, CONGESTED), NETWORK_PARTITION))
+              .because("a member that its peers cannot connect to takes no part in the cluster"),
+          row(Set.of(Cause.NAME_LOOKUP), Set.of(NOT_SERVING))
+              .because("a starting member serves no clients until it finds its peers"),
           row(Set.of(MEMBER_DOWN), Set.of(CPU_STARVED, UNRESPONSIVE, NOT_SERVING))
               .because("a member that is down does not respond"),
           row(Set.of(MEMBER_DOWN, CPU_STARVED, UNRESPONSIVE), DISK)

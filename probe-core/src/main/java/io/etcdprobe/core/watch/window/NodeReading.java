@@ -1,24 +1,46 @@
 package io.etcdprobe.core.watch.window;
 
+import java.util.Objects;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.member.ReadError;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this node knows about its member's cluster, apart from the client API. At most one component
- * is set. None is set while the member serves clients together with other members.
+ * What this node knows about its member's cluster, apart from the client API. At most one of the first
+ * four components is set. None is set while the member serves clients together with other members.
  *
  * @param alone the member is a cluster of one
  * @param waiting the member responds at its peer port, but not at its client port
  * @param stopped the member is not running
  * @param hung the member responds at neither port, but a peer knows it
+ * @param ladder the new connections to the members that cannot be reached
  */
 public record NodeReading(
     @Nullable Alone alone,
     @Nullable Waiting waiting,
     @Nullable Stopped stopped,
-    @Nullable Hung hung) {
+    @Nullable Hung hung,
+    LadderReading ladder) {
+
+  public NodeReading {
+    // Older recordings (traces) do not have this field.
+    ladder = Objects.requireNonNullElse(ladder, LadderReading.NONE);
+  }
+
+  /** Creates a reading for which no connection was tried. */
+  public NodeReading(
+      @Nullable Alone alone,
+      @Nullable Waiting waiting,
+      @Nullable Stopped stopped,
+      @Nullable Hung hung) {
+    this(alone, waiting, stopped, hung, LadderReading.NONE);
+  }
+
+  /** Returns a copy with another {@link #ladder}. */
+  public NodeReading with(LadderReading other) {
+    return new NodeReading(alone, waiting, stopped, hung, other);
+  }
 
   /** A reading with nothing to compare. */
   public static final NodeReading NONE = new NodeReading(null, null, null, null);

@@ -51,7 +51,7 @@ public record NodeSample(
             members.moved(),
             members.separate(),
             members.listed(),
-            new NodeReading(node.alone(), node.waiting(), stopped, node.hung())),
+            new NodeReading(node.alone(), node.waiting(), stopped, node.hung(), node.ladder())),
         foreign.alarms(),
         foreign.otherwise(),
         foreign.leaderChangesNanos(),

@@ -1,5 +1,10 @@
 package io.etcdprobe.core.watch.rule.network;
 
+import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.watch.fact.PeerReachability;
+import io.etcdprobe.core.watch.rule.ClimbSteps;
+import io.etcdprobe.core.watch.fact.Reach;
+import io.etcdprobe.core.member.Climb;
 import io.etcdprobe.core.common.quorum.Majority;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.finding.Cause;
@@ -56,7 +61,7 @@ record KernelLink(MemberWindow local, PathState state, Facts facts) implements L
 
   @Override
   public boolean faulty() {
-    return !is(PathState.Fault.NONE) && !is(PathState.Fault.MUTE);
+    return !is(PathState.Fault.NONE) && !is(PathState.Fault.MUTE) && !is(PathState.Fault.BACKOFF);
   }
 
   @Override
@@ -173,25 +178,46 @@ record KernelLink(MemberWindow local, PathState state, Facts facts) implements L
   }
 
   /**
-   * Calls a peer cut off only if it responds to us. A host that sends nothing at all may as well be
+   * Calls a peer cut off only if it responds to us or another member hears from it. A host that sends nothing at all may as well be
    * off or frozen.
    */
   private Suspicion remoteCut(Suspicion found, String peer) {
-    boolean silent =
+    Optional<Climb> port = Reach.peer(state.path().peer(), facts.window());
+    Optional<MemberWindow> witness =
         facts.window().members().stream()
-            .anyMatch(each -> each.name().equals(peer) && !respondedDuringCut(each));
+            .filter(each -> each.name().equals(peer))
+            .flatMap(each -> PeerReachability.heardBy(each, facts.window()).stream())
+            .filter(each -> !each.is(local))
+            .findFirst();
+    boolean silent =
+        port.filter(Climb::hostResponds).isEmpty()
+            && witness.isEmpty()
+            && facts.window().members().stream()
+                .anyMatch(each -> each.name().equals(peer) && !respondedDuringCut(each));
     Suspicion cut =
         silent
             ? found
                 .withCause(Cause.MEMBER_DOWN)
                 .evidence(Measure.HOST_SILENT, 1, "etcd-probe")
-                .advice(Remedies.silentHost(peer))
-            : found;
+                .advice(
+                    port.filter(each -> each.failedAt(Climb.Rung.NEIGHBOR))
+                        .map(each -> ClimbSteps.fix(each, peer, facts.window()))
+                        .orElse(Remedies.silentHost(peer)))
+            : witness
+                .map(each ->
+                    found
+                        .text(found.text() + ", but " + each.name() + " still hears from it")
+                        .advice(
+                            Step.of(
+                                ("Restore the link between %s and %s. Look at the firewalls and"
+                                        + " routes of both, because the other links work.")
+                                    .formatted(Step.name(local.name()), Step.name(peer)))))
+                .orElse(found);
     // Soon, either a leader is replaced, or its other followers show that only this link is down.
     return peer.equals(facts.window().leaderName()) ? cut.after(Thresholds.LASTING_NANOS) : cut;
   }
 
-  private boolean respondedDuringCut(MemberWindow peer) {
+  boolean respondedDuringCut(MemberWindow peer) {
     long cut = Math.min(state.path().unacknowledgedNanos() / 2, Thresholds.FRESH_NANOS);
     return Lookback.within(peer.raft(), facts.window().nowNanos(), Math.max(cut, Lookback.SECOND))
         .stream()

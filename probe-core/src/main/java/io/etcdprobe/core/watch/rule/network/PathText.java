@@ -1,5 +1,8 @@
 package io.etcdprobe.core.watch.rule.network;
 
+import io.etcdprobe.core.watch.rule.ClimbSteps;
+import io.etcdprobe.core.watch.fact.Reach;
+import io.etcdprobe.core.member.Climb;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
@@ -40,7 +43,7 @@ record PathText(KernelLink link, Blame blame, String from, String to) {
       case NARROW -> narrow();
       case FAR -> far();
       case SPIKES -> spikes();
-      case MUTE, NONE -> throw new IllegalStateException("the link has no fault");
+      case BACKOFF, MUTE, NONE -> throw new IllegalStateException("the link has no fault");
     };
   }
 
@@ -180,6 +183,13 @@ record PathText(KernelLink link, Blame blame, String from, String to) {
       since.add("no ACK for " + ValueText.nanos(unacknowledged));
       suspicion = suspicion.evidence("peer_unacknowledged_seconds", unacknowledged / 1e9, SOCKETS);
     }
+    ClusterWindow cluster = link.facts().window();
+    Climb port = Reach.peer(path().peer(), cluster).orElse(null);
+    if (port != null) {
+      since.add("new connections to it" + (port.connected() ? " work" : ": " + port.result()));
+      List<Step> fix = fix(port, cluster);
+      suspicion = fix.isEmpty() ? suspicion : suspicion.advice(fix);
+    }
     if (since.isEmpty()) {
       since.add("new connections time out");
     }
@@ -247,5 +257,32 @@ record PathText(KernelLink link, Blame blame, String from, String to) {
 
   private static int timeouts(List<TcpConnection> connections) {
     return connections.stream().mapToInt(tcp -> tcp.sending().timeouts()).max().orElse(0);
+  }
+
+  /** Returns the fix for a cut that affects only a peer port, and otherwise no step. */
+  private List<Step> fix(Climb port, ClusterWindow cluster) {
+    String name = Step.name(from);
+    if (port.connected()) {
+      return path().stuck(1).stream()
+          .filter(tcp -> !port.port().equals(String.valueOf(tcp.remotePort())))
+          .findFirst()
+          .map(inbound ->
+              List.of(
+                  ClimbSteps.allow(String.valueOf(inbound.localPort()), name, "its peers"),
+                  ClimbSteps.reconnect("If the network was down until just now", from, port)))
+          .orElse(List.of());
+    }
+    // If the peer responds to us, its host and the route are fine.
+    if (cluster.members().stream()
+        .noneMatch(each -> each.id().equals(path().peer()) && link.respondedDuringCut(each))) {
+      return List.of();
+    }
+    return blame.member().equals(from) && blame.same().size() > 1
+        ? List.of(
+            Step.of(
+                ("Allow TCP port %s between %s and its peers, in both directions, in the firewalls"
+                        + " and security groups.")
+                    .formatted(Step.name(port.port()), name)))
+        : ClimbSteps.fix(port, link.ends().getLast(), cluster);
   }
 }

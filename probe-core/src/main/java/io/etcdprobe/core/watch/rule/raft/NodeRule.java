@@ -1,14 +1,11 @@
 package io.etcdprobe.core.watch.rule.raft;
 
-import io.etcdprobe.core.common.quorum.Majority;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.finding.Cause;
-import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.member.MemberInfo;
-import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.rule.Absence;
@@ -21,17 +18,15 @@ import io.etcdprobe.core.watch.window.NodeReading;
 import io.etcdprobe.core.watch.window.NodeReading.Alone;
 import io.etcdprobe.core.watch.window.NodeReading.Peer;
 import io.etcdprobe.core.watch.window.NodeReading.Stopped;
-import io.etcdprobe.core.watch.window.NodeReading.Waiting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Reports that this node's member is not in the cluster that it is meant for. It may run as a
- * cluster of its own, wait for peers that it cannot reach, or have been removed.
+ * cluster of its own, or have been removed.
  *
  * <p>etcd reads {@code --initial-cluster} only at its first start, so the flag is often outdated in
  * a healthy cluster. A difference from the member list is therefore never enough for a finding.
@@ -50,10 +45,6 @@ public final class NodeRule implements Rule {
     Alone alone = node.alone();
     if (alone != null) {
       left(alone).or(() -> neverJoined(alone, cluster)).ifPresent(suspicions::add);
-    }
-    Waiting waiting = node.waiting();
-    if (waiting != null) {
-      cutOff(waiting, facts).ifPresent(suspicions::add);
     }
     Absence.removed(cluster).map(NodeRule::removed).ifPresent(suspicions::add);
     return suspicions;
@@ -140,60 +131,6 @@ public final class NodeRule implements Rule {
                 Step.of("Then follow \"other-cluster\" in docs/runbook.md to join the nodes."))
             .asMeasured()
             .after(Thresholds.LASTING_NANOS));
-  }
-
-  /** Suspects a member that reaches too few peers for a quorum. */
-  private static Optional<Suspicion> cutOff(Waiting waiting, Facts facts) {
-    List<Peer> lost = waiting.peers().stream().filter(peer -> !peer.responds()).toList();
-    int voters = waiting.peers().size() + (waiting.self().learner() ? 0 : 1);
-    if (lost.isEmpty() || !Majority.lost(lost.size(), voters)) {
-      return Optional.empty();
-    }
-    List<ReadError> errors =
-        lost.stream().flatMap(peer -> Stream.ofNullable(peer.error())).toList();
-    String text =
-        " waits for a quorum, and cannot reach %s (%s)"
-            .formatted(
-                WordList.of(
-                    lost.stream()
-                        .map(peer -> peer.name() + " at " + peer.url().replaceFirst(".*//", ""))
-                        .toList()),
-                errors.stream().map(NodeRule::reason).distinct().collect(Collectors.joining(", ")));
-    // A refused connection proves that the network works, so this member is not at fault.
-    long refused = errors.stream().filter(error -> error.kind() == ReadError.Kind.REFUSED).count();
-    return watched(waiting.self(), facts.window())
-        .filter(member -> facts.of(member).unresponsive())
-        .map(member ->
-            Majority.lost(refused, voters) && facts.window().leader().isEmpty()
-                ? Suspicion.of(Finding.CLUSTER, Cause.NO_LEADER, Severity.CRITICAL)
-                    .text(member.name() + text)
-                    .evidence(Measure.MEMBERS_RESPONDING, voters - lost.size(), SOURCE)
-                    .evidence(Measure.QUORUM, facts.quorum().needed(), SOURCE)
-                : Suspicion.of(
-                        member,
-                        Cause.NETWORK_PARTITION,
-                        facts.cannotSpare(member) ? Severity.CRITICAL : Severity.WARNING)
-                    .text("it" + text))
-        .map(found ->
-            found
-                .evidence("peers_unreachable", lost.size(), SOURCE)
-                .advice(
-                    Step.check("Check that etcd runs", names(lost)),
-                    Step.of("If it does, open these peer ports in the firewalls of all nodes."))
-                .asMeasured());
-  }
-
-  /** Describes a failure by its kind where the error's own text has advice for a client URL. */
-  private static String reason(ReadError error) {
-    return switch (error.kind()) {
-      case REFUSED -> "connection refused";
-      case NO_CONNECTION -> "no connection";
-      case TIMEOUT -> "timed out";
-      case NO_ROUTE -> "network is unreachable";
-      case UNRESOLVABLE -> "cannot resolve the host name";
-      case NOT_ETCD -> "not an etcd peer port";
-      default -> error.reason();
-    };
   }
 
   private static Suspicion removed(Stopped local) {

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.rule.raft;
 
+import java.util.stream.Stream;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
@@ -189,16 +190,27 @@ public final class RaftRule implements Rule {
                 .advice(
                     Step.concat(
                         Cause.FOLLOWER_LAGGING.advice(member.name()),
-                        List.of(
-                            Step.run(
-                                    "To see whether the link is too narrow, look for a large"
-                                        + " Send-Q",
-                                    HostCommand.CONNECTIONS)
-                                .optional()
-                                .on(leader.name()))))
+                        List.of(lookAtLink(leader, member, cluster))))
                 .after(Thresholds.LASTING_NANOS));
       }
     }
+  }
+
+  /** A narrow link still delivers some entries, and a stuck connection delivers none. */
+  private static Step lookAtLink(MemberWindow leader, MemberWindow member, ClusterWindow cluster) {
+    long positions =
+        Lookback.within(leader.raft(), cluster.nowNanos(), Thresholds.WRITES_WITHIN_NANOS).stream()
+            .flatMap(each -> Stream.ofNullable(each.answer()))
+            .map(raft -> raft.match().getOrDefault(member.id(), 0L))
+            .distinct()
+            .count();
+    return positions > 1
+        ? Step.run(
+                "To see whether the link is too narrow, look for a large Send-Q",
+                HostCommand.CONNECTIONS)
+            .optional()
+            .on(leader.name())
+        : Step.check("See whether the leader's connections to it are stuck", leader.name());
   }
 
   /**

@@ -1,5 +1,10 @@
 package io.etcdprobe.core.watch.rule.network;
 
+import io.etcdprobe.core.watch.window.LadderReading;
+import io.etcdprobe.core.watch.window.NodeReading;
+import io.etcdprobe.core.watch.window.Membership;
+import io.etcdprobe.core.member.MemberInfo;
+import io.etcdprobe.core.member.Climb;
 import static io.etcdprobe.core.watch.judge.Samples.MS;
 import static io.etcdprobe.core.watch.judge.Samples.SECOND;
 import static io.etcdprobe.core.watch.judge.Samples.cluster;
@@ -936,6 +941,61 @@ class KernelLinkTest {
       assertThat(found()).extracting(Suspicion::cause).doesNotContain(Cause.NETWORK_MTU);
     }
     assertThat(verdicts()).containsExactly("m2 NETWORK_PARTITION WARNING");
+  }
+
+  /** The same stuck connections mean a cut until a new connection works. */
+  @ParameterizedTest
+  @CsvSource({"true, ss -K", "false, Allow TCP port 2380 of m2 from 10.0.0.1"})
+  void tellsRetransmissionBackoffFromABlockedPeerPort(boolean connects, String fix) {
+    seconds(20, Wire::healthy, Wire::healthy);
+    second.state("StateFollower", "0");
+    seconds(8, Wire::cut, Wire::healthy);
+
+    assertThat(judge(withClimbToM2(connects)))
+        .allSatisfy(found -> {
+          assertThat(found.member()).isEqualTo("m2");
+          assertThat(found.cause()).isEqualTo(Cause.NETWORK_PARTITION);
+          assertThat(Measure.BACKOFF_SECONDS.isIn(found.evidence())).isEqualTo(connects);
+        })
+        .anyMatch(found -> Steps.flat(found.advice()).contains(fix));
+  }
+
+  @Test
+  void doesNotTakeABlockOfTheOwnPeerPortForBackoff() {
+    Consumer<Wire> inboundBlocked =
+        wire -> {
+          wire.messages.unanswered(100);
+          wire.appends.unanswered(100);
+        };
+    seconds(20, Wire::healthy, Wire::healthy);
+    seconds(8, inboundBlocked, inboundBlocked);
+
+    assertThat(judge(withClimbToM2(true)))
+        .singleElement()
+        .satisfies(found -> {
+          assertThat(found.member()).isEqualTo("m1");
+          assertThat(Steps.flat(found.advice())).startsWith("Allow TCP port 2380 of m1");
+        });
+  }
+
+  private ClusterWindow withClimbToM2(boolean connects) {
+    String url = "http://10.0.0.2:2380";
+    Climb climb =
+        new Climb(
+            url,
+            "10.0.0.1",
+            "10.0.0.2",
+            connects ? Climb.Rung.SERVING : Climb.Rung.TCP,
+            connects ? null : new ReadError(ReadError.Kind.NO_CONNECTION, "connection timed out"),
+            List.of());
+    return Samples.withMembership(
+        window(),
+        Membership.of(3)
+            .with(
+                List.of(),
+                List.of(),
+                List.of(new MemberInfo("m2", "m2", List.of("http://m2"), List.of(url), false)),
+                NodeReading.NONE.with(new LadderReading(List.of(climb), null))));
   }
 
   @Test

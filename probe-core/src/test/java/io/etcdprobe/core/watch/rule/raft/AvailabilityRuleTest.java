@@ -43,7 +43,7 @@ class AvailabilityRuleTest {
           assertThat(only.member()).isEqualTo("m3");
           assertThat(only.cause()).isEqualTo(Cause.NOT_REACHABLE);
           assertThat(only.severity()).isEqualTo(Severity.INFO);
-          assertThat(only.text()).contains("the other members reach it", "firewall rule");
+          assertThat(Steps.flat(only.advice())).contains("firewall rule");
         });
   }
 

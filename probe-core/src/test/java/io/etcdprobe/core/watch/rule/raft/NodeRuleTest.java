@@ -62,7 +62,7 @@ class NodeRuleTest {
     Peer silent =
         new Peer(
             "m2",
-            "https://m2:2380",
+            "http://m2:2380",
             List.of(),
             new ReadError(ReadError.Kind.NO_CONNECTION, "timed out"));
 

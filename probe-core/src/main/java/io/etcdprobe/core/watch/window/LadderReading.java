@@ -1,0 +1,67 @@
+package io.etcdprobe.core.watch.window;
+
+import io.etcdprobe.core.member.Climb;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The results of new connections to the members that cannot be reached (decision 0098).
+ *
+ * @param climbs one for each URL that was tried
+ * @param own this node's member; null if its process or its sockets are not visible
+ */
+public record LadderReading(List<Climb> climbs, @Nullable Own own) {
+
+  /** The reading while all members can be reached. */
+  public static final LadderReading NONE = new LadderReading(List.of(), null);
+
+  public LadderReading {
+    climbs = List.copyOf(climbs);
+  }
+
+  /**
+   * What the kernel and the flags say about this node's member. It has at least one listener.
+   *
+   * @param endpoint the client URL at which it is watched
+   * @param listeners the addresses and ports on which it listens, such as {@code 10.0.0.1:2380}.
+   *     The address is {@code *} for a wildcard
+   * @param peerPorts the ports in its {@code --listen-peer-urls}
+   * @param peerUrls its {@code --initial-advertise-peer-urls}
+   * @param names the names and addresses in its peer certificate; empty if unknown
+   * @param sendsTo how many hosts have just acknowledged data from its peer port
+   */
+  public record Own(
+      String endpoint,
+      List<String> listeners,
+      List<String> peerPorts,
+      List<String> peerUrls,
+      List<String> names,
+      int sendsTo) {
+
+    public Own {
+      listeners = List.copyOf(listeners);
+      peerPorts = List.copyOf(peerPorts);
+      peerUrls = List.copyOf(peerUrls);
+      names = List.copyOf(names);
+    }
+
+    /** Returns whether a connection went to this machine, and to a socket that listens. */
+    public boolean listensAt(Climb climb) {
+      return listeners.contains(climb.address() + ":" + climb.port())
+          || (climb.address().equals(climb.from()) && listeners.contains("*:" + climb.port()));
+    }
+
+    /** Returns the listeners on the peer ports. */
+    public List<String> peerListeners() {
+      return listeners.stream()
+          .filter(each -> peerPorts.contains(each.replaceFirst(".*:", "")))
+          .toList();
+    }
+  }
+
+  /** Returns the result for the first of these URLs that was tried. */
+  public Optional<Climb> to(List<String> urls) {
+    return climbs.stream().filter(each -> urls.contains(each.url())).findFirst();
+  }
+}

@@ -1,0 +1,175 @@
+package io.etcdprobe.core.watch.rule.raft;
+
+import io.etcdprobe.core.member.EtcdMetric;
+import java.util.Map;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Measure;
+import io.etcdprobe.core.member.Climb;
+import io.etcdprobe.core.member.Climb.Rung;
+import io.etcdprobe.core.member.MemberInfo;
+import io.etcdprobe.core.member.ReadError;
+import io.etcdprobe.core.member.ReadError.Kind;
+import io.etcdprobe.core.watch.fact.Reach;
+import io.etcdprobe.core.watch.judge.Samples;
+import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.LadderReading;
+import io.etcdprobe.core.watch.window.LadderReading.Own;
+import io.etcdprobe.core.watch.window.Membership;
+import io.etcdprobe.core.watch.window.NodeReading;
+import io.etcdprobe.testing.Steps;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests what follows from the step that fails at each port of m3, and from Raft's view of m3. */
+class ReachVerdictTest {
+
+  private static final String M3 = "10.0.0.3";
+  private static final String PEER_URL = "http://10.0.0.3:2380";
+
+  private Samples m2 = Samples.follower("m2").healthy(20);
+
+  @ParameterizedTest
+  @CsvSource({
+    "NEIGHBOR, NO_CONNECTION, true, Start the node of m3",
+    "TCP, NO_CONNECTION, true, If m3 should run",
+    "TCP, REFUSED, false, If m3 should run",
+    "TCP, FORBIDDEN, false, Allow TCP port 2380 of m3 from 10.0.0.1",
+    "TLS, TLS, false, Give m3 the same scheme",
+    "MEMBER, NOT_ETCD, false, Stop the other server at 10.0.0.3:2380"
+  })
+  void callsAHostSilentOnlyIfNeitherPortSendsAnything(
+      Rung rung, Kind kind, boolean silent, String fix) {
+    Suspicion found = only(window(leader(false), silent(), null, peer(rung, kind)));
+
+    assertThat(found.cause()).isEqualTo(Cause.MEMBER_DOWN);
+    assertThat(Measure.HOST_SILENT.isIn(found.evidence())).isEqualTo(silent);
+    assertThat(Steps.flat(found.advice())).startsWith(fix);
+  }
+
+  @Test
+  void callsAMemberCutOffAndNotDownIfItsPeerPortResponds() {
+    assertThat(only(window(leader(false), silent(), null, peer(Rung.SERVING, null))).cause())
+        .isEqualTo(Cause.NETWORK_PARTITION);
+  }
+
+  @Test
+  void callsASilentMemberCutOffIfAFollowerStillHearsFromIt() {
+    m2 = Samples.follower("m2");
+    for (int i = 0; i < 20; i++) {
+      m2.byLabel(EtcdMetric.PEER_RECEIVED_BYTES, Map.of("m3", 50.0 * i)).healthy(1);
+    }
+
+    assertThat(only(window(leader(false), silent(), null)).cause())
+        .isEqualTo(Cause.NETWORK_PARTITION);
+  }
+
+  @Test
+  void doesNotCallAMemberDownThatKeepsUpAlthoughBothPortsTimeOut() {
+    Suspicion found =
+        only(window(leader(true), silent(), null, peer(Rung.TCP, Kind.NO_CONNECTION)));
+
+    assertThat(found.cause()).isEqualTo(Cause.NOT_REACHABLE);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, CERTIFICATE", "true, NOT_REACHABLE"})
+  void blamesTheCertificateOnlyIfTheMemberFallsBehind(boolean keepsUp, Cause cause) {
+    Climb certificate = peer(Rung.CERTIFICATE, Kind.TLS);
+
+    assertThat(only(window(leader(keepsUp), silent(), null, certificate)).cause()).isEqualTo(cause);
+  }
+
+  @Test
+  void doesNotCallThisNodesMemberDownWhileItListens() {
+    Climb client = climb("http://m3", M3, Rung.TCP, Kind.NO_CONNECTION);
+
+    assertThat(only(window(leader(false), silent(), own(PEER_URL, M3 + ":80"), client)).cause())
+        .isEqualTo(Cause.NOT_REACHABLE);
+  }
+
+  /** Behind NAT, the node lacks the listed address, but the flags agree with the member list. */
+  @ParameterizedTest
+  @CsvSource({
+    "10.0.0.3, 10.9.0.3, ADDRESS_MISMATCH, Use 10.0.0.3 again",
+    "10.9.0.3, 10.9.0.3, ADDRESS_MISMATCH, If the new address is right",
+    "10.9.0.3, 10.0.0.3, NETWORK_PARTITION, ''"
+  })
+  void comparesTheListenersWithTheMemberList(
+      String nodeAddress, String advertised, Cause cause, String fix) {
+    Samples m3 = Samples.follower("m3").healthy(10).state("StateFollower", "0").healthy(10);
+    Own own = own("http://" + advertised + ":2380", "10.9.0.3:2380");
+
+    Suspicion found =
+        only(window(leader(false), m3, own, climb(PEER_URL, nodeAddress, Rung.TCP, Kind.REFUSED)));
+
+    assertThat(found.cause()).isEqualTo(cause);
+    assertThat(Steps.flat(found.advice())).startsWith(fix);
+  }
+
+  @Test
+  void blamesNoMemberForAResolverThatHangs() {
+    Samples m3 = Samples.follower("m3").healthy(10).silent(Kind.TIMEOUT, 10);
+    Climb lookup = climb("http://m3", "", Rung.NAME, Kind.TIMEOUT);
+
+    Suspicion found = only(window(leader(true), m3, null, lookup));
+
+    assertThat(found.cause()).isEqualTo(Cause.NOT_REACHABLE);
+    assertThat(Steps.flat(found.advice())).contains("/etc/resolv.conf", "/etc/hosts");
+  }
+
+  @Test
+  void triesNoPortWhileTheClusterIsHealthy() {
+    Samples healthy = Samples.follower("m3").healthy(20);
+
+    assertThat(Reach.suspects(window(leader(true), healthy, null))).isEmpty();
+    assertThat(Reach.suspects(window(leader(false), silent(), null))).containsOnlyKeys("m3");
+  }
+
+  private static Samples silent() {
+    return Samples.follower("m3").healthy(10).silent(Kind.NO_CONNECTION, 10);
+  }
+
+  /** Returns a leader that commits an entry each second. */
+  private static Samples leader(boolean m3KeepsUp) {
+    Samples leader = Samples.leader();
+    for (int i = 0; i < 20; i++) {
+      int written = m3KeepsUp ? i : Math.min(i, 9);
+      leader.committed(10_000 + i).match("m3", 10_000 + written).healthy(1);
+    }
+    return leader;
+  }
+
+  private static Own own(String advertised, String listener) {
+    return new Own(
+        "http://m3", List.of(listener), List.of("2380"), List.of(advertised), List.of(), 0);
+  }
+
+  private static Climb peer(Rung rung, @Nullable Kind failure) {
+    return climb(PEER_URL, "10.0.0.1", rung, failure);
+  }
+
+  private static Climb climb(String url, String from, Rung rung, @Nullable Kind failure) {
+    ReadError error = failure == null ? null : new ReadError(failure, "failed");
+    return new Climb(url, from, M3, rung, error, List.of());
+  }
+
+  private ClusterWindow window(Samples leader, Samples m3, @Nullable Own own, Climb... climbs) {
+    List<MemberInfo> listed =
+        List.of(new MemberInfo("m3", "m3", List.of("http://m3"), List.of(PEER_URL), false));
+    NodeReading node = NodeReading.NONE.with(new LadderReading(List.of(climbs), own));
+    return Samples.withMembership(
+        Samples.cluster(leader, m2, m3), Membership.of(3).with(List.of(), List.of(), listed, node));
+  }
+
+  private static Suspicion only(ClusterWindow window) {
+    List<Suspicion> found = Samples.judge(window);
+    assertThat(found).singleElement().extracting(Suspicion::member).isEqualTo("m3");
+    return found.getFirst();
+  }
+}
