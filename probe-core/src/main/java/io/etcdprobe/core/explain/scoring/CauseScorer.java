@@ -80,10 +80,17 @@ final class CauseScorer {
     private double odds;
     private final Set<Event> evidence = new LinkedHashSet<>();
 
+    private long last() {
+      return evidence.stream().mapToLong(Event::toNanos).max().orElse(0);
+    }
+
     private boolean died() {
       return evidence.stream().anyMatch(event -> event.is(EventType.DIED));
     }
   }
+
+  /** etcd logs a failed probe of a peer every 5s (rafthttp/probing_status.go). */
+  private static final long SAME_TIME_NANOS = 5_000_000_000L;
 
   private final IncidentEvidence incident;
   private final Map<Explanation, Case> cases = new LinkedHashMap<>();
@@ -105,6 +112,7 @@ final class CauseScorer {
     incident.members().forEach(this::rankPausesBeforeDisk);
     cluster();
     sharedStorage();
+    incident.members().forEach(this::rejectedMemberRuns);
     expiredCertificates();
     restore();
     wholeClusterDown();
@@ -345,6 +353,19 @@ final class CauseScorer {
             key.cause == Cause.DISK_STALL
                 && members.contains(key.member)
                 && !incident.slowSyncs(key.member).isEmpty());
+  }
+
+  /**
+   * Drops "member down" for a member whose certificate is still being rejected, because it runs. Its
+   * port refuses connections if it has moved to another address.
+   */
+  private void rejectedMemberRuns(String member) {
+    Explanation down = new Explanation(member, Cause.MEMBER_DOWN);
+    Case missing = cases.get(down);
+    Case rejected = cases.get(new Explanation(member, Cause.CERTIFICATE));
+    if (missing != null && rejected != null && rejected.last() >= missing.last() - SAME_TIME_NANOS) {
+      cases.remove(down);
+    }
   }
 
   /**
