@@ -281,6 +281,40 @@ class ReasonRecordingsTest {
         .isEqualTo(finding);
   }
 
+  /** See {@code ladder/README.md} for the truth. */
+  @ParameterizedTest
+  @CsvSource({
+    "dns-works, '', ''",
+    "dns-silent, m1 name-lookup, 192.0.2.2 m2.lab.test",
+    "dns-silent-restart, m1 name-lookup, 192.0.2.2 m2.lab.test",
+    "address-own, m3 address-mismatch, Use 192.0.2.3 again",
+    "address-peer, m3 member-down, see why etcd is down",
+    "certificate-peer, m3 certificate, includes 192.0.2.3",
+    "new-connections-own, m1 not-reachable, nf_conntrack_max",
+    "new-connections-peer, m1 network-loss, conntrack",
+    "peer-port-dropped, m3 network-partition, Allow TCP port 2380 of m3",
+    "one-link-leader, m1 network-partition, between m1 and",
+    "unplugged, m3 member-down, Start the node of m3",
+    "backoff-leader, m3 network-partition, close its peer connections",
+    "backoff-receiver, m3 follower-lagging, connections to it are stuck",
+    "backoff-own, m3 network-partition, close its peer connections"
+  })
+  void namesTheStepThatFails(String name, String finding, String fix) throws IOException {
+    Path ladder = Path.of("ladder");
+    JsonNode result = new ObjectMapper().readTree(replay(ladder, name, "json"));
+
+    Generated.assertFile(ladder.resolve(name + ".out"), replay(ladder, name, "text"));
+    assertThat(
+            result
+                .at("/watch/findings")
+                .valueStream()
+                .filter(each -> !each.path("severity").asText().equals("info"))
+                .map(ReasonRecordingsTest::claim)
+                .collect(Collectors.joining(", ")))
+        .isEqualTo(finding);
+    assertThat(String.join(" ", result.path("next").findValuesAsText("text"))).contains(fix);
+  }
+
   /** See the cases in {@code stacks/guest} for the truth. */
   @ParameterizedTest
   @CsvSource({

@@ -116,7 +116,11 @@ record Told(Status status, String member, @Nullable Cause cause, Instant start) 
               "long compaction");
       case MEMBER_DOWN -> List.of("off, frozen or cut off");
       case NETWORK_PARTITION ->
-          List.of("cut off from the leader", "network link went down", "no quorum as seen from");
+          List.of(
+              "cut off from the leader",
+              "network link went down",
+              "no quorum as seen from",
+              "the network is back, but TCP waits to retransmit");
       case NETWORK_LOSS -> List.of("network link went down", "network link probably full");
       case NETWORK_SLOW -> List.of("network link probably full");
       case NO_LEADER -> List.of("no quorum");
