@@ -183,7 +183,7 @@ class HostCommandsIT {
                   "unshare -m sh -ec 'mount %s %s; %s'".formatted(disk.device(), mount, command);
               case SET_SYSCTL -> "unshare -n " + command + " 'net.ipv4.tcp_rmem=4096 8192 16384'";
               case MOUNT -> "unshare -m " + command;
-              case MTU_PROBING, CLEAR_CACHED_MTU -> "unshare -n " + command;
+              case MTU_PROBING, CLEAR_CACHED_MTU, CLOSE_PEER_CONNECTIONS -> "unshare -n " + command;
               case LINK_CHANGES, STEAL_AND_SWAP -> "timeout 1 " + command;
               case null, default -> command;
             };

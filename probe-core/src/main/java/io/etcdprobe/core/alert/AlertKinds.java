@@ -35,6 +35,7 @@ final class AlertKinds {
           OTHER_CLUSTER,
           REVISION_WENT_BACK ->
           critical ? Kind.IN_DANGER : Kind.MAINTENANCE;
+      case NAME_LOOKUP -> critical ? Kind.DEGRADED : Kind.MAINTENANCE;
       case APPLY_BACKLOG -> critical ? Kind.IN_DANGER : Kind.DEGRADED;
       case BOND_DEGRADED,
           CLOCK,

@@ -48,6 +48,7 @@ public enum HostCommand {
   CONNECTIONS("sudo ss -tnp"),
   SEND_QUEUES("sudo ss -tnpo"),
   CONNECTION_DETAILS("ss -ti"),
+  CLOSE_PEER_CONNECTIONS("sudo ss -K state established '( sport = :2380 or dport = :2380 )'"),
   LISTENERS("sudo ss -ltnp"),
   LOOK_UP_NAME("getent hosts NAME"),
   PEER_MEMBERS("curl PEER_URL/members"),
