@@ -193,7 +193,8 @@ public final class Explanations {
                 0,
                 List.of())),
         HistoryCoverage.NONE,
-        Map.of(), null,
+        Map.of(),
+        null,
         null);
   }
 
@@ -330,7 +331,8 @@ public final class Explanations {
         null,
         incidents,
         HistoryCoverage.NONE,
-        Map.of(), null,
+        Map.of(),
+        null,
         null);
   }
 }

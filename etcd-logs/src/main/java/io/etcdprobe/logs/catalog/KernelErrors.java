@@ -33,7 +33,8 @@ public final class KernelErrors {
                 Cause.DISK_ERROR,
                 "The kernel logged that " + match.meaning() + ".",
                 List.of(
-                    Step.run("Check whether that holds etcd's data", HostCommand.DATA_MOUNT).on("%"),
+                    Step.run("Check whether that holds etcd's data", HostCommand.DATA_MOUNT)
+                        .on("%"),
                     Step.of(match.row().fix()))));
   }
 }

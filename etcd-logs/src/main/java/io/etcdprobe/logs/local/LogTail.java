@@ -1,6 +1,5 @@
 package io.etcdprobe.logs.local;
 
-import java.util.Objects;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.common.text.SecretNames;
@@ -29,6 +28,7 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.regex.MatchResult;

@@ -1,11 +1,10 @@
 package io.etcdprobe.logs.log;
 
-import io.etcdprobe.core.explain.ThrottledMember;
-import io.etcdprobe.core.common.stall.Throttling;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.latency.LatencyText;
+import io.etcdprobe.core.common.stall.Throttling;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.explain.Assessment;
 import io.etcdprobe.core.explain.Claim;
@@ -16,6 +15,7 @@ import io.etcdprobe.core.explain.LookbackPeriod;
 import io.etcdprobe.core.explain.Observations;
 import io.etcdprobe.core.explain.OwnHarm;
 import io.etcdprobe.core.explain.ShortDelays;
+import io.etcdprobe.core.explain.ThrottledMember;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventStore;
 import io.etcdprobe.core.explain.event.EventType;
@@ -139,6 +139,7 @@ public final class EvidenceReader {
 
   /** The present, if the sources reach up to it. */
   private @Nullable Instant now;
+
   private @Nullable Throttling throttling;
 
   /**
@@ -760,7 +761,8 @@ public final class EvidenceReader {
         all.isEmpty() ? ShortDelays.of(named.events()) : null,
         all,
         history.coverage(),
-        history.traces(), null,
+        history.traces(),
+        null,
         logged);
   }
 

@@ -1,8 +1,8 @@
 package io.etcdprobe.logs.log;
 
-import io.etcdprobe.logs.catalog.KernelErrors;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.logs.catalog.ErrorEntry.Writer;
+import io.etcdprobe.logs.catalog.KernelErrors;
 import io.etcdprobe.logs.catalog.MessageCatalog;
 import org.jspecify.annotations.Nullable;
 

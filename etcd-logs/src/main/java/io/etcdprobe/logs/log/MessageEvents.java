@@ -1,7 +1,5 @@
 package io.etcdprobe.logs.log;
 
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import io.etcdprobe.core.explain.event.ErrorSign;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.KnownError;
@@ -16,6 +14,8 @@ import io.etcdprobe.logs.log.LogRecord.Level;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Converts one log line to events, as its row in the {@link MessageCatalog} says. */
@@ -60,8 +60,9 @@ final class MessageEvents {
   /** Matches Go's error for a failed lookup, with the name, any server, and the reason. */
   private static final Pattern LOOKUP =
       Pattern.compile(
-          "lookup ([\\w.-]{1,253})( on \\S{1,60}:\\d+)?: .{0,200}?(no such host|server misbehaving|i/o"
-              + " timeout|connection refused|network is unreachable|no route to host)");
+          "lookup ([\\w.-]{1,253})( on \\S{1,60}:\\d+)?: .{0,200}?(no such host|server"
+              + " misbehaving|i/o timeout|connection refused|network is unreachable|no route to"
+              + " host)");
 
   /** etcd traces the requests that take this long (traceThreshold in v3_server.go). */
   private static final double TRACED_SECONDS = 0.1;

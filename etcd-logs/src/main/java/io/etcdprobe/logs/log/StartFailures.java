@@ -157,7 +157,10 @@ final class StartFailures {
         // Without prefixes, only its place shows that the previous line is etcd's.
         if (before != null && before.number == number - 1 && !before.message.startsWith(UNIT)) {
           LogMessage row = MessageCatalog.find(before.message);
-          last.put("", new Unleveled(row == null ? before.message : row.ownPart(before.message), before.number));
+          last.put(
+              "",
+              new Unleveled(
+                  row == null ? before.message : row.ownPart(before.message), before.number));
         }
       }
       return systemd(message, record, number);

@@ -1,7 +1,5 @@
 package io.etcdprobe.logs.log;
 
-import io.etcdprobe.core.kernel.KernelMessage;
-import io.etcdprobe.watch.kernel.KernelTable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.text.Step;
@@ -9,8 +7,10 @@ import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.KnownError;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.kernel.KernelMessage;
 import io.etcdprobe.logs.catalog.ErrorEntry;
 import io.etcdprobe.logs.catalog.MessageCatalog;
+import io.etcdprobe.watch.kernel.KernelTable;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;

@@ -1,29 +1,21 @@
 package io.etcdprobe.watch.discovery;
 
-import java.util.concurrent.Callable;
-import java.nio.file.Files;
-import java.time.Duration;
-import io.etcdprobe.fsync.host.look.TimeLimit;
-import io.etcdprobe.core.look.Seen;
-import io.etcdprobe.core.look.Look;
-import io.etcdprobe.core.finding.InterfaceReading;
-import io.etcdprobe.core.finding.PeersReport;
-import io.etcdprobe.core.finding.MachineReading;
-import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.fsync.host.facts.StoppedFileSystems;
-import java.time.Instant;
-import io.etcdprobe.watch.kernel.KernelReader;
-import io.etcdprobe.watch.kernel.KernelLines;
-import io.etcdprobe.core.common.storage.Layer;
-import io.etcdprobe.core.common.stall.Throttling;
 import com.fasterxml.jackson.core.type.TypeReference;
 import io.etcdprobe.core.check.Supervision;
 import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.installation.Shell;
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.stall.Throttling;
+import io.etcdprobe.core.common.storage.Layer;
 import io.etcdprobe.core.common.storage.LayerFault;
 import io.etcdprobe.core.common.storage.StackFaults;
 import io.etcdprobe.core.common.storage.StorageStack;
+import io.etcdprobe.core.finding.InterfaceReading;
+import io.etcdprobe.core.finding.MachineReading;
+import io.etcdprobe.core.finding.PeersReport;
+import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.look.Look;
+import io.etcdprobe.core.look.Seen;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.watch.fact.Supplies;
 import io.etcdprobe.fsync.ProbeException;
@@ -32,7 +24,9 @@ import io.etcdprobe.fsync.host.facts.Cgroups;
 import io.etcdprobe.fsync.host.facts.Mount;
 import io.etcdprobe.fsync.host.facts.ProcFs;
 import io.etcdprobe.fsync.host.facts.StackReader;
+import io.etcdprobe.fsync.host.facts.StoppedFileSystems;
 import io.etcdprobe.fsync.host.facts.TargetInspector;
+import io.etcdprobe.fsync.host.look.TimeLimit;
 import io.etcdprobe.fsync.host.supervisor.Docker;
 import io.etcdprobe.fsync.host.supervisor.Kubelet;
 import io.etcdprobe.fsync.host.supervisor.LimitOwners;
@@ -40,16 +34,22 @@ import io.etcdprobe.fsync.host.supervisor.Systemd;
 import io.etcdprobe.watch.client.access.ClientUrl;
 import io.etcdprobe.watch.client.start.StoredMembers;
 import io.etcdprobe.watch.discovery.EtcdFinder.Found;
+import io.etcdprobe.watch.kernel.KernelLines;
+import io.etcdprobe.watch.kernel.KernelReader;
 import io.etcdprobe.watch.trace.Input;
 import io.etcdprobe.watch.trace.Inputs;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -155,7 +155,8 @@ public final class LocalMachine {
 
   /** Works like {@link #log}, for a second look that a recording may lack. */
   public @Nullable LogSource logOfStarts(LocalEtcd etcd) {
-    return inputs.readOrNull(LOG.about("of starts").as(Input.Role.OPTIONAL), () -> finder.log(etcd));
+    return inputs.readOrNull(
+        LOG.about("of starts").as(Input.Role.OPTIONAL), () -> finder.log(etcd));
   }
 
   /** Returns the CPU limit that has held a running member up for much of its time, or null. */
@@ -285,7 +286,10 @@ public final class LocalMachine {
    * @param data the member's data directory, or null
    */
   public @Nullable KernelLines kernelLog(
-      Instant from, @Nullable WatchReport measured, @Nullable Path data, Installation installation) {
+      Instant from,
+      @Nullable WatchReport measured,
+      @Nullable Path data,
+      Installation installation) {
     return inputs.readOrNull(
         KERNEL,
         () -> {
@@ -298,7 +302,8 @@ public final class LocalMachine {
           return KernelReader.SYSTEM.read(
               from,
               machine == null || machine.stacks().isEmpty()
-                  ? stacksByPath(data == null ? installation.dataDirectory().text() : data.toString())
+                  ? stacksByPath(
+                      data == null ? installation.dataDirectory().text() : data.toString())
                   : machine.stacks(),
               network == null ? null : network.name());
         });

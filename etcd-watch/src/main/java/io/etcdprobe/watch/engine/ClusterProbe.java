@@ -1,6 +1,5 @@
 package io.etcdprobe.watch.engine;
 
-import java.util.concurrent.CompletableFuture;
 import io.etcdprobe.core.attribution.host.LoadCulprits;
 import io.etcdprobe.core.attribution.keys.KeyEvidence;
 import io.etcdprobe.core.availability.ClusterAvailability;
@@ -66,6 +65,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;

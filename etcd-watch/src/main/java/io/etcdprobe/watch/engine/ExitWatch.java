@@ -1,20 +1,20 @@
 package io.etcdprobe.watch.engine;
 
-import io.etcdprobe.core.finding.Impact;
-import io.etcdprobe.core.finding.Severity;
-import java.util.List;
-import java.util.Objects;
-import java.util.OptionalLong;
-import java.util.function.Supplier;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Impact;
 import io.etcdprobe.core.finding.ProcessExit;
+import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -122,9 +122,8 @@ final class ExitWatch {
             && finding.reason() == null
             && (finding.cause() == Cause.UNRESPONSIVE || finding.cause() == Cause.NOT_SERVING)
             && report.findings().stream()
-                .noneMatch(
-                    each ->
-                        each.cause() == Cause.MEMBER_DOWN && each.member().equals(finding.member()));
+                .noneMatch(each ->
+                    each.cause() == Cause.MEMBER_DOWN && each.member().equals(finding.member()));
     if (!starting && finding.cause() != Cause.MEMBER_DOWN) {
       return finding;
     }

@@ -45,6 +45,7 @@ final class KernelWatch {
     KernelLog read = log;
     return read == null
         ? report
-        : report.withFindings(report.findings().stream().map(each -> read.addTo(each, now)).toList());
+        : report.withFindings(
+            report.findings().stream().map(each -> read.addTo(each, now)).toList());
   }
 }

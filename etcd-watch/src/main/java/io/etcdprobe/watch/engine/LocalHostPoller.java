@@ -1,7 +1,5 @@
 package io.etcdprobe.watch.engine;
 
-import io.etcdprobe.fsync.host.facts.ProcFs;
-import io.etcdprobe.fsync.host.TableReader;
 import io.etcdprobe.core.attribution.host.LoadCulprits;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.finding.WatchReport;
@@ -15,6 +13,8 @@ import io.etcdprobe.core.watch.sidecar.ProbeState;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.fsync.host.EtcdProcess.Directories;
 import io.etcdprobe.fsync.host.HostStateReader;
+import io.etcdprobe.fsync.host.TableReader;
+import io.etcdprobe.fsync.host.facts.ProcFs;
 import io.etcdprobe.fsync.host.noise.PauseWatch;
 import io.etcdprobe.fsync.host.supervisor.MemoryReader;
 import io.etcdprobe.fsync.host.usage.MemberUsers;
@@ -189,7 +189,11 @@ final class LocalHostPoller implements AutoCloseable {
         readerPlace = place;
       }
       HostReading reading =
-          reader.read().with(found).withMemory(memory == null ? null : memory.read()).withTables(tables.read(start));
+          reader
+              .read()
+              .with(found)
+              .withMemory(memory == null ? null : memory.read())
+              .withTables(tables.read(start));
       return ReadResult.answered(start, System.nanoTime(), reading);
     } catch (IOException | RuntimeException failed) {
       return ReadResult.failed(

@@ -1,8 +1,5 @@
 package io.etcdprobe.watch.kernel;
 
-import java.util.HashSet;
-import java.util.Set;
-import java.util.ArrayList;
 import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.storage.LayerSteps;
 import io.etcdprobe.core.kernel.KernelLog;
@@ -10,10 +7,13 @@ import io.etcdprobe.core.kernel.KernelMessage;
 import io.etcdprobe.core.kernel.KernelMessage.Kind;
 import io.etcdprobe.watch.kernel.KernelTable.Match;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,12 +74,13 @@ public record KernelLines(
   /** Returns whether etcd's file system stopped, and was not mounted again. */
   public boolean stopped() {
     // A new mount may be among the lines that were not read.
-    return !UNFINISHED.equals(problem) && lines.reversed().stream()
-        .flatMap(each -> message(each).stream())
-        .map(KernelMessage::kind)
-        .filter(kind -> kind == Kind.STOPPED || kind == Kind.MOUNTED)
-        .findFirst()
-        .equals(Optional.of(Kind.STOPPED));
+    return !UNFINISHED.equals(problem)
+        && lines.reversed().stream()
+            .flatMap(each -> message(each).stream())
+            .map(KernelMessage::kind)
+            .filter(kind -> kind == Kind.STOPPED || kind == Kind.MOUNTED)
+            .findFirst()
+            .equals(Optional.of(Kind.STOPPED));
   }
 
   /** Returns each line that can concern etcd, oldest first. */
@@ -112,12 +113,15 @@ public record KernelLines(
           each,
           (earlier, last) ->
               new KernelMessage(
-                  last.time(), last.kind(), last.text(), earlier.count() + 1, last.meaning(), last.fix()));
+                  last.time(),
+                  last.kind(),
+                  last.text(),
+                  earlier.count() + 1,
+                  last.meaning(),
+                  last.fix()));
     }
     return new KernelLog(
-        member,
-        types.values().stream().sorted(Ranked.by(KernelMessage::kind)).toList(),
-        problem);
+        member, types.values().stream().sorted(Ranked.by(KernelMessage::kind)).toList(), problem);
   }
 
   private Optional<KernelMessage> message(Line line) {

@@ -38,14 +38,26 @@ class KernelReaderTest {
   private Layer.@Nullable Remote remote;
 
   private static String record(int priority, int secondsAgo, String text) {
-    return "%d,7,%d,-;%s\n SUBSYSTEM=x\n".formatted(priority, (1000 - secondsAgo) * 1_000_000L, text);
+    return "%d,7,%d,-;%s\n SUBSYSTEM=x\n"
+        .formatted(priority, (1000 - secondsAgo) * 1_000_000L, text);
   }
 
   private @Nullable KernelLines read(KernelReader.Source source) {
     Layer disk =
         new Layer(
-            Layer.Kind.DISK, "sda", "sda", null, "8:0", 1, false, null, Layer.Io.NONE, null, null,
-            List.of(), remote);
+            Layer.Kind.DISK,
+            "sda",
+            "sda",
+            null,
+            "8:0",
+            1,
+            false,
+            null,
+            Layer.Io.NONE,
+            null,
+            null,
+            List.of(),
+            remote);
     return new KernelReader(source, () -> uptime, () -> NOW, sys)
         .read(NOW, List.of(new StorageStack("ext4", List.of(disk))), "bond0");
   }
@@ -110,7 +122,8 @@ class KernelReaderTest {
 
   @Test
   void ignoresTheErrorsOfAnEarlierMount() {
-    assertThat(log(record(3, 9, FAILED), record(5, 5, "XFS (sda): Mounting V5 Filesystem")).messages())
+    assertThat(
+            log(record(3, 9, FAILED), record(5, 5, "XFS (sda): Mounting V5 Filesystem")).messages())
         .isEmpty();
   }
 
@@ -118,7 +131,12 @@ class KernelReaderTest {
   void replacesTheStepThatReadsTheLogOnlyOnThisNode() {
     Finding stall =
         new Finding(
-            "m1", Cause.DISK_STALL, Severity.WARNING, NOW, "", List.of(),
+            "m1",
+            Cause.DISK_STALL,
+            Severity.WARNING,
+            NOW,
+            "",
+            List.of(),
             List.of(LOOK.on("m1"), LOOK.on("m2")));
     KernelLog log = log(record(3, 6, FAILED), record(3, 5, FAILED));
 

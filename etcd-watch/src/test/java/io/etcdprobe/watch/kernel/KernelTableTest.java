@@ -28,7 +28,8 @@ class KernelTableTest {
   @Test
   void hasAFixForExactlyTheRowsThatNameACause() {
     for (KernelTable.Row row : KernelTable.rows()) {
-      boolean cause = row.kind().ofStorage() || row.kind() == Kind.KILLED || row.kind() == Kind.LINK;
+      boolean cause =
+          row.kind().ofStorage() || row.kind() == Kind.KILLED || row.kind() == Kind.LINK;
       assertThat(row.fix()).as(row.meaning()).matches(cause ? "[A-Z].*\\." : "");
     }
   }

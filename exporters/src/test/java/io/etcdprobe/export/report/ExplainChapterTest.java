@@ -37,7 +37,8 @@ class ExplainChapterTest {
                 null,
                 incidents,
                 HistoryCoverage.NONE,
-                Map.of(), null,
+                Map.of(),
+                null,
                 null))
         .html();
   }

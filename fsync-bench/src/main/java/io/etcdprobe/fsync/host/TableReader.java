@@ -15,7 +15,9 @@ public final class TableReader {
   /** How long a reading is reused while all tables have room. */
   private static final long ROOMY_NANOS = 5_000_000_000L;
 
-  /** Enough for the heading and the first row of a file in /proc/net/stat, which has one per CPU. */
+  /**
+   * Enough for the heading and the first row of a file in /proc/net/stat, which has one per CPU.
+   */
   private static final int HEAD_BYTES = 512;
 
   /** systemd turns fs.file-max off by setting it to the largest number. */
@@ -61,7 +63,10 @@ public final class TableReader {
       case FILES -> number(words("sys/fs/file-nr"), 0, 10);
       // The fourth field has the running threads and all threads, such as 2/1431.
       case PROCESS_IDS ->
-          number(words("loadavg").stream().map(each -> each.substring(each.indexOf('/') + 1)).toList(), 3, 10);
+          number(
+              words("loadavg").stream().map(each -> each.substring(each.indexOf('/') + 1)).toList(),
+              3,
+              10);
     };
   }
 

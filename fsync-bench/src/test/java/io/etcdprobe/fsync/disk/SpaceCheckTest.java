@@ -128,7 +128,8 @@ class SpaceCheckTest {
             Layer.Io.NONE,
             state,
             null,
-            List.of(), null);
+            List.of(),
+            null);
     return new TargetFacts(
         "/data",
         "btrfs",

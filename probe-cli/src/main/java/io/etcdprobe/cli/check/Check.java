@@ -1,9 +1,5 @@
 package io.etcdprobe.cli.check;
 
-import io.etcdprobe.core.common.storage.LayerFault;
-import io.etcdprobe.export.text.check.KernelText;
-import io.etcdprobe.watch.kernel.KernelLines;
-import io.etcdprobe.core.check.KernelQuestion;
 import io.etcdprobe.cli.common.Environment;
 import io.etcdprobe.cli.common.Interrupt;
 import io.etcdprobe.cli.common.StopSignals;
@@ -17,11 +13,13 @@ import io.etcdprobe.cli.settings.StoppedMember;
 import io.etcdprobe.cli.settings.Target;
 import io.etcdprobe.cli.watch.ClusterArguments;
 import io.etcdprobe.core.check.CheckReport;
+import io.etcdprobe.core.check.KernelQuestion;
 import io.etcdprobe.core.check.Retrospect;
 import io.etcdprobe.core.check.Supervision;
 import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.storage.LayerFault;
 import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.timing.ElectionTiming;
@@ -36,6 +34,7 @@ import io.etcdprobe.core.watch.pod.PodFindings;
 import io.etcdprobe.core.watch.pod.PodReadings;
 import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
 import io.etcdprobe.export.text.check.ClusterChecklist;
+import io.etcdprobe.export.text.check.KernelText;
 import io.etcdprobe.export.text.check.PodText;
 import io.etcdprobe.export.text.check.SupervisionText;
 import io.etcdprobe.fsync.ProbeException;
@@ -48,6 +47,7 @@ import io.etcdprobe.watch.discovery.LogSource;
 import io.etcdprobe.watch.engine.ClusterProbe;
 import io.etcdprobe.watch.engine.KeyCount;
 import io.etcdprobe.watch.engine.NodeEvidence;
+import io.etcdprobe.watch.kernel.KernelLines;
 import io.etcdprobe.watch.kubernetes.Pods;
 import io.etcdprobe.watch.live.loop.MemberSources;
 import io.etcdprobe.watch.trace.Input;
@@ -366,7 +366,8 @@ final class Check {
     return log == null
         ? report
         : new SupervisionText(report, node, installation)
-            .withRestartLoop(PastCheck.starts(environment, log), false, machine.throttling(target.local()));
+            .withRestartLoop(
+                PastCheck.starts(environment, log), false, machine.throttling(target.local()));
   }
 
   /** Returns the report of this node's sidecar, or null if it has no current one on the target. */

@@ -1,6 +1,5 @@
 package io.etcdprobe.cli.check;
 
-import java.time.Duration;
 import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.check.Topic;
 import io.etcdprobe.core.common.installation.Installation;
@@ -18,6 +17,7 @@ import io.etcdprobe.watch.discovery.LocalEtcd;
 import io.etcdprobe.watch.discovery.LocalMachine;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -32,7 +32,10 @@ import org.jspecify.annotations.Nullable;
  * @param local this node's member; null if it has never stored anything
  */
 record NodeLooks(
-    CheckReport report, LocalMachine machine, Installation installation, @Nullable LocalEtcd local) {
+    CheckReport report,
+    LocalMachine machine,
+    Installation installation,
+    @Nullable LocalEtcd local) {
 
   /** Matches Go's error for a port that is in use. */
   private static final Pattern BIND = Pattern.compile(":(\\d{1,5}): bind");
@@ -46,7 +49,9 @@ record NodeLooks(
       boolean here = step.node() == null || step.isOn(installation.member());
       Look look = here ? Look.of(step).orElse(null) : null;
       Seen seen =
-          look == null ? null : look == Look.INTERFACE ? errors() : machine.look(look, () -> read(look));
+          look == null
+              ? null
+              : look == Look.INTERFACE ? errors() : machine.look(look, () -> read(look));
       steps.addAll(look == null || seen == null ? List.of(step) : look.resolve(step, seen));
     }
     return report.withNext(steps.stream().distinct().toList());
@@ -73,7 +78,8 @@ record NodeLooks(
         Stream.ofNullable(local)
             .flatMap(each ->
                 Stream.concat(
-                    Stream.ofNullable(each.dataDirectory()), Stream.ofNullable(each.usableWalDirectory())))
+                    Stream.ofNullable(each.dataDirectory()),
+                    Stream.ofNullable(each.usableWalDirectory())))
             .filter(each -> each.toFile().exists())
             .min(Comparator.comparingLong(each -> each.toFile().getUsableSpace()))
             .orElse(null);

@@ -1,7 +1,5 @@
 package io.etcdprobe.cli.check;
 
-import io.etcdprobe.core.explain.ThrottledMember;
-import io.etcdprobe.core.common.stall.Throttling;
 import io.etcdprobe.cli.common.Environment;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.settings.AccessOptions;
@@ -11,10 +9,12 @@ import io.etcdprobe.cli.settings.Target;
 import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.check.PastReport;
 import io.etcdprobe.core.check.Retrospect;
+import io.etcdprobe.core.common.stall.Throttling;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.explain.LookbackPeriod;
 import io.etcdprobe.core.explain.MemberLog;
+import io.etcdprobe.core.explain.ThrottledMember;
 import io.etcdprobe.core.explain.evidence.ProcessTotals;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Measure;

@@ -1,6 +1,5 @@
 package io.etcdprobe.cli.explain;
 
-import java.util.Optional;
 import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.common.Display;
 import io.etcdprobe.cli.common.ExitStatus;
@@ -46,6 +45,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -232,7 +232,8 @@ public final class ExplainCommand extends ProbeCommand implements KubernetesOpti
   }
 
   /** Reads the history and the log. One of them is enough. */
-  private void readThisNode(EvidenceReader reader, EvidenceReader.Given given) throws UsageException, InterruptedException {
+  private void readThisNode(EvidenceReader reader, EvidenceReader.Given given)
+      throws UsageException, InterruptedException {
     boolean recorded = readHistory(reader);
     String noLog = readLocalLog(reader, given);
     if (noLog != null && !recorded) {
@@ -262,7 +263,8 @@ public final class ExplainCommand extends ProbeCommand implements KubernetesOpti
    *
    * @return the end of a sentence that says why there is no log, or null if there is one
    */
-  private @Nullable String readLocalLog(EvidenceReader reader, EvidenceReader.Given given) throws InterruptedException {
+  private @Nullable String readLocalLog(EvidenceReader reader, EvidenceReader.Given given)
+      throws InterruptedException {
     if (environment().shell().controlPlane() != null) {
       return ", because this pod cannot read etcd's log";
     }

@@ -1,11 +1,9 @@
 package io.etcdprobe.cli.explain;
 
-import io.etcdprobe.core.kernel.KernelLog;
-import java.util.function.Supplier;
-import java.util.List;
 import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Incident;
+import io.etcdprobe.core.kernel.KernelLog;
 import io.etcdprobe.core.kernel.KernelMessage;
 import io.etcdprobe.logs.catalog.KernelErrors;
 import io.etcdprobe.logs.log.EvidenceReader;
@@ -15,6 +13,8 @@ import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -90,6 +90,7 @@ record NodeKernel(LocalMachine machine, Installation installation, @Nullable Pat
         : explanation.with(
             lines
                 .around(member, from, worst.time().to())
-                .only(each -> each.kind() != KernelMessage.Kind.KILLED || !each.time().isBefore(from)));
+                .only(each ->
+                    each.kind() != KernelMessage.Kind.KILLED || !each.time().isBefore(from)));
   }
 }

@@ -1,6 +1,5 @@
 package io.etcdprobe.core.check;
 
-import io.etcdprobe.core.kernel.KernelLog;
 import io.etcdprobe.core.common.json.MaybeUnknown;
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.limit.Status;
@@ -9,6 +8,7 @@ import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.explain.MemberLog;
 import io.etcdprobe.core.explain.Verdict;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.kernel.KernelLog;
 import io.etcdprobe.core.watch.pod.PodReadings;
 import java.time.Instant;
 import java.util.List;
@@ -93,7 +93,8 @@ public record CheckReport(
     WatchReport logged =
         watch == null
             ? null
-            : watch.withFindings(watch.findings().stream().map(each -> log.addTo(each, time)).toList());
+            : watch.withFindings(
+                watch.findings().stream().map(each -> log.addTo(each, time)).toList());
     return new CheckReport(
         tool, time, status, headline, subject, remark, items, impact, next, logged, disk, earlier);
   }

@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param to when it ended, or the time of the result
  * @param cause its cause, if it is one of this node's member or of the cluster; otherwise null
  * @param down whether this node's member is down
- * @param explained whether a measurement has named the reason already, so that lines only confirm it
+ * @param explained whether a measurement has named the reason already, so that lines only confirm
+ *     it
  */
 public record KernelQuestion(
     Instant from, Instant to, @Nullable Cause cause, boolean down, boolean explained) {
@@ -85,7 +86,10 @@ public record KernelQuestion(
                 report.time(),
                 own.map(Finding::cause).orElse(null),
                 false,
-                own.map(Finding::reason).map(each -> each.detail()).map(each -> each.layer()).isPresent()));
+                own.map(Finding::reason)
+                    .map(each -> each.detail())
+                    .map(each -> each.layer())
+                    .isPresent()));
   }
 
   private static boolean isOwn(String blamed, String member) {

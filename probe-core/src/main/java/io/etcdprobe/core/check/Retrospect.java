@@ -1,6 +1,5 @@
 package io.etcdprobe.core.check;
 
-import io.etcdprobe.core.explain.ThrottledMember;
 import io.etcdprobe.core.check.PastReport.Coverage;
 import io.etcdprobe.core.check.PastReport.Source;
 import io.etcdprobe.core.common.limit.Ranked;
@@ -16,6 +15,7 @@ import io.etcdprobe.core.explain.LookbackPeriod;
 import io.etcdprobe.core.explain.MemberLog;
 import io.etcdprobe.core.explain.Observations;
 import io.etcdprobe.core.explain.OwnHarm;
+import io.etcdprobe.core.explain.ThrottledMember;
 import io.etcdprobe.core.explain.Verdict;
 import io.etcdprobe.core.explain.evidence.ProcessTotals;
 import io.etcdprobe.core.finding.Cause;

@@ -106,7 +106,17 @@ public record Claim(
   /** Returns a copy with other suspects, for which no input is missing. */
   Claim withSuspects(List<Suspect> others) {
     return new Claim(
-        time, kind, elections, others, List.of(), lostLeader, course, leftOut, clients, reported, polled);
+        time,
+        kind,
+        elections,
+        others,
+        List.of(),
+        lostLeader,
+        course,
+        leftOut,
+        clients,
+        reported,
+        polled);
   }
 
   /** Returns a copy with the clients of its time. */

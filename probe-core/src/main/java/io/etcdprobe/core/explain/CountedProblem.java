@@ -1,12 +1,12 @@
 package io.etcdprobe.core.explain;
 
-import io.etcdprobe.core.common.stall.Throttling;
 import static com.fasterxml.jackson.annotation.JsonProperty.Access.READ_ONLY;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.etcdprobe.core.common.json.Keyed;
 import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.stall.Throttling;
 import io.etcdprobe.core.explain.evidence.ProcessTotals;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.timeline.Harm;

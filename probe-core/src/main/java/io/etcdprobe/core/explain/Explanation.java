@@ -1,6 +1,5 @@
 package io.etcdprobe.core.explain;
 
-import io.etcdprobe.core.kernel.KernelLog;
 import static com.fasterxml.jackson.annotation.JsonProperty.Access.READ_ONLY;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
@@ -24,6 +23,7 @@ import io.etcdprobe.core.explain.evidence.ProcessTotals;
 import io.etcdprobe.core.explain.evidence.SourceFacts;
 import io.etcdprobe.core.explain.evidence.UnreadMember;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.kernel.KernelLog;
 import io.etcdprobe.core.timeline.Restart;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -155,8 +155,25 @@ public record Explanation(
   /** Returns a copy with what this node's kernel logged. */
   public Explanation with(KernelLog log) {
     return new Explanation(
-        tool, sources, members, others, timing, timingKnown, electionsKnown, zoneAssumed, dropped,
-        working, planned, restarts, totals, slow, incidents, history, traces, log, logged);
+        tool,
+        sources,
+        members,
+        others,
+        timing,
+        timingKnown,
+        electionsKnown,
+        zoneAssumed,
+        dropped,
+        working,
+        planned,
+        restarts,
+        totals,
+        slow,
+        incidents,
+        history,
+        traces,
+        log,
+        logged);
   }
 
   /** Returns the total time range that the logs and metrics cover. */

@@ -371,7 +371,8 @@ record MergedClaims(List<Claim> claims, List<Harm> harms, TimeRange extent, End 
     List<Event> evidence = new ArrayList<>();
     for (Event event : suspect.evidence()) {
       List<Event> all =
-          event.member().equals(suspect.member()) && event.is(EventType.DIED, EventType.STARTED, EventType.FAILED_START)
+          event.member().equals(suspect.member())
+                  && event.is(EventType.DIED, EventType.STARTED, EventType.FAILED_START)
               ? course.stream()
                   .filter(each -> each.is(event.type()) && each.member().equals(event.member()))
                   .toList()

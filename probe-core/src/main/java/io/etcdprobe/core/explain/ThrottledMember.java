@@ -37,7 +37,8 @@ public record ThrottledMember(String member, Throttling throttling, Instant now)
     return Stream.concat(
             counted.stream()
                 .filter(each -> each.recent() && each.member().equals(member))
-                .filter(each -> each.cause() != null || each.kind() == CountedProblem.Kind.SLOW_READS)
+                .filter(
+                    each -> each.cause() != null || each.kind() == CountedProblem.Kind.SLOW_READS)
                 .limit(1)
                 .map(each ->
                     new CountedProblem(

@@ -83,8 +83,7 @@ public enum Cause implements Keyed {
       "packet loss",
       Felt.THROUGH_ALL,
       Step.check("See which link loses packets", "%"),
-      Step.run("Check the cables and the interfaces", HostCommand.INTERFACE_ERRORS)
-          .on("%")),
+      Step.run("Check the cables and the interfaces", HostCommand.INTERFACE_ERRORS).on("%")),
   /**
    * Requests that need the member's peers are slow. Without disk metrics, the cause could be either
    * a disk or the network.
@@ -197,7 +196,8 @@ public enum Cause implements Keyed {
           "If all are needed, raise etcd's open file limit, and restart it when can-stop says"
               + " yes.")),
   /** A kernel table of the member's node, such as that of conntrack, is full or nearly so. */
-  KERNEL_TABLE("kernel table filling up", Step.check("See which table it is, and get the fix", "%")),
+  KERNEL_TABLE(
+      "kernel table filling up", Step.check("See which table it is, and get the fix", "%")),
   /** The bond that carries the member's peer traffic has lost a link. */
   BOND_DEGRADED("network bond degraded", Step.check("See which link is down", "%")),
   /** The member is rewriting its database and serves no reads in the meantime. */

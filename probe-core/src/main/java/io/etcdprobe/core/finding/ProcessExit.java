@@ -1,8 +1,8 @@
 package io.etcdprobe.core.finding;
 
+import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.timeline.Restart;
-import io.etcdprobe.core.common.latency.ValueText;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,7 +1,7 @@
 package io.etcdprobe.core.kernel;
 
-import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.json.Keyed;
+import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.finding.Cause;
 import java.time.Instant;

@@ -78,7 +78,9 @@ public enum Look implements Keyed {
                   + " The busiest now: "
                   + list(seen, cpus -> ValueText.percent(cpus) + " of a CPU");
           case MEMORY ->
-              said(step, "Free or add memory.") + " The largest now: " + list(seen, ValueText::bytes);
+              said(step, "Free or add memory.")
+                  + " The largest now: "
+                  + list(seen, ValueText::bytes);
           case CONNECTIONS ->
               "%s holds %d of etcd's %s. %s"
                   .formatted(
@@ -104,7 +106,9 @@ public enum Look implements Keyed {
                   .formatted(
                       said(step, step.text() + "."),
                       name(first),
-                      first.amount() > 0 ? Plural.of(Math.round(first.amount()), "error") : "no errors");
+                      first.amount() > 0
+                          ? Plural.of(Math.round(first.amount()), "error")
+                          : "no errors");
           case SPACE, INODES -> throw new IllegalStateException("a volume has its own text");
         };
     return List.of(Step.of((this == ETCD_PROCESSES ? said(step, "") + " " + text : text).strip()));

@@ -1,6 +1,5 @@
 package io.etcdprobe.watch.client.access;
 
-import java.util.stream.Stream;
 import io.etcdprobe.core.member.PeerCertificate;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -17,6 +16,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLHandshakeException;
@@ -134,7 +134,8 @@ public final class PeerHandshake {
   public static List<String> names(X509Certificate certificate) {
     try {
       Collection<List<?>> all = certificate.getSubjectAlternativeNames();
-      return Stream.concat(values(all, IP_ADDRESS).stream(), values(all, DNS_NAME).stream()).toList();
+      return Stream.concat(values(all, IP_ADDRESS).stream(), values(all, DNS_NAME).stream())
+          .toList();
     } catch (CertificateParsingException malformed) {
       return List.of();
     }

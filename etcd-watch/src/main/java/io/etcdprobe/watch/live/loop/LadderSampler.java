@@ -80,10 +80,11 @@ final class LadderSampler implements AutoCloseable {
   LadderReading reading() {
     Result last = request.answer();
     covered =
-        (last == null ? List.<Target>of() : last.targets).stream()
-            .filter(done -> wanted.stream().anyMatch(now -> same(done, now)))
-            .map(Target::url)
-            .collect(Collectors.toSet());
+        (last == null ? List.<Target>of() : last.targets)
+            .stream()
+                .filter(done -> wanted.stream().anyMatch(now -> same(done, now)))
+                .map(Target::url)
+                .collect(Collectors.toSet());
     return last == null || covered.isEmpty()
         ? LadderReading.NONE
         : new LadderReading(

@@ -1,12 +1,12 @@
 package io.etcdprobe.watch.live.loop;
 
-import io.etcdprobe.fsync.host.Bonds;
 import io.etcdprobe.core.finding.InterfaceReading;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.watch.sidecar.PeerConnection;
 import io.etcdprobe.core.watch.sidecar.PeerReading;
 import io.etcdprobe.core.watch.sidecar.TcpConnection;
 import io.etcdprobe.core.watch.sidecar.TcpConnection.State;
+import io.etcdprobe.fsync.host.Bonds;
 import io.etcdprobe.watch.client.access.ClientUrl;
 import io.etcdprobe.watch.client.access.HostResolver;
 import io.etcdprobe.watch.client.access.NameService;
@@ -213,6 +213,11 @@ final class PeerAddresses {
             .sorted(Comparator.comparingLong(tcp -> tcp.receiving().agoNanos()))
             .limit(CLIENTS)
             .forEach(tcp -> clients.add(new PeerConnection(peer, true, tcp))));
-    return new PeerReading(here, connections, clients, counters, counters == null ? null : Bonds.SYSTEM.under(counters.name()));
+    return new PeerReading(
+        here,
+        connections,
+        clients,
+        counters,
+        counters == null ? null : Bonds.SYSTEM.under(counters.name()));
   }
 }

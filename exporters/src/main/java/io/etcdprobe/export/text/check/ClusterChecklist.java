@@ -210,7 +210,10 @@ public record ClusterChecklist(WatchReport watch, String machine) {
         : ", " + Plural.of(servers.stream().filter(ApiServer::alive).count(), "API server");
   }
 
-  /** Most members have no memory limit, and the kernel's tables have room. So those rows appear only for a problem. */
+  /**
+   * Most members have no memory limit, and the kernel's tables have room. So those rows appear only
+   * for a problem.
+   */
   private boolean shown(Topic topic) {
     return (topic != Topic.MEMORY && topic != Topic.LIMITS)
         || Finding.worst(topic.select(watch.findings())) != OK

@@ -35,7 +35,7 @@ public record KernelText(CheckReport report, KernelQuestion question, List<Strin
     String headline = report.headline();
     if (reason != null && !question.explained()) {
       List<Step> fix = asked ? List.of() : List.of(Step.of(reason.fix()));
-      steps = 
+      steps =
           question.down()
               ? Step.concat(fix, steps.stream().filter(each -> !readsEtcdLog(each)).toList())
               : Step.concat(steps, fix);

@@ -1,7 +1,5 @@
 package io.etcdprobe.export.text.check;
 
-import io.etcdprobe.core.timeline.Restart;
-import io.etcdprobe.core.common.stall.Throttling;
 import io.etcdprobe.core.availability.ClusterAvailability;
 import io.etcdprobe.core.availability.MemberAvailability;
 import io.etcdprobe.core.check.CheckReport;
@@ -18,6 +16,7 @@ import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.installation.InstallationKind;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.stall.Throttling;
 import io.etcdprobe.core.common.stall.WaitDetail;
 import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.common.storage.LayerFault;
@@ -36,6 +35,7 @@ import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.QuorumSteps;
 import io.etcdprobe.core.finding.Remedies;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.timeline.Restart;
 import io.etcdprobe.export.text.WaitText;
 import java.time.Duration;
 import java.time.Instant;
@@ -87,7 +87,9 @@ public record SupervisionText(CheckReport present, Supervision node, Installatio
     PastReport earlier = present.earlier();
     return earlier != null
         && (earlier.counts().stream().anyMatch(each -> each.throttling() != null)
-            || earlier.warnings().stream().flatMap(each -> each.culprit().stream()).anyMatch(Culprit::throttled));
+            || earlier.warnings().stream()
+                .flatMap(each -> each.culprit().stream())
+                .anyMatch(Culprit::throttled));
   }
 
   /** Returns whether there is or was trouble that a limit can cause, and no reason was measured. */
@@ -127,7 +129,9 @@ public record SupervisionText(CheckReport present, Supervision node, Installatio
     String headline =
         "%s. %s is in a restart loop (%d failed starts)"
             .formatted(
-                present.headline(), installation.member().isEmpty() ? "etcd" : installation.member(), count);
+                present.headline(),
+                installation.member().isEmpty() ? "etcd" : installation.member(),
+                count);
     if (explained) {
       return present.withLead(headline, present.impact(), present.next());
     }
@@ -137,7 +141,8 @@ public record SupervisionText(CheckReport present, Supervision node, Installatio
       if (present.items().stream().noneMatch(each -> each.topic() == Topic.LIMITS)) {
         rows.add(new Item(Topic.LIMITS, present.status(), "etcd was " + throttling.text()));
       }
-      steps.add(Remedies.lift("Lift the CPU limit, which slows the start", throttling.limit()).here());
+      steps.add(
+          Remedies.lift("Lift the CPU limit, which slows the start", throttling.limit()).here());
     }
     if (unit != null && exit != null && exit.how() != How.ERROR) {
       headline += ", and " + unit.name() + " " + ended(exit, unit);
@@ -145,7 +150,8 @@ public record SupervisionText(CheckReport present, Supervision node, Installatio
     } else if (logged != null) {
       boolean silent = logged.cause() == Cause.RESTART_LOOP;
       headline += silent ? "" : ". Reason in its log: " + logged.cause().text();
-      rows.add(new Item(Topic.LOG, present.status(), "etcd " + logged.evidence().getFirst().text()));
+      rows.add(
+          new Item(Topic.LOG, present.status(), "etcd " + logged.evidence().getFirst().text()));
       steps.addAll(
           silent
               ? logged.advice().stream()
@@ -324,13 +330,13 @@ public record SupervisionText(CheckReport present, Supervision node, Installatio
               start("If it should run, start it", unit));
       case START_TIMEOUT ->
           watch != null && !watch.cluster().leader().isEmpty()
-          ? List.of(Step.allowSlowStart("Turn off the start timeout.", null))
-          : List.of(
-              Step.of(
-                  "etcd reports that it is ready once it has read its data and has a quorum. Start"
-                      + " any members that are down, and check Type=notify and TimeoutStartSec in"
-                      + " the unit."),
-              start("Then start it", unit));
+              ? List.of(Step.allowSlowStart("Turn off the start timeout.", null))
+              : List.of(
+                  Step.of(
+                      "etcd reports that it is ready once it has read its data and has a quorum."
+                          + " Start any members that are down, and check Type=notify and"
+                          + " TimeoutStartSec in the unit."),
+                  start("Then start it", unit));
       case START_LIMIT -> List.of(start("Stop what keeps restarting it. Then start it", unit));
       case RUNTIME_LIMIT -> correct("Remove RuntimeMaxSec from the unit", unit);
       case OUT_OF_MEMORY, KILLED -> afterKill(unit, exit);

@@ -1,6 +1,5 @@
 package io.etcdprobe.export.text.disk;
 
-import io.etcdprobe.core.common.storage.StorageStack;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.latency.Phase;
 import io.etcdprobe.core.common.limit.Status;
@@ -9,6 +8,7 @@ import io.etcdprobe.core.common.stall.StallOrigin;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.common.storage.LayerSteps;
+import io.etcdprobe.core.common.storage.StorageStack;
 import io.etcdprobe.core.common.storage.TargetWarning;
 import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;

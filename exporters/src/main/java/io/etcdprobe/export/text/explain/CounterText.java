@@ -1,16 +1,16 @@
 package io.etcdprobe.export.text.explain;
 
-import io.etcdprobe.core.explain.ThrottledMember;
-import java.util.Objects;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.text.Plural;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.Where;
 import io.etcdprobe.core.common.text.Where.Role;
 import io.etcdprobe.core.explain.CountedProblem;
+import io.etcdprobe.core.explain.ThrottledMember;
 import io.etcdprobe.core.finding.Cause;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 
 /** Describes a problem that a member's counters show. */
 public final class CounterText {

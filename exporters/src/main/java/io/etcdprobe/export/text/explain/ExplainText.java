@@ -1,6 +1,5 @@
 package io.etcdprobe.export.text.explain;
 
-import io.etcdprobe.core.kernel.KernelLog;
 import static io.etcdprobe.export.text.explain.ScreenLayout.row;
 
 import io.etcdprobe.core.common.latency.LatencyText;
@@ -11,6 +10,7 @@ import io.etcdprobe.core.explain.ShortDelays;
 import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.explain.evidence.CountedWarning;
 import io.etcdprobe.core.explain.evidence.ProcessTotals;
+import io.etcdprobe.core.kernel.KernelLog;
 import io.etcdprobe.export.text.Page;
 import io.etcdprobe.export.text.Quantity;
 import io.etcdprobe.export.text.Style;

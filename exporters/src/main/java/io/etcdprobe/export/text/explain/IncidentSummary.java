@@ -1,6 +1,5 @@
 package io.etcdprobe.export.text.explain;
 
-import io.etcdprobe.core.finding.ProcessExit;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.WordList;
@@ -16,6 +15,7 @@ import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.ProcessExit;
 import io.etcdprobe.core.finding.Remedies;
 import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.core.timeline.Restart;

@@ -1,7 +1,5 @@
 package io.etcdprobe.export.text.explain;
 
-import io.etcdprobe.core.kernel.KernelMessage;
-import io.etcdprobe.core.kernel.KernelLog;
 import static io.etcdprobe.export.text.explain.ScreenLayout.row;
 
 import io.etcdprobe.core.common.latency.LatencyText;
@@ -22,6 +20,8 @@ import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.finding.QuorumSteps;
+import io.etcdprobe.core.kernel.KernelLog;
+import io.etcdprobe.core.kernel.KernelMessage;
 import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.core.watch.history.RecordedFinding;
 import io.etcdprobe.export.text.Page;

@@ -98,7 +98,8 @@ class ExplainTextTest {
             new ShortDelays(3, 250_000_000),
             List.of(),
             HistoryCoverage.NONE,
-            Map.of(), null,
+            Map.of(),
+            null,
             null);
 
     assertThat(text(explanation, PLAIN))

@@ -221,7 +221,8 @@ class OneScreenTest {
         null,
         incidents,
         HistoryCoverage.NONE,
-        Map.of(), null,
+        Map.of(),
+        null,
         null);
   }
 }

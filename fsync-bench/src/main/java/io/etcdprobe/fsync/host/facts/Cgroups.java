@@ -1,10 +1,10 @@
 package io.etcdprobe.fsync.host.facts;
 
-import io.etcdprobe.core.common.stall.Throttling;
 import static io.etcdprobe.fsync.host.facts.SmallFile.text;
 
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.latency.ValueText;
+import io.etcdprobe.core.common.stall.Throttling;
 import io.etcdprobe.core.common.stall.WaitDetail;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,14 +1,14 @@
 package io.etcdprobe.fsync.host.facts;
 
-import io.etcdprobe.core.common.storage.Layer.Redundancy;
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
 import static io.etcdprobe.fsync.host.facts.SmallFile.text;
 
+import io.etcdprobe.core.common.storage.Layer.Redundancy;
 import io.etcdprobe.core.common.storage.Layer.Remote;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -97,7 +97,8 @@ record RemoteDevices(Path sys) {
     if (!disks.find()) {
       return null;
     }
-    List<String> current = Stream.of(disks.group(1), disks.group(2)).filter("UpToDate"::equals).toList();
+    List<String> current =
+        Stream.of(disks.group(1), disks.group(2)).filter("UpToDate"::equals).toList();
     return new Redundancy("drbd", 2, current, List.of(), 1, null, 0);
   }
 
@@ -106,7 +107,10 @@ record RemoteDevices(Path sys) {
     Path parent = namespace.resolveSibling("");
     return Stream.concat(
             Stream.of(parent),
-            Stream.ofNullable(parent.toFile().list()).flatMap(Stream::of).sorted().map(parent::resolve))
+            Stream.ofNullable(parent.toFile().list())
+                .flatMap(Stream::of)
+                .sorted()
+                .map(parent::resolve))
         .filter(each -> String.valueOf(each.getFileName()).matches("nvme\\d+"))
         .toList();
   }

@@ -32,7 +32,8 @@ public final class SmallFile {
 
   /**
    * Returns the first bytes of a file as text, or null if the file cannot be read. A number in
-   * /proc/sys must be read in one call, whereas {@link Files#readAllBytes} gets only its first digit.
+   * /proc/sys must be read in one call, whereas {@link Files#readAllBytes} gets only its first
+   * digit.
    */
   public static @Nullable String head(Path file, int bytes) {
     try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {

@@ -1,6 +1,5 @@
 package io.etcdprobe.fsync.host.facts;
 
-import java.util.HashSet;
 import static io.etcdprobe.fsync.host.facts.SmallFile.text;
 
 import io.etcdprobe.core.common.storage.Layer;
@@ -14,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.etcdprobe.fsync.host.facts;
 
-import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.common.storage.TargetFacts;
 import io.etcdprobe.core.common.storage.TargetWarning;
 import io.etcdprobe.core.common.text.HostCommand;
+import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.common.text.Step;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.etcdprobe.fsync.host.look;
 
-import java.time.Duration;
 import io.etcdprobe.core.look.Seen;
 import io.etcdprobe.core.look.Share;
 import io.etcdprobe.fsync.host.facts.ProcFs;
@@ -8,6 +7,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

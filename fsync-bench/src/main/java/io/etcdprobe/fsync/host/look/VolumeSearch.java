@@ -101,7 +101,8 @@ public final class VolumeSearch {
     String device = FileStatus.of(root).deviceNumber();
     Map<Long, Double> deleted = new HashMap<>();
     Set<Long> counted = new HashSet<>();
-    for (Processes.OpenFile file : processes.openFiles(System.nanoTime() + walkNanos / 2).toList()) {
+    for (Processes.OpenFile file :
+        processes.openFiles(System.nanoTime() + walkNanos / 2).toList()) {
       try {
         Path path = Path.of(file.target());
         FileStatus status = isInside(path) ? FileStatus.of(file.link()) : null;

@@ -1,10 +1,10 @@
 package io.etcdprobe.fsync.host.supervisor;
 
-import io.etcdprobe.core.common.stall.Throttling;
 import io.etcdprobe.core.attribution.host.Place;
 import io.etcdprobe.core.check.Supervision;
 import io.etcdprobe.core.common.stall.LimitOwner;
 import io.etcdprobe.core.common.stall.LimitOwner.Kind;
+import io.etcdprobe.core.common.stall.Throttling;
 import io.etcdprobe.core.common.stall.WaitDetail;
 import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.fsync.host.facts.Cgroups;

@@ -183,8 +183,8 @@ public final class Systemd {
 
   /**
    * Asks how a unit's process has ended, without waiting. This needs no root, because it does not
-   * read the journal. The result is empty if that is unknown, or after 5s without a response.
-   * Its starts are all automatic restarts of the unit, including those that got ready.
+   * read the journal. The result is empty if that is unknown, or after 5s without a response. Its
+   * starts are all automatic restarts of the unit, including those that got ready.
    *
    * @param sinceNanos the {@link System#nanoTime} from which an automatic restart counts
    */
@@ -196,8 +196,8 @@ public final class Systemd {
         .thenApply(Systemd::properties)
         .thenApply(unit ->
             Optional.ofNullable(exit(unit, sinceNanos))
-                .map(
-                    exit -> exit.after(Math.max(0, Cgroups.number(unit.getOrDefault("NRestarts", ""))))));
+                .map(exit ->
+                    exit.after(Math.max(0, Cgroups.number(unit.getOrDefault("NRestarts", ""))))));
   }
 
   /** See systemd.exec(5) for the results, and waitid(2) for the codes. */

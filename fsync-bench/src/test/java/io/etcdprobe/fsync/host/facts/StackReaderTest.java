@@ -1,6 +1,5 @@
 package io.etcdprobe.fsync.host.facts;
 
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.storage.LayerFault;
@@ -15,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -273,7 +273,8 @@ class StackReaderTest {
     List<String> states = List.of(first, second);
     for (int i = 0; i < states.size(); i++) {
       Path controller =
-          Files.createDirectory(sys.resolve("devices/virtual/nvme-subsystem/nvme-subsys0/nvme" + i));
+          Files.createDirectory(
+              sys.resolve("devices/virtual/nvme-subsystem/nvme-subsys0/nvme" + i));
       Files.writeString(controller.resolve("transport"), "tcp");
       Files.writeString(controller.resolve("state"), states.get(i));
     }
@@ -316,7 +317,8 @@ class StackReaderTest {
     Files.writeString(state.resolve("last_error_func"), String.valueOf(function));
     Files.writeString(state.resolve("last_error_time"), Long.toString(time));
     Files.writeString(state.resolve("journal_task"), "77");
-    Files.writeString(Files.createDirectories(proc.resolve("fs/ext4/sda")).resolve("options"), option);
+    Files.writeString(
+        Files.createDirectories(proc.resolve("fs/ext4/sda")).resolve("options"), option);
     Files.writeString(proc.resolve("stat"), "btime 1000\n");
     Files.writeString(
         Files.createDirectory(proc.resolve("77")).resolve("stat"),

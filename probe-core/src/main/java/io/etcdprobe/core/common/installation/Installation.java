@@ -399,12 +399,15 @@ public record Installation(
           command,
           "printf '[Service]\\nTimeoutStartSec=infinity\\n' | sudo install -Dm644 /dev/stdin"
               + " /etc/systemd/system/SERVICE.service.d/start.conf && sudo systemctl daemon-reload"
-              + " && sudo systemctl reset-failed SERVICE && sudo systemctl restart --no-block SERVICE",
+              + " && sudo systemctl reset-failed SERVICE && sudo systemctl restart --no-block"
+              + " SERVICE",
           member);
     }
     return isHere(step) && kind == InstallationKind.KUBEADM && flags != null
         ? command
-            .words("sudo sed -i -E '/startupProbe:/,/failureThreshold:/s/(failureThreshold:).*/\\1 180/'")
+            .words(
+                "sudo sed -i -E '/startupProbe:/,/failureThreshold:/s/(failureThreshold:).*/\\1"
+                    + " 180/'")
             .value(flags.path(), "FILE")
         : step;
   }

@@ -115,7 +115,8 @@ public record Headroom(Kind kind, String name, double used, double limit, List<S
                   .formatted(Math.round(used), Math.round(limit));
           case TABLE, OVERCOUNTED_TABLE ->
               "%s is %s full (%d of %d in use)"
-                  .formatted(name, ValueText.percent(used / limit), Math.round(used), Math.round(limit));
+                  .formatted(
+                      name, ValueText.percent(used / limit), Math.round(used), Math.round(limit));
           default ->
               "%s has %s free (%s)"
                   .formatted(name, amount(free()), ValueText.percent(free() / limit));

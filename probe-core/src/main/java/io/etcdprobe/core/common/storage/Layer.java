@@ -1,7 +1,7 @@
 package io.etcdprobe.core.common.storage;
 
-import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.common.json.Keyed;
+import io.etcdprobe.core.common.text.OneLine;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  *     activate; null if this device is not suspended, or if unknown
  * @param io what it has done
  * @param pool the state of a thin pool; null for other kinds
- * @param redundancy the state of an array, a multipath device, NVMe's paths or DRBD; null for other kinds, or if
- *     unknown
+ * @param redundancy the state of an array, a multipath device, NVMe's paths or DRBD; null for other
+ *     kinds, or if unknown
  * @param below the kernel's names of the devices that it is built on
  * @param remote the server that has its data; null if it is not known to be on the network
  */

@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param kind the kind of fault
  * @param layer the layer's name, as its tools take it
- * @param part the slow disk of an array, the disks or paths that have failed, the action that an array is busy with, the logical volume
- *     that a suspended device belongs to, the storage on the network, or the only mount point of a
- *     stopped file system; otherwise null
+ * @param part the slow disk of an array, the disks or paths that have failed, the action that an
+ *     array is busy with, the logical volume that a suspended device belongs to, the storage on the
+ *     network, or the only mount point of a stopped file system; otherwise null
  * @param amount the number of missing disks or paths, the size in bytes of what is full, the rough
  *     speed of a sync in bytes per second, or the most tables that a device is known to have while
  *     one is suspended; otherwise 0
@@ -80,7 +80,12 @@ public record LayerFault(Kind kind, String layer, @Nullable String part, long am
       case METADATA_FULL -> "the metadata of the thin pool " + name + " is full";
       case POOL_FAILED -> "the thin pool " + name + " is read-only or has failed";
       case NO_PATH -> "all paths of " + name + " are down";
-      case PATHS_LOST -> name + " has lost " + amount + " of its paths" + (part == null ? "" : " (" + target() + ")");
+      case PATHS_LOST ->
+          name
+              + " has lost "
+              + amount
+              + " of its paths"
+              + (part == null ? "" : " (" + target() + ")");
       case REPLICA_LOST -> name + " has only one current copy of its data";
       case HUNG_DISK -> about + ", one disk of the array " + name + ", hangs";
       case DEGRADED, DEGRADED_AND_SYNCING, DEGRADED_VOLUME ->

@@ -1,10 +1,10 @@
 package io.etcdprobe.core.common.storage;
 
-import java.util.Map;
 import io.etcdprobe.core.common.text.Argument;
 import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 
 /**
@@ -143,7 +143,8 @@ public record LayerSteps(Function<String, Argument> origin) {
                     HostCommand.UNMOUNT_AND_CHECK),
                 Step.run("Unless that reports damage, mount it again", HostCommand.MOUNT))
             : List.of(
-                Step.run("Unmount it. If it is busy, restart the node instead", HostCommand.UNMOUNT),
+                Step.run(
+                    "Unmount it. If it is busy, restart the node instead", HostCommand.UNMOUNT),
                 Step.run("Mount it again. If that fails, it needs a repair", HostCommand.MOUNT));
     return steps.stream().map(each -> each.fill(values)).toList();
   }

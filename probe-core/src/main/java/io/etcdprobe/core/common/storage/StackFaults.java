@@ -1,6 +1,5 @@
 package io.etcdprobe.core.common.storage;
 
-import java.util.stream.Collectors;
 import io.etcdprobe.core.common.storage.LayerFault.Kind;
 import java.util.Comparator;
 import java.util.List;
@@ -8,6 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -66,7 +66,10 @@ public record StackFaults(StorageStack stack) {
       default ->
           state.level() == null
               ? new LayerFault(
-                  Kind.PATHS_LOST, layer.name(), remote == null ? null : "to " + remote.text(), missing)
+                  Kind.PATHS_LOST,
+                  layer.name(),
+                  remote == null ? null : "to " + remote.text(),
+                  missing)
               : new LayerFault(Kind.REPLICA_LOST, layer.name(), null, missing);
     };
   }

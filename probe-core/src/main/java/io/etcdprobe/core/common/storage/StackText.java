@@ -1,6 +1,5 @@
 package io.etcdprobe.core.common.storage;
 
-import org.jspecify.annotations.Nullable;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.text.OneLine;
 import java.util.ArrayList;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Describes a stack in one line, such as {@code ext4 on vg/etcd (thin, pool 97% full) on md0 (RAID
@@ -33,7 +33,10 @@ public record StackText(StorageStack stack, boolean timed) {
   private Stream<Layer> shownBelow(Layer layer) {
     return stack
         .below(layer)
-        .filter(each -> layer.kind() != Layer.Kind.PARTITION || each.kind() != Layer.Kind.DISK || each.remote() != null)
+        .filter(each ->
+            layer.kind() != Layer.Kind.PARTITION
+                || each.kind() != Layer.Kind.DISK
+                || each.remote() != null)
         .flatMap(each ->
             each.kind() == Layer.Kind.POOL || each.kind() == Layer.Kind.INTERNAL
                 ? shownBelow(each)

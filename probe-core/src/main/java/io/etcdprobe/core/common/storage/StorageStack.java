@@ -44,8 +44,9 @@ public record StorageStack(
 
   /** Returns whether there is more than a local disk and its partition. */
   public boolean layered() {
-    return remote().isPresent() || layers.stream()
-        .anyMatch(each -> !each.below().isEmpty() && each.kind() != Layer.Kind.PARTITION);
+    return remote().isPresent()
+        || layers.stream()
+            .anyMatch(each -> !each.below().isEmpty() && each.kind() != Layer.Kind.PARTITION);
   }
 
   /** Returns how many copies of each write reach the disks. */

@@ -359,14 +359,16 @@ final class CauseScorer {
   }
 
   /**
-   * Drops "member down" for a member whose certificate is still being rejected, because it runs. Its
-   * port refuses connections if it has moved to another address.
+   * Drops "member down" for a member whose certificate is still being rejected, because it runs.
+   * Its port refuses connections if it has moved to another address.
    */
   private void rejectedMemberRuns(String member) {
     Explanation down = new Explanation(member, Cause.MEMBER_DOWN);
     Case missing = cases.get(down);
     Case rejected = cases.get(new Explanation(member, Cause.CERTIFICATE));
-    if (missing != null && rejected != null && rejected.last() >= missing.last() - SAME_TIME_NANOS) {
+    if (missing != null
+        && rejected != null
+        && rejected.last() >= missing.last() - SAME_TIME_NANOS) {
       cases.remove(down);
     }
   }

@@ -104,7 +104,8 @@ public final class IncidentFinder {
       List<UnreadMember> others,
       List<Event> controlPlane) {
     Set<String> voters = voters(members, others);
-    List<Event> all = RestartLoops.mark(EmptyStarts.replace(store.events(), members, voters.size()));
+    List<Event> all =
+        RestartLoops.mark(EmptyStarts.replace(store.events(), members, voters.size()));
     LeadershipHistory leaders = new LeadershipHistory(all, LEADERSHIP_GAP_NANOS);
     Changes changes = Changes.of(store, all, members, controlPlane, voters);
     FirstStarts firstStarts =

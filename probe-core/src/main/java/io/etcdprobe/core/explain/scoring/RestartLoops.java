@@ -29,7 +29,9 @@ final class RestartLoops {
   /** All lines about one exit are logged within this time. */
   private static final long EXIT_NANOS = Duration.ofSeconds(1).toNanos();
 
-  /** Between exits that are further apart, a process that logs only warnings may have been ready. */
+  /**
+   * Between exits that are further apart, a process that logs only warnings may have been ready.
+   */
   private static final long AGAIN_NANOS = Duration.ofMinutes(1).toNanos();
 
   /** The kubelet numbers a container's logs by its restarts, and keeps only the last two. */
@@ -69,10 +71,12 @@ final class RestartLoops {
     Map<String, RestartLoops> members = new HashMap<>();
     IncidentEvents.where(events, each -> !each.origin().metrics() && ofProcess(each)).stream()
         .sorted(
-            Comparator.comparingLong((Event each) -> each.is(EventType.STARTED) ? each.toNanos() : each.fromNanos())
+            Comparator.comparingLong(
+                    (Event each) -> each.is(EventType.STARTED) ? each.toNanos() : each.fromNanos())
                 .thenComparing(each -> each.origin().source())
                 .thenComparing(each -> each.origin().line(), Comparator.nullsFirst(Long::compare)))
-        .forEach(each -> members.computeIfAbsent(each.member(), _ -> new RestartLoops()).read(each));
+        .forEach(
+            each -> members.computeIfAbsent(each.member(), _ -> new RestartLoops()).read(each));
     List<Event> all = new ArrayList<>(events);
     for (RestartLoops member : members.values()) {
       member.endSeries();

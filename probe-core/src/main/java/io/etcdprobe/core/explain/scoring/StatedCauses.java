@@ -1,7 +1,5 @@
 package io.etcdprobe.core.explain.scoring;
 
-import java.util.TreeMap;
-import java.util.Map;
 import io.etcdprobe.core.explain.Incident.Kind;
 import io.etcdprobe.core.explain.event.ErrorSign;
 import io.etcdprobe.core.explain.event.Event;
@@ -12,8 +10,10 @@ import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -301,7 +301,8 @@ record StatedCauses(IncidentEvidence incident, EvidenceSink taker) {
     List<Event> failed =
         IncidentEvents.where(
             incident.course(EventType.UNREACHABLE),
-            each -> each.lookupFailed() && !isAfterCut(incident, each) && !nameLeft(incident, each));
+            each ->
+                each.lookupFailed() && !isAfterCut(incident, each) && !nameLeft(incident, each));
     Map<String, Set<String>> unresolved =
         failed.stream()
             .collect(

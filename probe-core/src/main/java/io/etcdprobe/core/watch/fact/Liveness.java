@@ -1,7 +1,7 @@
 package io.etcdprobe.core.watch.fact;
 
-import io.etcdprobe.core.member.Climb;
 import io.etcdprobe.core.member.CertificateChain;
+import io.etcdprobe.core.member.Climb;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.RaftReading;
 import io.etcdprobe.core.member.ReadError;

@@ -1,7 +1,7 @@
 package io.etcdprobe.core.watch.fact;
 
-import io.etcdprobe.core.member.Climb;
 import io.etcdprobe.core.finding.InterfaceReading;
+import io.etcdprobe.core.member.Climb;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.sidecar.PeerReading;
@@ -133,7 +133,8 @@ public record PathState(PeerPath path, Fault fault) {
 
   /** Returns whether the segments in flight are too small for any MTU to block them. */
   private static boolean small(TcpConnection tcp) {
-    return tcp.sending().queuedBytes() < LARGE_BYTES * Math.max(1L, tcp.sending().unackedSegments());
+    return tcp.sending().queuedBytes()
+        < LARGE_BYTES * Math.max(1L, tcp.sending().unackedSegments());
   }
 
   /** Returns the loss in the direction that has more of it. */

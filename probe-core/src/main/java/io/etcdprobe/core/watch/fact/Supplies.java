@@ -1,6 +1,5 @@
 package io.etcdprobe.core.watch.fact;
 
-import io.etcdprobe.core.watch.sidecar.TableReading;
 import io.etcdprobe.core.common.storage.Headroom;
 import io.etcdprobe.core.common.storage.Headroom.Kind;
 import io.etcdprobe.core.common.storage.StorageStack;
@@ -13,6 +12,7 @@ import io.etcdprobe.core.watch.sidecar.HostReading;
 import io.etcdprobe.core.watch.sidecar.HostReading.Volume;
 import io.etcdprobe.core.watch.sidecar.MemberMemory;
 import io.etcdprobe.core.watch.sidecar.MemberVolumes;
+import io.etcdprobe.core.watch.sidecar.TableReading;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -1,6 +1,5 @@
 package io.etcdprobe.core.watch.judge;
 
-import io.etcdprobe.core.watch.rule.network.BondRule;
 import io.etcdprobe.core.watch.rule.Rule;
 import io.etcdprobe.core.watch.rule.database.CompactionRule;
 import io.etcdprobe.core.watch.rule.database.DefragmentationRule;
@@ -15,6 +14,7 @@ import io.etcdprobe.core.watch.rule.disk.DurabilityRule;
 import io.etcdprobe.core.watch.rule.disk.FileSystemRule;
 import io.etcdprobe.core.watch.rule.disk.SharedStallRule;
 import io.etcdprobe.core.watch.rule.disk.StorageRule;
+import io.etcdprobe.core.watch.rule.network.BondRule;
 import io.etcdprobe.core.watch.rule.network.LinkRule;
 import io.etcdprobe.core.watch.rule.process.BlockageRule;
 import io.etcdprobe.core.watch.rule.process.ClientLoadRule;

@@ -126,7 +126,9 @@ public record Suppression(
       case LEADER -> !cause.equals(effect) && cause.equals(facts.window().leaderName());
       case ANY_MEMBER -> !cause.equals(effect) && effect.equals(Finding.CLUSTER);
       case OTHER_MEMBER ->
-          !cause.equals(effect) && !cause.equals(Finding.CLUSTER) && !effect.equals(Finding.CLUSTER);
+          !cause.equals(effect)
+              && !cause.equals(Finding.CLUSTER)
+              && !effect.equals(Finding.CLUSTER);
       case BEHIND_LINK -> behindLink(cause, problem, facts);
       case CLUSTER -> !cause.equals(effect) && cause.equals(Finding.CLUSTER);
     };

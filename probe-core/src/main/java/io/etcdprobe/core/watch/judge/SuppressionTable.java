@@ -118,7 +118,6 @@ public final class SuppressionTable {
           row(Set.of(NETWORK_MTU), Set.of(NETWORK_PARTITION))
               .lingering()
               .because("one large message blocks the heartbeats behind it"),
-
           row(
                   Set.of(Cause.KERNEL_TABLE),
                   union(union(LATE_OR_ABSENT, BLOCKED), union(ANY_SLOW, CONGESTED)))
@@ -154,8 +153,7 @@ public final class SuppressionTable {
               .because("a member that runs in another cluster is missing from this one"),
           row(
                   Set.of(Cause.ADDRESS_MISMATCH, Cause.CERTIFICATE),
-                  with(
-                      union(LATE_OR_ABSENT, CONGESTED), NETWORK_PARTITION))
+                  with(union(LATE_OR_ABSENT, CONGESTED), NETWORK_PARTITION))
               .because("a member that its peers cannot connect to takes no part in the cluster"),
           row(Set.of(Cause.NAME_LOOKUP), Set.of(NOT_SERVING))
               .because("a starting member serves no clients until it finds its peers"),

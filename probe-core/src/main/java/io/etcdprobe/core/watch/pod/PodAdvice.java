@@ -1,6 +1,5 @@
 package io.etcdprobe.core.watch.pod;
 
-import io.etcdprobe.core.finding.Measure;
 import com.google.errorprone.annotations.CompileTimeConstant;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.WaitReason;
@@ -8,6 +7,7 @@ import io.etcdprobe.core.common.text.Argument.Trusted;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.Remedies;
 import io.etcdprobe.core.finding.Severity;
 import java.util.ArrayList;

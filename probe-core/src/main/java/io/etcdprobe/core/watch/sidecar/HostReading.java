@@ -1,7 +1,7 @@
 package io.etcdprobe.core.watch.sidecar;
 
-import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.etcdprobe.core.common.storage.StorageStack;
 import io.etcdprobe.core.common.storage.TargetWarning;
 import java.util.List;
@@ -51,7 +51,8 @@ public record HostReading(
 
   /** Returns a copy with the given volumes of the member's database and WAL. */
   public HostReading with(@Nullable MemberVolumes volumes) {
-    return new HostReading(volume, cpus, busyNanos, stealNanos, pressure, device, volumes, memory, tables);
+    return new HostReading(
+        volume, cpus, busyNanos, stealNanos, pressure, device, volumes, memory, tables);
   }
 
   /** Returns a copy with the memory of the member's process. */

@@ -1,14 +1,15 @@
 package io.etcdprobe.core.watch.window;
 
-import java.util.Objects;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.member.ReadError;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this node knows about its member's cluster, apart from the client API. At most one of the first
- * four components is set. None is set while the member serves clients together with other members.
+ * What this node knows about its member's cluster, apart from the client API. At most one of the
+ * first four components is set. None is set while the member serves clients together with other
+ * members.
  *
  * @param alone the member is a cluster of one
  * @param waiting the member responds at its peer port, but not at its client port

@@ -1,6 +1,5 @@
 package io.etcdprobe.core.watch.window;
 
-import io.etcdprobe.core.watch.sidecar.TableReading;
 import io.etcdprobe.core.common.stall.Wait;
 import io.etcdprobe.core.common.stall.WaitDetail;
 import io.etcdprobe.core.member.ReadResult;
@@ -9,6 +8,7 @@ import io.etcdprobe.core.watch.sidecar.HostReading.Volume;
 import io.etcdprobe.core.watch.sidecar.MemberMemory;
 import io.etcdprobe.core.watch.sidecar.MemberVolumes;
 import io.etcdprobe.core.watch.sidecar.MemberVolumes.Storage;
+import io.etcdprobe.core.watch.sidecar.TableReading;
 import io.etcdprobe.core.watch.window.MemberWindow.LocalReadings;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

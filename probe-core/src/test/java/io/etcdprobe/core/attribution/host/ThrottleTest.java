@@ -25,7 +25,8 @@ class ThrottleTest {
           Layer.Io.NONE,
           null,
           null,
-          List.of(), null);
+          List.of(),
+          null);
 
   @ParameterizedTest
   @CsvSource({

@@ -1,16 +1,15 @@
 package io.etcdprobe.core.watch.judge;
 
-import org.jspecify.annotations.Nullable;
-import io.etcdprobe.core.common.storage.StorageStack;
-import io.etcdprobe.core.common.storage.StackFaults;
-import io.etcdprobe.core.common.storage.LayerFault;
-import io.etcdprobe.core.common.storage.Layer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.json.Json;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.WaitDetail;
 import io.etcdprobe.core.common.stall.WaitReason;
+import io.etcdprobe.core.common.storage.Layer;
+import io.etcdprobe.core.common.storage.LayerFault;
+import io.etcdprobe.core.common.storage.StackFaults;
+import io.etcdprobe.core.common.storage.StorageStack;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Evidence;
@@ -29,6 +28,7 @@ import io.etcdprobe.testing.Steps;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class StallReasonsTest {
@@ -172,11 +172,27 @@ class StallReasonsTest {
   private static HostReading onIscsi(boolean lost, @Nullable LayerFault stopped) {
     Layer disk =
         new Layer(
-            Layer.Kind.DISK, "sda", "sda", null, "8:0", 1, false, null, Layer.Io.NONE, null, null,
-            List.of(), new Layer.Remote("iSCSI", "iqn.2026-01.example:etcd at 10.9.1.2", lost));
+            Layer.Kind.DISK,
+            "sda",
+            "sda",
+            null,
+            "8:0",
+            1,
+            false,
+            null,
+            Layer.Io.NONE,
+            null,
+            null,
+            List.of(),
+            new Layer.Remote("iSCSI", "iqn.2026-01.example:etcd at 10.9.1.2", lost));
     HostReading.Volume volume =
         new HostReading.Volume(
-            1L << 40, 1L << 39, null, false, List.of(), null,
+            1L << 40,
+            1L << 39,
+            null,
+            false,
+            List.of(),
+            null,
             new StorageStack("ext4", List.of(disk), stopped));
     return new HostReading(volume, 4, null, null, new HostReading.Pressure(null, null, null), null);
   }

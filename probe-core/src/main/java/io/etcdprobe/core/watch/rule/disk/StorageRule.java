@@ -1,7 +1,5 @@
 package io.etcdprobe.core.watch.rule.disk;
 
-import java.util.stream.Stream;
-import java.util.Optional;
 import io.etcdprobe.core.common.storage.LayerFault;
 import io.etcdprobe.core.common.storage.LayerSteps;
 import io.etcdprobe.core.common.storage.StackFaults;
@@ -22,6 +20,8 @@ import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Reports the states of the local member's storage that need no slow write to be a problem. */
 public final class StorageRule implements Rule {

@@ -1,21 +1,21 @@
 package io.etcdprobe.core.watch.rule.network;
 
-import io.etcdprobe.core.common.text.Step;
-import io.etcdprobe.core.watch.fact.PeerReachability;
-import io.etcdprobe.core.watch.rule.ClimbSteps;
-import io.etcdprobe.core.watch.fact.Reach;
-import io.etcdprobe.core.member.Climb;
 import io.etcdprobe.core.common.quorum.Majority;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.Remedies;
 import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.member.Climb;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.fact.PathState;
 import io.etcdprobe.core.watch.fact.PathTraffic;
+import io.etcdprobe.core.watch.fact.PeerReachability;
+import io.etcdprobe.core.watch.fact.Reach;
+import io.etcdprobe.core.watch.rule.ClimbSteps;
 import io.etcdprobe.core.watch.rule.ClusterSteps;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.Lookback;
@@ -178,8 +178,8 @@ record KernelLink(MemberWindow local, PathState state, Facts facts) implements L
   }
 
   /**
-   * Calls a peer cut off only if it responds to us or another member hears from it. A host that sends nothing at all may as well be
-   * off or frozen.
+   * Calls a peer cut off only if it responds to us or another member hears from it. A host that
+   * sends nothing at all may as well be off or frozen.
    */
   private Suspicion remoteCut(Suspicion found, String peer) {
     Optional<Climb> port = Reach.peer(state.path().peer(), facts.window());

@@ -76,8 +76,7 @@ record OwnInterface(NavigableMap<Long, InterfaceReading> readings) {
                       last.carrier() ? "just lost its carrier" : "has no carrier",
                       Plural.of(last.carrierLosses(), "time")))
           .evidence(Measure.CARRIER_LOSSES, carrierLosses(), SOURCE)
-          .advice(
-              Step.of("Check the cable, the transceiver and the switch port."));
+          .advice(Step.of("Check the cable, the transceiver and the switch port."));
     }
     double received = plateau(InterfaceReading::receivedBytes);
     double rate = Math.max(received, plateau(InterfaceReading::sentBytes));

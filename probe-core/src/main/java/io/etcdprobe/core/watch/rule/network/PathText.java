@@ -1,8 +1,5 @@
 package io.etcdprobe.core.watch.rule.network;
 
-import io.etcdprobe.core.watch.rule.ClimbSteps;
-import io.etcdprobe.core.watch.fact.Reach;
-import io.etcdprobe.core.member.Climb;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
@@ -11,10 +8,13 @@ import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.member.Climb;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.PathTraffic;
 import io.etcdprobe.core.watch.fact.PeerPath;
+import io.etcdprobe.core.watch.fact.Reach;
 import io.etcdprobe.core.watch.fact.TimingText;
+import io.etcdprobe.core.watch.rule.ClimbSteps;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.sidecar.TcpConnection;
 import io.etcdprobe.core.watch.window.ClusterWindow;

@@ -37,8 +37,8 @@ public final class HeadroomRule implements Rule {
   private static final long SPACING_NANOS = 9 * Lookback.SECOND;
 
   /**
-   * After a start or a rise in load, etcd's memory, its connections and the kernel's tables grow for minutes and then level
-   * off. So a forecast of them reaches only this far.
+   * After a start or a rise in load, etcd's memory, its connections and the kernel's tables grow
+   * for minutes and then level off. So a forecast of them reaches only this far.
    */
   private static final double PROCESS_HORIZON_SECONDS = 900;
 
@@ -65,14 +65,15 @@ public final class HeadroomRule implements Rule {
     long now = facts.window().nowNanos();
     List<Suspicion> found = new ArrayList<>();
     for (MemberWindow member : facts.window().members()) {
-      Stream<Suspicion> filling = Stream.concat(
-              series(
-                  Stream.concat(member.local().trend().stream(), member.local().host().stream())
-                      .toList(),
-                  Supplies::of,
-                  now),
-              series(member.metrics(), Supplies::of, now))
-          .flatMap(series -> judge(member, series).stream());
+      Stream<Suspicion> filling =
+          Stream.concat(
+                  series(
+                      Stream.concat(member.local().trend().stream(), member.local().host().stream())
+                          .toList(),
+                      Supplies::of,
+                      now),
+                  series(member.metrics(), Supplies::of, now))
+              .flatMap(series -> judge(member, series).stream());
       Stream.concat(new FullTables(member, facts.window()).find(), filling)
           .collect(
               Collectors.toMap(
@@ -173,9 +174,11 @@ public final class HeadroomRule implements Rule {
                   .evidence("table_used", room.used(), "/proc")
                   .evidence("table_limit", room.limit(), "/proc");
         };
-    Suspicion described = found
-        .text(room.text())
-        .advice(room.steps().isEmpty() ? found.advice() : Remedies.on(member.name(), room.steps()));
+    Suspicion described =
+        found
+            .text(room.text())
+            .advice(
+                room.steps().isEmpty() ? found.advice() : Remedies.on(member.name(), room.steps()));
     // A table that still has room explains no other problem.
     return isTable(room) ? described : described.asMeasured();
   }

@@ -1,6 +1,5 @@
 package io.etcdprobe.core.watch.rule.raft;
 
-import io.etcdprobe.core.watch.fact.Reach;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.Where.Role;
 import io.etcdprobe.core.finding.Cause;
@@ -15,6 +14,7 @@ import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.fact.PeerReachability;
 import io.etcdprobe.core.watch.fact.Quorum;
+import io.etcdprobe.core.watch.fact.Reach;
 import io.etcdprobe.core.watch.rule.Absence;
 import io.etcdprobe.core.watch.rule.ClusterSteps;
 import io.etcdprobe.core.watch.rule.Rule;
@@ -79,7 +79,8 @@ public final class AvailabilityRule implements Rule {
     }
     for (MemberInfo member : cluster.membership().unwatched()) {
       if (PeerReachability.of(member, cluster) == PeerReachability.UNREACHED) {
-        suspicions.add(Absence.explain(unreachedByAll(member, cluster, quorum, left), member.id(), facts));
+        suspicions.add(
+            Absence.explain(unreachedByAll(member, cluster, quorum, left), member.id(), facts));
       }
     }
     if (noLeader) {
@@ -113,7 +114,9 @@ public final class AvailabilityRule implements Rule {
   private static Suspicion unreachedByAll(
       MemberInfo member, ClusterWindow cluster, Quorum quorum, String left) {
     String port =
-        Reach.peer(member.id(), cluster).map(each -> " (peer port: " + each.result() + ")").orElse("");
+        Reach.peer(member.id(), cluster)
+            .map(each -> " (peer port: " + each.result() + ")")
+            .orElse("");
     return Suspicion.of(member.displayName(), Cause.MEMBER_DOWN, Severity.WARNING)
         .text("its peers cannot reach it" + port + left)
         .evidence(Measure.MEMBERS_RESPONDING, quorum.serving(), EtcdMetric.ACTIVE_PEERS)

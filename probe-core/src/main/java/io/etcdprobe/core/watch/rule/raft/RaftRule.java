@@ -1,6 +1,5 @@
 package io.etcdprobe.core.watch.rule.raft;
 
-import java.util.stream.Stream;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
@@ -23,6 +22,7 @@ import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Reports members that stop applying entries, lagging followers, and frequent leader changes.

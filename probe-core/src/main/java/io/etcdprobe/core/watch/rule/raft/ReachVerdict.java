@@ -141,7 +141,9 @@ final class ReachVerdict {
                         listed.authority(),
                         hasAddress ? listed.result() : "not an address of this node",
                         WordList.of(own.peerListeners()),
-                        uncertified ? ". Its peer certificate lacks " + listed.host() + " too" : ""))
+                        uncertified
+                            ? ". Its peer certificate lacks " + listed.host() + " too"
+                            : ""))
             .evidence("peer_listeners", own.peerListeners().size(), "NETLINK_SOCK_DIAG")
             .advice(
                 !moved ? List.of(back) : hasAddress ? List.of(back, update) : List.of(update, back))
@@ -258,7 +260,8 @@ final class ReachVerdict {
         reached && member.everAnswered() && client.failedWith(ReadError.Kind.REFUSED);
     // A port that we never reached may be closed on purpose, but one that worked had clients.
     boolean lost = member.everAnswered() && failing() >= CLOSED_NANOS;
-    // From a member's node, the peer port has to work, or that member cannot rejoin after a restart.
+    // From a member's node, the peer port has to work, or that member cannot rejoin after a
+    // restart.
     Optional<Climb> peer =
         Optional.ofNullable(reach.peer())
             .filter(each -> !each.connected() && cluster.localMember().isPresent());
@@ -299,7 +302,8 @@ final class ReachVerdict {
     return found.advice(
         lost || client.failedAt(Rung.ROUTE)
             ? fixes
-            : Step.concat(fixes, List.of(Step.check("Or check it from its own node", member.name()))));
+            : Step.concat(
+                fixes, List.of(Step.check("Or check it from its own node", member.name()))));
   }
 
   /** Reports a member whose responses etcd-probe cannot use, because of its own settings. */
@@ -456,8 +460,12 @@ final class ReachVerdict {
   private static String describe(List<Lost> lost) {
     return "%s (%s)"
         .formatted(
-            WordList.of(lost.stream().map(each -> each.name + " at " + each.climb.authority()).toList()),
-            lost.stream().map(each -> each.climb.result()).distinct().collect(Collectors.joining(", ")));
+            WordList.of(
+                lost.stream().map(each -> each.name + " at " + each.climb.authority()).toList()),
+            lost.stream()
+                .map(each -> each.climb.result())
+                .distinct()
+                .collect(Collectors.joining(", ")));
   }
 
   private static String describe(Climb climb) {

@@ -76,7 +76,8 @@ class KernelTablesTest {
             judge(
                 10,
                 second ->
-                    new TableReading(Kind.CONNTRACK, 1000, second < 9 ? 1000 : 2000, (long) second)))
+                    new TableReading(
+                        Kind.CONNTRACK, 1000, second < 9 ? 1000 : 2000, (long) second)))
         .isEmpty();
   }
 

@@ -1,13 +1,12 @@
 package io.etcdprobe.core.watch.rule.raft;
 
-import io.etcdprobe.core.member.EtcdMetric;
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.member.Climb;
 import io.etcdprobe.core.member.Climb.Rung;
+import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.ReadError.Kind;
@@ -21,6 +20,7 @@ import io.etcdprobe.core.watch.window.Membership;
 import io.etcdprobe.core.watch.window.NodeReading;
 import io.etcdprobe.testing.Steps;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
