@@ -51,14 +51,21 @@ public final class Remedies {
     // The steps for the cause would be wrong, such as more CPUs for a process that was stopped.
     if (reason != null && !reason.kind().ofDisk()) {
       return Step.concat(
-          Cause.forMember(general(reason), member),
-          List.of(Step.check("Get the exact step that fixes this", member)));
+          Cause.forMember(general(reason), member), List.of(exactStep(member)));
+    }
+    // Only the first step, because a command must not be built from another process's words.
+    if (!finding.contributors().isEmpty()) {
+      return List.of(load(member, finding.contributors()).getFirst(), exactStep(member));
     }
     // A member that reaches no quorum may be the only survivor.
     Step others =
         Step.of("Check whether the other members' nodes are up, and start those that are down.");
     return Step.concat(
         finding.isolated() ? List.of(others) : List.of(), finding.cause().advice(member));
+  }
+
+  private static Step exactStep(String member) {
+    return Step.check("Get the exact step that fixes this", member);
   }
 
   /** Returns the step for a node whose tasks wait for memory. */
