@@ -1,5 +1,10 @@
 package io.etcdprobe.cli.explain;
 
+import io.etcdprobe.core.explain.event.LineOrder;
+import io.etcdprobe.core.finding.Cause;
+import java.util.stream.Stream;
+import java.util.EnumSet;
+import java.util.Set;
 import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Incident;
@@ -24,6 +29,16 @@ import org.jspecify.annotations.Nullable;
  * @param data the member's data directory, or null
  */
 record NodeKernel(LocalMachine machine, Installation installation, @Nullable Path data) {
+
+  /** The causes that don't say what ended the member's last process. */
+  private static final Set<Cause> MAY_BE_KILLED =
+      EnumSet.of(
+          Cause.MEMBER_DOWN,
+          Cause.DOWN_TOGETHER,
+          Cause.RESTART_LOOP,
+          Cause.NOT_STARTED,
+          Cause.NOT_SERVING,
+          Cause.OUT_OF_MEMORY);
 
   /**
    * Passes on the lines that can name a cause, in the format of a saved log.
@@ -58,18 +73,27 @@ record NodeKernel(LocalMachine machine, Installation installation, @Nullable Pat
 
   /**
    * Another process can have etcd's name, so the member must have ended or had an incident at that
-   * time. A running member's log can end earlier because it is quiet.
+   * time. A running member's log can end earlier because it is quiet. A member that has logged why
+   * it ended was not killed afterward.
    */
   private static boolean showsIn(Explanation own, boolean running, KernelMessage message) {
     Instant time = message.time();
     return !own.members().isEmpty()
+        && !LineOrder.is(own.time().fromNanos())
         && time.isAfter(own.time().from())
-        && ((!running && time.isAfter(own.time().to()))
+        && ((!running && time.isAfter(own.time().to()) && !loggedItsEnd(own))
             || own.incidents().stream()
                 .map(Incident::time)
                 .anyMatch(each ->
                     time.isAfter(each.from().minus(KernelLog.LEAD))
                         && time.isBefore(each.to().plus(KernelLog.NEAR))));
+  }
+
+  private static boolean loggedItsEnd(Explanation own) {
+    return own.incidents().stream()
+        .filter(each -> !each.time().to().isBefore(own.time().to().minusSeconds(1)))
+        .flatMap(each -> Stream.ofNullable(each.cause()))
+        .anyMatch(cause -> cause.endsProcess() && !MAY_BE_KILLED.contains(cause));
   }
 
   /** Returns the explanation with the lines around its worst incident. */

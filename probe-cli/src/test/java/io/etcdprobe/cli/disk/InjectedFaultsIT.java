@@ -38,7 +38,7 @@ class InjectedFaultsIT {
     assertThat(result.status()).isEqualTo(2);
     assertThat(result.text())
         .startsWith("CRITICAL fdatasync failed with EIO (input/output error)")
-        .contains("See which device failed");
+        .contains("see which device failed", "dmesg");
     assertThat(directory).isEmptyDirectory();
   }
 
