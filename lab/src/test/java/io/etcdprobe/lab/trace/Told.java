@@ -94,6 +94,7 @@ record Told(Status status, String member, @Nullable Cause cause, Instant start) 
               "failed requests",
               "slow requests");
       case ALARM -> List.of("writes refused");
+      case KERNEL_TABLE -> List.of("conntrack table full");
       case CPU_STARVED ->
           List.of(
               "short of memory",
