@@ -24,6 +24,9 @@ public record Headroom(Kind kind, String name, double used, double limit, List<S
   /** This much is never a shortage, however small a part of the whole it is. */
   private static final long PLENTY_BYTES = 10_000_000_000L;
 
+  /** The kubelet evicts pods from this level by default, so a healthy node stays below it. */
+  private static final double TIGHT = 0.9;
+
   private static final long FEW_INODES = 100;
 
   /** The things that run out. */
@@ -101,6 +104,13 @@ public record Headroom(Kind kind, String name, double used, double limit, List<S
       return Status.CRITICAL;
     }
     return used >= kind.warningRatio * limit && free() < PLENTY_BYTES ? Status.WARNING : Status.OK;
+  }
+
+  /** Returns whether a file system has so little room that seconds of growth are worth a look. */
+  public boolean tight() {
+    return (kind == Kind.SPACE || kind == Kind.DATABASE_SPACE)
+        && used >= TIGHT * limit
+        && free() < PLENTY_BYTES;
   }
 
   /** Describes the present level. */

@@ -46,6 +46,9 @@ public record Growth(double secondsLeft, double perSecond, long overNanos) {
           new Window(Thresholds.TREND_NANOS / Lookback.SECOND, HORIZON_SECONDS),
           new Window(60, 480));
 
+  /** These fit into a check. The longer one is for a program that writes in bursts. */
+  private static final List<Window> BRIEF_WINDOWS = List.of(new Window(6, 900), new Window(18, 900));
+
   /**
    * Returns the most urgent forecast, or empty without steady growth. A level that only returns to
    * an earlier peak is part of a cycle, unless that peak was close to the limit.
@@ -54,7 +57,17 @@ public record Growth(double secondsLeft, double perSecond, long overNanos) {
    * @param free what is left now
    */
   public static Optional<Growth> of(List<? extends Level> levels, double free) {
-    return WINDOWS.stream()
+    return soonest(WINDOWS, levels, free);
+  }
+
+  /** Works like {@link #of}, from the last seconds. Use it only for what is nearly used up. */
+  public static Optional<Growth> brief(List<? extends Level> levels, double free) {
+    return soonest(BRIEF_WINDOWS, levels, free);
+  }
+
+  private static Optional<Growth> soonest(
+      List<Window> windows, List<? extends Level> levels, double free) {
+    return windows.stream()
         .flatMap(window -> over(window, levels, free).stream())
         .min(Comparator.comparingDouble(Growth::secondsLeft));
   }

@@ -1,5 +1,8 @@
 package io.etcdprobe.core.watch.judge;
 
+import io.etcdprobe.core.common.storage.Headroom;
+import io.etcdprobe.core.watch.fact.Supplies;
+import io.etcdprobe.core.watch.sidecar.HostReading;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.member.Buckets;
 import io.etcdprobe.core.member.EtcdMetric;
@@ -76,7 +79,8 @@ public final class SettledVerdict {
                     && answersNow(member, written, cluster.nowNanos() - 3 * intervalNanos / 2)
                     && inTime(member, facts)
                     && (synced(member) || !committed(member, cluster) || facts.of(member).unsafe())
-                    && fastDisk(member, cluster))
+                    && fastDisk(member, cluster)
+                    && hasRoom(member))
         && noSymptoms(facts);
   }
 
@@ -225,6 +229,12 @@ public final class SettledVerdict {
         && warm.stream()
             .filter(late)
             .allMatch(each -> facts.window().nowNanos() - each.endNanos() >= CALM_NANOS);
+  }
+
+  /** It takes longer to see whether a nearly full volume is filling up. */
+  private static boolean hasRoom(MemberWindow member) {
+    HostReading host = Lookback.last(member.local().host());
+    return host == null || Supplies.of(host).stream().noneMatch(Headroom::tight);
   }
 
   private static boolean lossless(PathState state) {

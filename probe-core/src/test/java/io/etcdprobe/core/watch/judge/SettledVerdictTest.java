@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.judge;
 
+import io.etcdprobe.core.watch.sidecar.HostReading;
 import static io.etcdprobe.core.watch.judge.Samples.MS;
 import static io.etcdprobe.core.watch.judge.Samples.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -30,6 +31,24 @@ class SettledVerdictTest {
   void verdictIsFinalOnceEveryRuleHasEnoughResponses() {
     assertThat(settled(cluster(7, member -> {}))).isFalse();
     assertThat(settled(cluster(8, member -> {}))).isTrue();
+  }
+
+  @Test
+  void verdictIsNotFinalEarlyOnANearlyFullVolume() {
+    assertThat(settled(withFreeSpace(1000))).isTrue();
+    assertThat(settled(withFreeSpace(200))).isFalse();
+  }
+
+  private static ClusterWindow withFreeSpace(long megabytes) {
+    HostReading host =
+        new HostReading(
+            new HostReading.Volume(3000L << 20, megabytes << 20, null, false, List.of()),
+            4,
+            null,
+            null,
+            new HostReading.Pressure(null, null, null),
+            null);
+    return cluster(9, member -> member.machine(host).healthy(1));
   }
 
   @Test

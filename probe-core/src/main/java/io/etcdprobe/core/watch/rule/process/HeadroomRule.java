@@ -36,6 +36,9 @@ public final class HeadroomRule implements Rule {
   /** A forecast uses readings that are at least this far apart. */
   private static final long SPACING_NANOS = 9 * Lookback.SECOND;
 
+  /** The same while a volume is nearly full. */
+  private static final long TIGHT_SPACING_NANOS = Lookback.SECOND / 2;
+
   /**
    * After a start or a rise in load, etcd's memory, its connections and the kernel's tables grow
    * for minutes and then level off. So a forecast of them reaches only this far.
@@ -90,15 +93,17 @@ public final class HeadroomRule implements Rule {
     if (latest == null) {
       return Stream.empty();
     }
+    List<Headroom> present = supplies.apply(latest);
+    long spacing = present.stream().anyMatch(Headroom::tight) ? TIGHT_SPACING_NANOS : SPACING_NANOS;
     List<Reading> all = new ArrayList<>();
     for (ReadResult<T> result : results.reversed()) {
       T answer = result.answer();
       if (answer != null
-          && (all.isEmpty() || all.getLast().nanos - result.endNanos() >= SPACING_NANOS)) {
+          && (all.isEmpty() || all.getLast().nanos - result.endNanos() >= spacing)) {
         supplies.apply(answer).forEach(room -> all.add(new Reading(result.endNanos(), room)));
       }
     }
-    return supplies.apply(latest).stream()
+    return present.stream()
         .map(room ->
             all.reversed().stream()
                 .filter(
@@ -114,6 +119,7 @@ public final class HeadroomRule implements Rule {
             || isTable(room);
     Optional<Growth> growth =
         Growth.of(series, room.free())
+            .or(() -> room.tight() ? Growth.brief(series, room.free()) : Optional.empty())
             .filter(each ->
                 room.free() > 0 && (!levelsOff || each.secondsLeft() < PROCESS_HORIZON_SECONDS));
     return Stream.concat(
