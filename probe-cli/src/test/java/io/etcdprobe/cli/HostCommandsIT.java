@@ -182,6 +182,11 @@ class HostCommandsIT {
               case UNMOUNT, UNMOUNT_AND_CHECK ->
                   "unshare -m sh -ec 'mount %s %s; %s'".formatted(disk.device(), mount, command);
               case SET_SYSCTL -> "unshare -n " + command + " 'net.ipv4.tcp_rmem=4096 8192 16384'";
+              case REMOVE_ROUTE ->
+                  "unshare -n sh -ec 'ip link set lo up; ip route add SUBNET dev INTERFACE; %s'"
+                      .formatted(command)
+                      .replace("SUBNET", "192.0.2.0/28")
+                      .replace("INTERFACE", "lo");
               case MOUNT -> "unshare -m " + command;
               case MTU_PROBING, CLEAR_CACHED_MTU, CLOSE_PEER_CONNECTIONS -> "unshare -n " + command;
               case LINK_CHANGES, STEAL_AND_SWAP -> "timeout 1 " + command;

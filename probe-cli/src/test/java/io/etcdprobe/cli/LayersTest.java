@@ -736,6 +736,7 @@ class LayersTest {
             "Target", // the user's options
             "Throttle", // the kernel
             "LayerSteps", // the kernel
+            "ClimbSteps", // the kernel
             "TableReading", // the kernel
             "WaitDetail", // the kernel and the supervisor
             "Supervision", // the supervisor

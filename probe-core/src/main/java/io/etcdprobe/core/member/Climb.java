@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param rung the step that failed, or the last one that was tried if none failed
  * @param error why that step failed; null if it passed
  * @param names the names and addresses in the server's certificate; empty if it presented none
+ * @param detour the route that takes the packets to another interface; null if there is none
  */
 public record Climb(
     String url,
@@ -19,7 +20,17 @@ public record Climb(
     String address,
     Rung rung,
     @Nullable ReadError error,
-    List<String> names) {
+    List<String> names,
+    @Nullable Detour detour) {
+
+  /**
+   * A route of this node that hides the one through the interface with its member's peer address.
+   *
+   * @param route its destination, such as {@code 172.17.0.0/16}
+   * @param device the interface that it leads to
+   * @param usual the interface with the peer address
+   */
+  public record Detour(String route, String device, String usual) {}
 
   /** The steps of a connection. Each one needs the previous one. */
   public enum Rung {
@@ -43,6 +54,25 @@ public record Climb(
 
   public Climb {
     names = List.copyOf(names);
+  }
+
+  /** Creates a result without a detour. */
+  public Climb(
+      String url,
+      String from,
+      String address,
+      Rung rung,
+      @Nullable ReadError error,
+      List<String> names) {
+    this(url, from, address, rung, error, names, null);
+  }
+
+  /** Returns this failure as one of the route. */
+  public Climb through(Detour other) {
+    String reason =
+        "the route %s leads to %s instead of %s".formatted(other.route, other.device, other.usual);
+    ReadError misrouted = new ReadError(ReadError.Kind.NO_CONNECTION, reason);
+    return new Climb(url, from, address, Rung.ROUTE, misrouted, names, other);
   }
 
   /** Places the result of an ordinary request, which takes the same steps but shows less. */

@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.client.http;
 
+import java.util.Comparator;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.member.Climb;
@@ -145,13 +146,15 @@ public final class Ladder {
     if (failure instanceof ConnectException && reason.contains("refused")) {
       return failed(Rung.TCP, Kind.REFUSED, "connection refused");
     }
+    String device = Detours.device(from).orElse("");
     // The columns are address, type, flags, MAC address, mask and device. Flag 2 is ATF_COM.
     String[] entry =
         neighbors.get().stream()
             .filter(line -> line.startsWith(address + " "))
             .map(line -> line.split("\\s+"))
             .filter(columns -> columns.length == 6)
-            .findFirst()
+            // After a route has changed, the previous interface still has an entry.
+            .max(Comparator.comparing(columns -> columns[5].equals(device)))
             .orElse(null);
     if (entry != null && entry[2].equals("0x0")) {
       return failed(Rung.NEIGHBOR, Kind.NO_CONNECTION, "no ARP reply on " + entry[5]);

@@ -1,5 +1,7 @@
 package io.etcdprobe.watch.live.loop;
 
+import io.etcdprobe.core.member.ReadError.Kind;
+import io.etcdprobe.watch.client.http.Detours;
 import io.etcdprobe.core.member.Climb;
 import io.etcdprobe.core.member.Climb.Rung;
 import io.etcdprobe.core.member.MemberInfo;
@@ -172,17 +174,41 @@ final class LadderSampler implements AutoCloseable {
       tasks.add(task);
       clock.start(Thread.ofVirtual().name("ladder"), task);
     }
-    List<Climb> climbs = new ArrayList<>();
+    List<Climb> all = new ArrayList<>();
     for (FutureTask<Climb> task : tasks) {
-      Climb climb = task.get();
-      // A name that resolves says nothing about its port.
-      if (climb.error() != null || climb.rung() != Rung.NAME) {
-        climbs.add(climb);
-      }
+      all.add(task.get());
     }
+    // A name that resolves says nothing about its port.
+    List<Climb> climbs =
+        withDetours(targets, all).stream()
+            .filter(each -> each.error() != null || each.rung() != Rung.NAME)
+            .toList();
     boolean failed = climbs.stream().anyMatch(each -> each.error() != null);
     LadderReading reading = new LadderReading(climbs, failed ? own(climbs) : null);
     return ReadResult.answered(start, clock.nanoTime(), new Result(targets, reading));
+  }
+
+  /** Compares the routes to silent peers with the local member's own peer address. */
+  private List<Climb> withDetours(List<Target> targets, List<Climb> climbs) {
+    StartSettings flags =
+        machine == null || climbs.stream().noneMatch(each -> each.failedWith(Kind.NO_CONNECTION))
+            ? null
+            : sources.startSettings(local);
+    if (flags == null) {
+      return climbs;
+    }
+    List<String> peerUrls =
+        targets.stream().filter(each -> !each.id.isEmpty()).map(Target::url).toList();
+    List<String> hosts =
+        Stream.concat(
+                flags.peerUrls().stream().map(url -> Climb.of(url, null).host()),
+                climbs.stream().filter(each -> peerUrls.contains(each.url())).map(Climb::address))
+            .toList();
+    Detours detours = Detours.read();
+    // A client URL may be on a network of its own.
+    return climbs.stream()
+        .map(each -> hosts.contains(each.address()) ? detours.explain(each, hosts) : each)
+        .toList();
   }
 
   private Ladder ladder(String url) {

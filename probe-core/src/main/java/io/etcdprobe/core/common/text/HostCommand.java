@@ -40,6 +40,7 @@ public enum HostCommand {
   INTERFACES("ip link"),
   INTERFACE_ERRORS("ip -s link"),
   LINK_CHANGES("ip monitor link route"),
+  REMOVE_ROUTE("sudo ip route del SUBNET dev INTERFACE"),
   CLEAR_CACHED_MTU("sudo ip route flush cache"),
   MTU_PROBING("sudo sysctl -w net.ipv4.tcp_mtu_probing=1"),
   SET_SYSCTL("sudo sysctl -w"),

@@ -1,5 +1,8 @@
 package io.etcdprobe.core.watch.rule;
 
+import io.etcdprobe.core.watch.window.MemberWindow;
+import io.etcdprobe.core.common.text.Argument.Trusted;
+import java.util.Map;
 import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.WordList;
@@ -30,7 +33,10 @@ public final class ClimbSteps {
     String here = here(cluster);
     return switch (climb.rung()) {
       case NAME -> lookUp(List.of(climb), cluster);
-      case ROUTE -> List.of(Step.of("Restore the route from %s to %s.".formatted(here, host)));
+      case ROUTE ->
+          climb.detour() != null
+              ? detour(climb, cluster)
+              : List.of(Step.of("Restore the route from %s to %s.".formatted(here, host)));
       case NEIGHBOR ->
           List.of(
               Step.of(
@@ -60,6 +66,29 @@ public final class ClimbSteps {
                       .formatted(Step.name(climb.authority()))));
       case SERVING -> List.of(Step.check("See what etcd is waiting for", member));
     };
+  }
+
+  /** Returns the fix for a route that leads to the wrong interface, or no step without one. */
+  public static List<Step> detour(Climb climb, ClusterWindow cluster) {
+    Climb.Detour detour = climb.detour();
+    if (detour == null) {
+      return List.of();
+    }
+    String device = Step.name(detour.device());
+    return List.of(
+        Step.run(
+                ("A route sends peer traffic to %s, but the peer address of %s is on %s. Unless"
+                        + " that is intended, remove the route")
+                    .formatted(device, here(cluster), Step.name(detour.usual())),
+                HostCommand.REMOVE_ROUTE)
+            .fill(
+                Map.of(
+                    "SUBNET", new Trusted(detour.route()),
+                    "INTERFACE", new Trusted(detour.device())))
+            .on(cluster.localMember().map(MemberWindow::name).orElse(null)),
+        Step.of(
+            "Then give the container network or VPN on %s another subnet, or the route comes back."
+                .formatted(device)));
   }
 
   /** Returns the step that opens a member's port. The arguments must be safe for a step's text. */

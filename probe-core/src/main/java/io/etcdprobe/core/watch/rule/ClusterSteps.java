@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.rule;
 
+import io.etcdprobe.core.watch.fact.Reach;
 import io.etcdprobe.core.common.storage.LayerSteps;
 import io.etcdprobe.core.common.storage.TargetWarning;
 import io.etcdprobe.core.common.text.HostCommand;
@@ -109,7 +110,7 @@ public final class ClusterSteps {
 
   /**
    * Returns the steps for a member that cannot tell its own isolation from the loss of its peers.
-   * They begin with the peers, unless this node's kernel has no carrier or no route to them.
+   * They begin with the peers, unless this node's kernel has no carrier or no working route.
    */
   public static List<Step> isolated(MemberWindow local, Facts facts) {
     List<MemberWindow> missing =
@@ -120,6 +121,16 @@ public final class ClusterSteps {
         WordList.of(missing.stream().map(each -> Step.name(each.name())).sorted().toList());
     Step peers =
         Step.of("Check whether the nodes of " + names + " are up, and start those that are down.");
+    List<Step> detours =
+        missing.stream()
+            .flatMap(each -> Reach.peer(each.id(), facts.window()).stream())
+            .flatMap(each -> ClimbSteps.detour(each, facts.window()).stream())
+            .distinct()
+            .toList();
+    if (!detours.isEmpty()) {
+      return Step.concat(
+          detours, List.of(Step.of("If the route is right, start the nodes of " + names + ".")));
+    }
     PeerReading links = Lookback.last(local.local().connections());
     boolean own =
         (links != null && links.device() != null && !links.device().carrier())

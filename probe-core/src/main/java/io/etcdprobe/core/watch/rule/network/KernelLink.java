@@ -145,6 +145,18 @@ record KernelLink(MemberWindow local, PathState state, Facts facts) implements L
 
   @Override
   public Suspicion describe(Blame blame) {
+    Suspicion found = locate(blame);
+    // A wrong route of this node comes first, whichever member seems to be at fault.
+    List<Step> detour =
+        Reach.peer(state.path().peer(), facts.window())
+            .map(port -> ClimbSteps.detour(port, facts.window()))
+            .orElse(List.of());
+    return detour.isEmpty()
+        ? found
+        : found.advice(Step.concat(detour, found.advice()).stream().distinct().toList());
+  }
+
+  private Suspicion locate(Blame blame) {
     boolean own = blame.member().equals(local.name());
     Suspicion found =
         new PathText(this, blame, local.name(), own ? WordList.of(blame.same()) : ends().getLast())

@@ -191,8 +191,11 @@ record PathText(KernelLink link, Blame blame, String from, String to) {
     }
     return suspicion
         .text(
-            "%s gets nothing back from %s (%s), so the link is down or blocked, or the host is down"
-                .formatted(from, to, String.join(", ", since)))
+            port != null && port.detour() != null
+                ? "%s gets nothing back from %s. On %s, %s".formatted(from, to, from, port.result())
+                : ("%s gets nothing back from %s (%s), so the link is down or blocked, or the host"
+                        + " is down")
+                    .formatted(from, to, String.join(", ", since)))
         .evidence("peer_timeouts_in_a_row", timeouts(path().stuck(1)), SOCKETS);
   }
 

@@ -246,6 +246,7 @@ final class ReachVerdict {
                 || each.failedAt(Rung.MEMBER)
                 || each.failedAt(Rung.TLS)
                 || each.lookupHangs()
+                || each.detour() != null
                 || each.failedWith(ReadError.Kind.FORBIDDEN))
         .findFirst()
         .map(failed -> explained.advice(Step.concat(fix(failed), explained.advice())))

@@ -53,6 +53,16 @@ class ReachVerdictTest {
   }
 
   @Test
+  void firstRemovesARouteThatLeadsToAnotherInterface() {
+    Climb climb =
+        peer(Rung.NEIGHBOR, Kind.NO_CONNECTION)
+            .through(new Climb.Detour("10.0.0.0/28", "br0", "eth0"));
+
+    assertThat(only(window(leader(false), silent(), null, climb)).advice().getFirst().command())
+        .endsWith("route", "del", "10.0.0.0/28", "dev", "br0");
+  }
+
+  @Test
   void callsAMemberCutOffAndNotDownIfItsPeerPortResponds() {
     assertThat(only(window(leader(false), silent(), null, peer(Rung.SERVING, null))).cause())
         .isEqualTo(Cause.NETWORK_PARTITION);
