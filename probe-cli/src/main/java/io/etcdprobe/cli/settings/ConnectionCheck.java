@@ -1,5 +1,8 @@
 package io.etcdprobe.cli.settings;
 
+import io.etcdprobe.fsync.host.look.Processes;
+import io.etcdprobe.fsync.host.look.Sockets;
+import io.etcdprobe.core.look.LocalPorts;
 import io.etcdprobe.cli.common.Environment;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.core.common.installation.ClientPort;
@@ -50,6 +53,9 @@ final class ConnectionCheck {
   private static final Duration GRACE = Duration.ofSeconds(5);
 
   private static final Input<Boolean> PASSED = Input.of("connection check", Boolean.class);
+
+  /** The longest search for the processes that own sockets. */
+  private static final Duration OWNERS = Duration.ofSeconds(2);
 
   private static final int PEER_PORT = 2380;
   private static final int CONNECT_MILLIS = 500;
@@ -393,6 +399,17 @@ final class ConnectionCheck {
       if (refused != null) {
         return refused;
       }
+    }
+    if (reply.reason().equals(ReadError.NO_LOCAL_PORT)) {
+      return "cannot connect to %s: %s"
+          .formatted(
+              url.authority(),
+              new Sockets(Processes.SYSTEM, OWNERS)
+                  .usedUpPorts()
+                  .map(LocalPorts::text)
+                  .orElse(
+                      reply.reason()
+                          + ". Check that this machine has an address of that IP version."));
     }
     String use = finder().otherPort(url);
     if (use != null) {

@@ -167,7 +167,7 @@ public enum Look implements Keyed {
         + ".";
   }
 
-  private static String name(Share share) {
+  static String name(Share share) {
     return Step.name(share.name()) + (share.pid() == 0 ? "" : " (PID " + share.pid() + ")");
   }
 }

@@ -9,6 +9,9 @@ package io.etcdprobe.core.member;
  */
 public record ReadError(Kind kind, String request, String reason) {
 
+  /** The reason if this machine's ports are used up, or if it has no address of that IP version. */
+  public static final String NO_LOCAL_PORT = "no local port or address is available";
+
   /** Creates an error that names no request. */
   public ReadError(Kind kind, String reason) {
     this(kind, "", reason);

@@ -16,6 +16,16 @@ public final class RouteFault {
 
   private RouteFault() {}
 
+  /** Returns whether a failure is EADDRNOTAVAIL, in the words of glibc or musl. */
+  public static boolean lacksPort(List<Throwable> causes) {
+    return causes.stream()
+        .filter(SocketException.class::isInstance)
+        .map(each -> String.valueOf(each.getMessage()))
+        .anyMatch(each ->
+            each.contains("Cannot assign requested address")
+                || each.contains("Address not available"));
+  }
+
   /** Returns whether one of a failure's causes is such an error. */
   public static boolean isIn(List<Throwable> causes) {
     return causes.stream()

@@ -147,6 +147,9 @@ final class GrpcFault {
       return new ReadError(
           Kind.UNRESOLVABLE, "cannot resolve " + endpoint.host() + ". Check the spelling and DNS");
     }
+    if (RouteFault.lacksPort(causes)) {
+      return new ReadError(Kind.NO_ROUTE, ReadError.NO_LOCAL_PORT);
+    }
     if (RouteFault.isIn(causes)) {
       return new ReadError(Kind.NO_ROUTE, RouteFault.TEXT);
     }

@@ -140,6 +140,9 @@ public final class Ladder {
 
   private Climb unconnected(IOException failure) {
     String reason = lowerCase(String.valueOf(failure.getMessage()));
+    if (!from.isEmpty() && RouteFault.lacksPort(List.of(failure))) {
+      return failed(Rung.ROUTE, Kind.NO_ROUTE, ReadError.NO_LOCAL_PORT);
+    }
     if (from.isEmpty() || RouteFault.isIn(List.of(failure))) {
       return failed(Rung.ROUTE, Kind.NO_ROUTE, reason);
     }

@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.client.http;
 
+import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.member.ReadError.Kind;
 import io.etcdprobe.watch.client.access.ClientUrl;
@@ -55,6 +56,9 @@ final class TransportFault {
           Kind.UNRESOLVABLE,
           "cannot resolve " + endpoint.host() + ". Check the spelling and DNS",
           failure);
+    }
+    if (RouteFault.lacksPort(causes)) {
+      return fault(Kind.NO_ROUTE, ReadError.NO_LOCAL_PORT, failure);
     }
     if (RouteFault.isIn(causes)) {
       return fault(Kind.NO_ROUTE, RouteFault.TEXT, failure);

@@ -11,6 +11,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RouteFaultTest {
 
   @ParameterizedTest
+  @CsvSource({"Cannot assign requested address: /127.0.0.1:2379, true", "Connection reset, false"})
+  void recognizesAConnectionThatGetsNoPort(String message, boolean lacks) {
+    assertThat(RouteFault.lacksPort(List.of(new SocketException(message)))).isEqualTo(lacks);
+  }
+
+  @ParameterizedTest
   @CsvSource({
     "Network is unreachable, true",
     "Invalid argument, true",

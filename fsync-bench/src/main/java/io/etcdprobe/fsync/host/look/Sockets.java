@@ -1,5 +1,11 @@
 package io.etcdprobe.fsync.host.look;
 
+import io.etcdprobe.fsync.host.facts.SmallFile;
+import io.etcdprobe.core.look.LocalPorts;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.Optional;
 import io.etcdprobe.core.look.Seen;
 import io.etcdprobe.core.look.Share;
 import io.etcdprobe.fsync.host.facts.ProcFs;
@@ -22,8 +28,12 @@ public final class Sockets {
 
   /** One line of /proc/net/tcp. An end has the form HEXADECIMAL_ADDRESS:PORT. */
   private record Socket(String local, String remote, boolean listens, long queued, String inode) {
+    int port() {
+      return Integer.parseInt(local.substring(local.indexOf(':') + 1), 16);
+    }
+
     boolean isOn(int port) {
-      return Integer.parseInt(local.substring(local.indexOf(':') + 1), 16) == port;
+      return port() == port;
     }
   }
 
@@ -72,6 +82,39 @@ public final class Sockets {
   /** Returns the bytes that wait to be sent to each client of a port. */
   public Seen sendQueues(int port) {
     return clients(port, Socket::queued);
+  }
+
+  /**
+   * Returns who holds the ports for outgoing connections, or empty unless nearly all are in use.
+   */
+  public Optional<LocalPorts> usedUpPorts() {
+    List<String> range =
+        ProcFs.fields(SmallFile.text(processes.proc(), "sys/net/ipv4/ip_local_port_range"));
+    if (range.size() != 2) {
+      return Optional.empty();
+    }
+    int low = Integer.parseInt(range.getFirst());
+    int high = Integer.parseInt(range.getLast());
+    List<Socket> inRange =
+        sockets.stream().filter(each -> each.port() >= low && each.port() <= high).toList();
+    long used = inRange.stream().map(Socket::port).distinct().count();
+    Map<Long, Set<Integer>> held = new HashMap<>();
+    Set<Integer> closed = new HashSet<>();
+    for (Socket each : inRange) {
+      Long pid = owners.get(each.inode);
+      if (pid != null) {
+        held.computeIfAbsent(pid, _ -> new HashSet<>()).add(each.port());
+      } else if (each.inode.equals("socket:[0]")) {
+        closed.add(each.port());
+      }
+    }
+    Share holder =
+        held.entrySet().stream()
+            .max(Comparator.comparingInt(each -> each.getValue().size()))
+            .map(each -> processes.share(each.getKey(), each.getValue().size()))
+            .orElse(null);
+    return Optional.of(new LocalPorts(high - low + 1, used, closed.size(), holder))
+        .filter(LocalPorts::usedUp);
   }
 
   /** A client on this machine is a process, and any other is an address. */

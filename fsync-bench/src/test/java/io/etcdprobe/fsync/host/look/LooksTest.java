@@ -1,5 +1,6 @@
 package io.etcdprobe.fsync.host.look;
 
+import io.etcdprobe.core.look.LocalPorts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.look.Seen;
@@ -136,6 +137,30 @@ class LooksTest {
     assertThat(sockets.connections(2379).largest())
         .containsExactly(new Share("192.0.2.9", 0, 2), new Share("client", 8, 1));
     assertThat(sockets.sendQueues(2379).largest()).startsWith(new Share("client", 8, 1 << 20));
+  }
+
+  @Test
+  void namesTheProcessThatHasUsedUpTheLocalPorts() throws Exception {
+    Files.createDirectories(root.resolve("8/fd"));
+    Files.writeString(root.resolve("8/comm"), "shipper");
+    Files.createSymbolicLink(root.resolve("8/fd/3"), Path.of("socket:[1]"));
+    Files.createSymbolicLink(root.resolve("8/fd/4"), Path.of("socket:[2]"));
+    Files.writeString(
+        Files.createDirectory(root.resolve("net")).resolve("tcp"),
+        """
+        sl local_address rem_address st tx_queue rx_queue tr tm->when retrnsmt uid timeout inode
+        0: 010200C0:9000 090200C0:13B4 01 00000000:00000000 00:0 0 0 0 1
+        1: 010200C0:9001 090200C0:13B4 01 00000000:00000000 00:0 0 0 0 2
+        2: 010200C0:9002 090200C0:13B4 06 00000000:00000000 00:0 0 0 0 0
+        """);
+    Path range =
+        Files.createDirectories(root.resolve("sys/net/ipv4")).resolve("ip_local_port_range");
+    Sockets sockets = new Sockets(new Processes(root), PATIENT);
+
+    Files.writeString(range, "36864\t36866\n");
+    assertThat(sockets.usedUpPorts()).contains(new LocalPorts(3, 3, 1, new Share("shipper", 8, 2)));
+    Files.writeString(range, "32768\t60999\n");
+    assertThat(sockets.usedUpPorts()).isEmpty();
   }
 
   @Test

@@ -31,6 +31,11 @@ public final class ClimbSteps {
     String host = Step.name(climb.host());
     String port = Step.name(climb.port());
     String here = here(cluster);
+    // With an address to send from, only the port can be missing.
+    if (climb.result().equals(ReadError.NO_LOCAL_PORT) && !climb.from().isEmpty()) {
+      return List.of(
+          Step.of("Restart the program that has used up the local ports of %s.".formatted(here)));
+    }
     return switch (climb.rung()) {
       case NAME -> lookUp(List.of(climb), cluster);
       case ROUTE ->
