@@ -80,7 +80,8 @@ public record KernelLog(String member, List<KernelMessage> messages, @Nullable S
   }
 
   /**
-   * Returns the steps without those that only read this log. They stay if lines may be missing.
+   * Returns the steps without those that only read this log. They stay if lines may be missing. A
+   * device's fix comes before a new mount, which would fail without it.
    *
    * @param reason the line whose fix takes their place; null if no line explains the problem
    */
@@ -90,6 +91,12 @@ public record KernelLog(String member, List<KernelMessage> messages, @Nullable S
     }
     List<Step> resolved = new ArrayList<>();
     for (Step step : steps) {
+      if (step.action() == Step.Action.MOUNT_AGAIN && reason != null && reason.ofDevice()) {
+        resolved.add(
+            Step.of(
+                "First fix the device, because %s. %s Then the file system needs a new mount."
+                    .formatted(reason.meaning(), reason.fix())));
+      }
       if (!replaces(step)) {
         boolean everywhere = readsLog(step) && step.node() == Role.EACH_MEMBER;
         resolved.add(everywhere ? step.on(Role.EACH_OTHER_MEMBER) : step);

@@ -66,10 +66,14 @@ public record KernelMessage(
     return switch (problem) {
       case MEMBER_DOWN, OUT_OF_MEMORY -> kind == Kind.KILLED;
       case DISK_ERROR -> kind.ofStorage();
-      case DISK_SLOW, DISK_STALL, WRITES_STALLED, STORAGE_DEGRADED ->
-          kind == Kind.DELAYED || kind == Kind.FAILED;
+      case DISK_SLOW, DISK_STALL, WRITES_STALLED, STORAGE_DEGRADED -> ofDevice();
       default -> kind == Kind.LINK && problem.ofLink();
     };
+  }
+
+  /** Returns whether the line is about a device under etcd's file system. */
+  public boolean ofDevice() {
+    return kind == Kind.DELAYED || kind == Kind.FAILED;
   }
 
   /** Returns the start of the line in quotes, and its count. */

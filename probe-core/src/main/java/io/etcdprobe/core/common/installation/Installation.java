@@ -270,7 +270,7 @@ public record Installation(
   private List<Step> lookUp(Step step) {
     return switch (step.action()) {
       case null -> List.of(step);
-      case MOVE_LEADER, RERUN_ON_NODE, WAIT, SHOW_TIMELINE -> List.of(step);
+      case MOVE_LEADER, RERUN_ON_NODE, WAIT, SHOW_TIMELINE, MOUNT_AGAIN -> List.of(step);
       case CHECK -> check(step);
       case FAIL_OVER ->
           List.of(ClientPort.forPrograms(step, isHere(step) ? shell.has() : _ -> true));

@@ -71,6 +71,8 @@ public record Step(
     LIFT_POD_LIMITS,
     /** Shows a pod that slows its node's member. Adapting it adds the steps that move the pod. */
     MOVE_POD,
+    /** Begins the new mount of a file system that has stopped. */
+    MOUNT_AGAIN,
     /** Starts a member that is down. */
     START,
     /** Keeps a member's supervisor from ending it while it starts. */
