@@ -375,10 +375,22 @@ class ReasonRecordingsTest {
     }
   }
 
-  /** A real member ran on a loop device, and the steps for a file system brought it back. */
+  /** The iSCSI target under a real member was silent, in a VM. */
+  @Test
+  void namesTheNetworkStorageThatIsLost() throws IOException {
+    Path kernel = Path.of("kernel");
+    JsonNode result = new ObjectMapper().readTree(replay(kernel, "iscsi-lost", "json"));
+
+    Generated.assertFile(kernel.resolve("iscsi-lost.out"), replay(kernel, "iscsi-lost", "text"));
+    assertThat(result.path("status").asText()).isEqualTo("critical");
+    assertThat(result.path("headline").asText()).contains("iqn.2027-01.test:etcd", "10.9.1.2");
+  }
+
+  /** A real member ran on a loop device or iSCSI, and the steps for a file system brought it back. */
   @ParameterizedTest
   @CsvSource({
     "ext4-aborted, critical, umount /var/lib/etcd && e2fsck -p",
+    "iscsi-back, critical, umount /var/lib/etcd && e2fsck -p",
     "xfs-shut-down, critical, umount /var/lib/etcd",
     "oom-kill, ok, systemctl restart kubelet"
   })
