@@ -270,12 +270,11 @@ public final class PodCluster implements Workload {
 
   @Override
   public Installation installation(Shell shell) {
-    PodCredentials known = credentials;
     return Installation.throughKubectl(
             set.name().isEmpty() ? "" : set.namespace() + "/" + set.name(),
             example().phase().runs() ? example().name() : "",
             shell
-                .connected(shell.options(), known == null ? Map.of() : known.etcdctl())
+                .connected(shell.options(), PodCredentials.etcdctl(example(), credentials))
                 .withControlPlane(set.name().isEmpty() ? controlPlane() : null))
         .with(Installation.Trait.NO_CREDENTIALS, !lacking().isEmpty())
         .with(Installation.Trait.HAS_ARGUMENTS, example().hasArguments())

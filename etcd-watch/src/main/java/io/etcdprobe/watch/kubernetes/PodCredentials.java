@@ -18,9 +18,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param lacking why etcd will reject us; empty if nothing is known to be missing
  * @param locked whether the client port would already reject the TLS handshake
- * @param etcdctl the variables that etcdctl needs in the pod, and that are not set there
  */
-record PodCredentials(Access access, String lacking, boolean locked, Map<String, String> etcdctl) {
+record PodCredentials(Access access, String lacking, boolean locked) {
 
   /** The variable in which Bitnami's image gets the password of the user root. */
   private static final String ROOT_PASSWORD = "ETCD_ROOT_PASSWORD";
@@ -28,27 +27,10 @@ record PodCredentials(Access access, String lacking, boolean locked, Map<String,
   static PodCredentials of(Access given, EtcdPod pod, PodFiles files, NameService tunnels)
       throws InterruptedException {
     Map<Path, String> inMemory = new HashMap<>();
-    Map<String, String> etcdctl = new HashMap<>();
     Map<String, Path> paths = new HashMap<>();
-    boolean secure = pod.endpoint().secure();
-    for (Map.Entry<String, String> each :
-        Map.of(
-                "ETCDCTL_CACERT",
-                "trusted-ca-file",
-                "ETCDCTL_CERT",
-                "cert-file",
-                "ETCDCTL_KEY",
-                "key-file")
-            .entrySet()) {
-      String set = pod.environment().get(each.getKey());
-      String path = set != null ? set : pod.flags().value(each.getValue());
+    for (Map.Entry<String, String> each : tlsFiles(pod).entrySet()) {
+      String path = each.getValue();
       boolean authority = each.getKey().equals("ETCDCTL_CACERT");
-      if (!secure || path == null || !(authority || pod.needsCertificate())) {
-        continue;
-      }
-      if (set == null) {
-        etcdctl.put(each.getKey(), path);
-      }
       boolean own = (authority ? given.trustedCa() : given.certificate()) != null;
       String text = own ? null : files.file(pod.json(), pod.container(), path);
       if (text != null) {
@@ -57,15 +39,9 @@ record PodCredentials(Access access, String lacking, boolean locked, Map<String,
         paths.put(each.getKey(), name);
       }
     }
-    if (secure && !pod.environment().containsKey("ETCDCTL_ENDPOINTS")) {
-      etcdctl.put("ETCDCTL_ENDPOINTS", pod.endpoint().toString());
-    }
     boolean pair = paths.containsKey("ETCDCTL_CERT") && paths.containsKey("ETCDCTL_KEY");
     Path authority = paths.getOrDefault("ETCDCTL_CACERT", given.trustedCa());
     String password = given.user() == null ? rootPassword(pod, files) : null;
-    if (password != null || given.user() != null) {
-      etcdctl.put("ETCDCTL_USER", Objects.requireNonNullElse(given.user(), "root"));
-    }
     Access access =
         new Access(
             authority,
@@ -89,7 +65,50 @@ record PodCredentials(Access access, String lacking, boolean locked, Map<String,
         !files.problem().isEmpty()
             ? files.problem()
             : locked ? "etcd's client certificate is not in a Secret." : "";
-    return new PodCredentials(access, lacking, locked, etcdctl);
+    return new PodCredentials(access, lacking, locked);
+  }
+
+  /**
+   * Returns the variables that etcdctl needs in a pod, and that are not set there. It reads no
+   * Secret.
+   *
+   * @param connected the credentials in use; null if the command only reads logs
+   */
+  static Map<String, String> etcdctl(EtcdPod pod, @Nullable PodCredentials connected) {
+    Map<String, String> variables = tlsFiles(pod);
+    if (pod.endpoint().secure()) {
+      variables.put("ETCDCTL_ENDPOINTS", pod.endpoint().toString());
+    }
+    variables.keySet().removeAll(pod.environment().keySet());
+    String user = connected != null ? connected.access.user() : hasPassword(pod) ? "root" : null;
+    if (user != null) {
+      variables.put("ETCDCTL_USER", user);
+    }
+    return variables;
+  }
+
+  /** Returns the paths of the files that a client needs in a pod, by etcdctl's variable. */
+  private static Map<String, String> tlsFiles(EtcdPod pod) {
+    Map<String, String> paths = new HashMap<>();
+    Map.of(
+            "ETCDCTL_CACERT", "trusted-ca-file",
+            "ETCDCTL_CERT", "cert-file",
+            "ETCDCTL_KEY", "key-file")
+        .forEach((variable, flag) -> {
+          String set = pod.environment().get(variable);
+          String path = set != null ? set : pod.flags().value(flag);
+          boolean needed = variable.equals("ETCDCTL_CACERT") || pod.needsCertificate();
+          if (pod.endpoint().secure() && path != null && needed) {
+            paths.put(variable, path);
+          }
+        });
+    return paths;
+  }
+
+  private static boolean hasPassword(EtcdPod pod) {
+    return EtcdPod.named(pod.container().path("env"), ROOT_PASSWORD).has("valueFrom")
+        || Stream.of(ROOT_PASSWORD, ROOT_PASSWORD + "_FILE")
+            .anyMatch(name -> !pod.environment().getOrDefault(name, "").isEmpty());
   }
 
   private static @Nullable String rootPassword(EtcdPod pod, PodFiles files)

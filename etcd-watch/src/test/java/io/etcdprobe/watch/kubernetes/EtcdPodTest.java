@@ -51,6 +51,26 @@ class EtcdPodTest {
   }
 
   @Test
+  void givesEtcdctlTheTlsFilesOfThePodWithoutAConnection() throws Exception {
+    EtcdPod pod =
+        pod(
+            """
+            "command": ["etcd", "--advertise-client-urls=https://10.0.0.1:2379",
+                        "--listen-client-urls=https://10.0.0.1:2379", "--client-cert-auth=true",
+                        "--trusted-ca-file=/pki/ca.crt", "--cert-file=/pki/server.crt",
+                        "--key-file=/pki/server.key"]\
+            """,
+            "");
+
+    assertThat(PodCredentials.etcdctl(pod, null))
+        .containsEntry("ETCDCTL_ENDPOINTS", pod.endpoint().toString())
+        .containsEntry("ETCDCTL_CACERT", "/pki/ca.crt")
+        .containsEntry("ETCDCTL_CERT", "/pki/server.crt")
+        .containsEntry("ETCDCTL_KEY", "/pki/server.key")
+        .hasSize(4);
+  }
+
+  @Test
   void readsFlagsFromAShellScript() throws Exception {
     EtcdPod pod =
         pod(
