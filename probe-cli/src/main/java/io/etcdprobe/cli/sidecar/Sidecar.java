@@ -303,7 +303,8 @@ public final class Sidecar implements AutoCloseable {
   private WatchReport assess(ClusterProbe cluster) {
     WatchReport found = followed.credible(components.evaluate());
     WatchReadings readings = Objects.requireNonNull(cluster.watch().readings());
-    if (!cluster.starting() || latest == null) {
+    boolean recorded = !cluster.starting() || latest == null;
+    if (recorded) {
       components.history().add(readings, found);
     }
     assessment = components.history().assess(found);
@@ -312,7 +313,8 @@ public final class Sidecar implements AutoCloseable {
         readings.window(),
         report.incidents().isEmpty()
             ? report
-            : ClusterProbe.withSteps(report, cluster.installation()));
+            : ClusterProbe.withSteps(report, cluster.installation()),
+        recorded);
   }
 
   /** Returns the etcd name of the member at an endpoint, or an empty string while it is unknown. */

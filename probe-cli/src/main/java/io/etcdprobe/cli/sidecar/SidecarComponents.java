@@ -217,8 +217,13 @@ final class SidecarComponents implements AutoCloseable {
     return cluster.evaluate();
   }
 
-  /** Keeps the exchange with the other sidecars going, and adds a note for each missing view. */
-  WatchReport exchange(ClusterWindow window, WatchReport report) {
+  /**
+   * Keeps the exchange with the other sidecars going, and adds a note for each missing view.
+   *
+   * @param recorded whether the history has this report. If not, no new peer is asked yet, because
+   *     the history ignores views until it knows the cluster, and a peer sends its past only once
+   */
+  WatchReport exchange(ClusterWindow window, WatchReport report, boolean recorded) {
     Optional<Roster> roster = Roster.of(window, report);
     roster.ifPresent(history::keep);
     if (roster.isEmpty()) {
@@ -228,7 +233,7 @@ final class SidecarComponents implements AutoCloseable {
     }
     peers.update(
         listener == null ? null : listener.route(cluster),
-        roster.orElse(null),
+        recorded ? roster.orElse(null) : null,
         report,
         history.view(report.time()));
     return peers.addNotes(report);
