@@ -103,9 +103,10 @@ public record Assessment(
     Transfers transfers = Transfers.in(seen.claims());
     Timeline timeline = Timeline.of(transfers.withoutGaps(seen), seen.voters());
     List<Claim> claims = new ArrayList<>();
-    Witnesses.weigh(seen.claims())
+    Survivors.decide(Witnesses.weigh(seen.claims()), timeline, seen.periods())
         .forEach(each -> transfers.removeFrom(each).ifPresent(claims::add));
     List<Harm> harms = new ArrayList<>(timeline.harms());
+    claims.removeIf(each -> isReconnecting(each, timeline));
     claims.removeAll(claims.stream().filter(each -> isAftermath(each, claims, timeline)).toList());
     List<Restart> planned = new ArrayList<>();
     List<Trouble> restarts = new ArrayList<>();
@@ -319,6 +320,17 @@ public record Assessment(
         && near.stream().anyMatch(each -> each.length().compareTo(Timeline.GAP) > 0)
         && near.stream().noneMatch(each -> each.to().isAfter(soon))
         && hadTrouble(claims, timeline, since, earlier);
+  }
+
+  /** Returns whether a link between followers only took a moment longer to return than writes. */
+  private static boolean isReconnecting(Claim claim, Timeline timeline) {
+    RecordedFinding found = claim.finding();
+    return found != null
+        && found.finding().cause() == Cause.PEER_LINK_DOWN
+        && !claim.lasts()
+        && timeline.harms().stream()
+            .filter(each -> each.is(Harm.Kind.NO_QUORUM) && each.from().isBefore(found.from()))
+            .anyMatch(each -> each.to().plus(SETTLING).isAfter(found.to()));
   }
 
   /** Returns whether a restart or a warning began before one time and ended after another. */

@@ -458,7 +458,10 @@ final class Trouble {
     List<Claim> blames = found(each -> each.finding().member().equals(member()));
     List<Claim> inside =
         found(each -> each.finding().isolated() && each.finding().member().equals(member()));
-    return inside.stream().anyMatch(each -> each.time().gapNanos(when) == 0)
+    // In its sidecar's next record, the finding may already have lost that evidence.
+    return blames.stream()
+            .filter(each -> inside.stream().anyMatch(own -> own.time().overlaps(each.time().fromNanos(), each.time().fromNanos())))
+            .anyMatch(each -> each.time().gapNanos(when) == 0)
         && blames.stream()
             .allMatch(each -> inside.stream().anyMatch(own -> sameSidecar(own, each)));
   }

@@ -54,7 +54,9 @@ public record Timeline(
    */
   public static Timeline of(Collection<MemberPeriod> periods, int voters) {
     List<MemberPeriod> all =
-        Commits.refute(periods).sorted(Comparator.comparing(MemberPeriod::from)).toList();
+        Boots.addDownTimes(Commits.refute(periods).toList())
+            .sorted(Comparator.comparing(MemberPeriod::from))
+            .toList();
     QuorumSweep sweep = new QuorumSweep(all, Math.max(LEAST_VOTERS, voters));
     // Logs that end with the shutdown of the cluster say nothing about the time after it.
     Instant end = all.stream().map(MemberPeriod::to).max(Instant::compareTo).orElse(Instant.MIN);

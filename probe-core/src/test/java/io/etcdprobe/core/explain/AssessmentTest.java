@@ -32,7 +32,6 @@ import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.core.timeline.MemberPeriod;
 import io.etcdprobe.core.timeline.Restart;
 import io.etcdprobe.core.watch.history.History;
-import io.etcdprobe.core.watch.history.HistoryInterval;
 import io.etcdprobe.core.watch.history.HistoryRecord;
 import io.etcdprobe.core.watch.history.LeaderChange;
 import io.etcdprobe.core.watch.history.RecordedFinding;
@@ -1054,13 +1053,17 @@ class AssessmentTest {
     return history(400);
   }
 
-  private static History watched(int until, int again) {
-    return new History(
-        at(400),
-        List.of(
-            new HistoryInterval(at(0), at(until), "", Map.of(), null),
-            new HistoryInterval(at(again), at(400), "", Map.of(), null)),
-        List.of());
+  /** Adds what m1's sidecar sees while m2 and m3 send nothing for a minute. */
+  private void silentPeers() {
+    polled("m1", LEADERLESS, 102, 165);
+    found("m1", Cause.NETWORK_PARTITION, 102, 168, new Evidence(Measure.QUORUM_UNSEEN, 1, ""));
+    polled("m2", MemberPeriod.State.NOT_SERVING, 100, 163);
+    polled("m3", MemberPeriod.State.NOT_SERVING, 100, 163);
+  }
+
+  private void peersBoot() {
+    polled("m2", MemberPeriod.State.BOOTED, 163, 163);
+    polled("m3", MemberPeriod.State.BOOTED, 163, 163);
   }
 
   @Test
@@ -1108,19 +1111,85 @@ class AssessmentTest {
         .isEqualTo(Cause.MEMBER_DOWN);
   }
 
-  @Test
-  void provesTheWholeOutageOnlyIfTheSidecarsOfTheSilentHostsStoppedToo() {
-    History survivor = survivor();
-    History stopped =
-        History.merge(List.of(survivor, watched(60, 175), watched(98, 170))).orElseThrow();
-    History oneRan =
-        History.merge(List.of(survivor, watched(60, 175), watched(155, 170))).orElseThrow();
+  @ParameterizedTest
+  @CsvSource({"true", "false"})
+  void blamesOnlyThePeersForTheWholeOutageOnceTheyHaveBooted(boolean refused) {
+    if (refused) {
+      survivor();
+    } else {
+      silentPeers();
+    }
+    peersBoot();
 
-    assertThat(Assessment.of(stopped).incidents())
-        .singleElement()
-        .returns(
-            new Harm(Harm.Kind.NO_QUORUM, List.of("m2", "m3"), at(100), at(165)), Incident::harm);
-    assertThat(Assessment.of(oneRan).availability().unavailable()).hasSeconds(4);
+    Incident outage = only(400);
+    assertThat(outage.harm())
+        .isEqualTo(new Harm(Harm.Kind.NO_QUORUM, List.of("m2", "m3"), at(100), at(165)));
+    assertThat(outage.suspects())
+        .extracting(Suspect::member, Suspect::cause)
+        .containsExactlyInAnyOrder(tuple("m2", Cause.MEMBER_DOWN), tuple("m3", Cause.MEMBER_DOWN));
+  }
+
+  @Test
+  void keepsTheCutOfAMemberWhosePeersCameBackWithoutStarting() {
+    silentPeers();
+
+    assertThat(only(400)).returns("m1", Incident::member);
+    assertThat(only(400).cause()).isEqualTo(Cause.NETWORK_PARTITION);
+    assertThat(assess(400).availability().unavailable()).isZero();
+  }
+
+  @Test
+  void keepsTheCutOfAMemberWhosePeersCommittedWritesUntilTheyBooted() {
+    silentPeers();
+    for (String peer : List.of("m2", "m3")) {
+      periods.add(
+          new MemberPeriod(peer, MemberPeriod.State.LED, at(101), at(150), peer).polledBy(peer));
+    }
+    peersBoot();
+
+    assertThat(assess(400).incidents())
+        .flatExtracting(Incident::suspects)
+        .extracting(Suspect::member, Suspect::cause)
+        .contains(tuple("m1", Cause.NETWORK_PARTITION));
+    assertThat(assess(400).availability().unavailable())
+        .isBetween(Duration.ofSeconds(10), Duration.ofSeconds(15));
+  }
+
+  @Test
+  void countsNoOutageWhileTheSidecarsOfTheSilentHostsStillRecorded() {
+    silentPeers();
+    for (String peer : List.of("m2", "m3")) {
+      periods.add(
+          new MemberPeriod("m1", MemberPeriod.State.NOT_SERVING, at(100), at(150), peer)
+              .polledBy(peer));
+    }
+    peersBoot();
+
+    assertThat(assess(400).timeline().harms())
+        .filteredOn(each -> each.is(Harm.Kind.NO_QUORUM))
+        .extracting(Harm::from)
+        .containsExactly(at(150));
+  }
+
+  @Test
+  void joinsACutThatLostItsEvidenceInTheNextRecordWithTheRefusalsOfThePeers() {
+    survivor();
+    findings.removeIf(each -> each.finding().isolated());
+    found("m1", Cause.NETWORK_PARTITION, 102, 159, new Evidence(Measure.QUORUM_UNSEEN, 1, ""));
+    found("m1", Cause.NETWORK_PARTITION, 102, 170);
+
+    assertThat(only(400).member()).isIn("m2", "m3");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"180, 1", "240, 2"})
+  void listsALinkBetweenFollowersAfterAnOutageOnlyIfItStaysDown(int until, int incidents) {
+    found(Finding.CLUSTER, Cause.PEER_LINK_DOWN, 171, until);
+    allAreWarnings();
+    survivor();
+    peersBoot();
+
+    assertThat(assess(400).incidents()).hasSize(incidents);
   }
 
   @Test

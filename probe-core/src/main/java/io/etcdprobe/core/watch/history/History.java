@@ -2,7 +2,6 @@ package io.etcdprobe.core.watch.history;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import io.etcdprobe.core.common.quorum.Majority;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.timeline.MemberPeriod;
@@ -90,9 +89,7 @@ public record History(
                   slot, own, BinaryOperator.maxBy(Comparator.comparing(History::length))));
       // Only its own intervals show that a sidecar stopped, and did not continue a record.
       for (HistoryRecord record : one.records) {
-        List<MemberPeriod> periods = new ArrayList<>(one.periods(record));
-        periods.addAll(one.poweredOff(record, all));
-        records.add(record.with(periods, !one.lasts(record)).withCulpritsOf(named));
+        records.add(record.with(one.periods(record), !one.lasts(record)).withCulpritsOf(named));
       }
     }
     histories.forEach(
@@ -124,76 +121,8 @@ public record History(
     return new History(time, intervals, records.stream().filter(each -> !each.ofPeer()).toList());
   }
 
-  /**
-   * Returns the times in which a record's members were down before they refused connections.
-   *
-   * <p>A host without power is as silent as one behind a broken link, so one sidecar cannot prove
-   * that the quorum was lost. But the sidecars on such hosts record nothing either, while they
-   * would record a broken link.
-   *
-   * @param all the histories of the cluster's sidecars, including this one
-   */
-  private List<MemberPeriod> poweredOff(HistoryRecord record, List<History> all) {
-    List<MemberPeriod> down =
-        record.periods().stream().filter(each -> each.is(State.DOWN)).toList();
-    if (down.isEmpty() || all.size() < record.names().size()) {
-      return List.of();
-    }
-    List<MemberPeriod> silences =
-        MemberPeriod.joined(
-            records.stream()
-                .flatMap(each -> each.periods().stream())
-                .filter(each -> each.is(State.NOT_SERVING))
-                .toList(),
-            Timeline.GAP);
-    List<MemberPeriod> off = new ArrayList<>();
-    for (MemberPeriod silent : silences) {
-      down.stream()
-          .filter(each -> each.member().equals(silent.member()))
-          .filter(
-              each -> each.overlaps(silent.to(), silent.to().plus(Timeline.GAP.multipliedBy(2))))
-          .filter(
-              each -> each.from().isAfter(silent.from()) && stoppedSidecars(silent, silences, all))
-          .findFirst()
-          .ifPresent(boot -> off.add(silent.as(State.DOWN, silent.from(), boot.from())));
-    }
-    return off;
-  }
-
-  /**
-   * Returns whether too many members were silent for a quorum, and one sidecar has a gap for each
-   * of them.
-   */
-  private static boolean stoppedSidecars(
-      MemberPeriod silent, List<MemberPeriod> silences, List<History> all) {
-    List<MemberPeriod> together =
-        silences.stream().filter(each -> each.overlaps(silent.from(), silent.to())).toList();
-    List<History> unmatched = new ArrayList<>(all);
-    // A longer silence fits fewer gaps, so it chooses first.
-    for (MemberPeriod each :
-        together.stream()
-            .sorted(
-                Comparator.comparing((MemberPeriod one) -> Duration.between(one.to(), one.from())))
-            .toList()) {
-      Optional<History> own =
-          unmatched.stream()
-              .filter(history -> history.gaps().stream().anyMatch(gap -> gap.covers(each)))
-              .findFirst();
-      if (own.isEmpty()) {
-        return false;
-      }
-      unmatched.remove(own.get());
-    }
-    return Majority.lost(together.size(), all.size());
-  }
-
   /** A time in which a sidecar recorded nothing. */
-  public record Gap(Instant from, Instant to) {
-    private boolean covers(MemberPeriod period) {
-      return from.isBefore(period.from().plus(Timeline.GAP))
-          && to.isAfter(period.to().minus(Timeline.GAP));
-    }
-  }
+  public record Gap(Instant from, Instant to) {}
 
   /**
    * Returns the times between its first and last data in which the sidecar recorded nothing, oldest

@@ -138,6 +138,19 @@ class PeerLinkTest {
   }
 
   @Test
+  void waitsForTheFollowersToReconnectAfterAnOutage() {
+    assertThat(found(backFor("m2", 8), backFor("m3", 8))).isEmpty();
+    assertThat(found(backFor("m2", 25), backFor("m3", 25))).hasSize(1);
+  }
+
+  private static Samples backFor(String name, int seconds) {
+    return Samples.follower(name)
+        .silent(ReadError.Kind.TIMEOUT, 10)
+        .byLabel(EtcdMetric.ACTIVE_PEERS, Map.of("leader", 1.0))
+        .healthy(seconds);
+  }
+
+  @Test
   void doesNotBlameTheLinkToAMemberThatIsDownOrIsolated() {
     Samples down = Samples.follower("m3").healthy(15).silent(ReadError.Kind.TIMEOUT, 15);
     Samples isolated =

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.rule.network;
 
+import io.etcdprobe.core.common.quorum.Majority;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.finding.Cause;
@@ -27,6 +28,10 @@ import java.util.Optional;
  * how the broken link is detected.
  */
 final class FollowerLinks {
+
+  /** After an outage, connections to a host that has booted can stay stale for this long. */
+  private static final long RECONNECT_NANOS = 20 * Lookback.SECOND;
+
   private FollowerLinks() {}
 
   /** Returns the followers that count too few keepalive messages, unless the kernel shows why. */
@@ -34,6 +39,7 @@ final class FollowerLinks {
     ClusterWindow cluster = facts.window();
     MemberWindow leader = cluster.leader().orElse(null);
     if (leader == null
+        || reconnecting(cluster)
         || kernelSeesIt(facts)
         || KernelLink.all(facts).stream().anyMatch(each -> each.is(PathState.Fault.LOSES))) {
       return Optional.empty();
@@ -49,6 +55,18 @@ final class FollowerLinks {
         : Optional.of(
             down(names, leader)
                 .evidence("members_lacking_a_link", names.size(), EtcdMetric.PEER_RECEIVED_BYTES));
+  }
+
+  /** Returns whether, a moment ago, too many members for a quorum did not respond. */
+  private static boolean reconnecting(ClusterWindow cluster) {
+    long away =
+        cluster.members().stream()
+            .filter(member -> !member.learner())
+            .filter(member ->
+                Lookback.within(member.raft(), cluster.nowNanos(), RECONNECT_NANOS).stream()
+                    .anyMatch(reading -> !reading.ok()))
+            .count();
+    return away > 0 && Majority.lost(away, cluster.voters());
   }
 
   /** Describes that the named followers lack a link. */
