@@ -56,6 +56,12 @@ public record LocalEtcd(
         : " (" + distribution + (ofNode ? "" : ", not this node's member") + ")";
   }
 
+  /** Returns a copy that does not run. */
+  public LocalEtcd stopped() {
+    return new LocalEtcd(
+        distribution, ofNode, false, endpoint, dataDirectory, usableWalDirectory, log, access, timing);
+  }
+
   /** Returns the IDs in the member's WAL, or null if it cannot be read. */
   public StoredMembers.@Nullable Owner storedOwner() {
     if (usableWalDirectory != null && !usableWalDirectory.equals(dataDirectory)) {

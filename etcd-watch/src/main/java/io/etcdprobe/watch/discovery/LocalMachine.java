@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.discovery;
 
+import io.etcdprobe.fsync.host.look.Processes;
 import com.fasterxml.jackson.core.type.TypeReference;
 import io.etcdprobe.core.check.Supervision;
 import io.etcdprobe.core.common.installation.Installation;
@@ -64,6 +65,9 @@ public final class LocalMachine {
   private static final Input<Found> FOUND = Input.of("etcd", Found.class).as(Input.Role.SETUP);
 
   private static final Input<String> PORT_TAKEN = Input.of("port taken", String.class);
+
+  private static final Input<Boolean> DISPLACED =
+      Input.of("displaced from port", Boolean.class).as(Input.Role.OPTIONAL);
 
   private static final Input<Boolean> LOCAL = Input.of("is local", Boolean.class);
 
@@ -146,6 +150,23 @@ public final class LocalMachine {
   /** See {@link EtcdFinder#portTaken}. */
   public @Nullable String portTaken(URI endpoint) {
     return inputs.readOrNull(PORT_TAKEN, () -> finder.portTaken(endpoint));
+  }
+
+  /**
+   * Returns whether another program, such as a load balancer, listens at the endpoint of the node's
+   * member, while no process has that member's database open.
+   */
+  public boolean displaced(LocalEtcd etcd) {
+    return Boolean.TRUE.equals(inputs.readOrNull(DISPLACED, () -> readDisplaced(etcd)));
+  }
+
+  private @Nullable Boolean readDisplaced(LocalEtcd etcd) {
+    Path data = etcd.dataDirectory();
+    if (!finder.isSystem() || data == null || finder.processes().using(data).isPresent()) {
+      return null;
+    }
+    return LocalEndpoint.socket(ClientUrl.of(etcd.endpoint())).stream()
+        .anyMatch(socket -> Processes.SYSTEM.isOtherProgram(socket, Duration.ofSeconds(1)));
   }
 
   /** See {@link EtcdFinder#log}. */

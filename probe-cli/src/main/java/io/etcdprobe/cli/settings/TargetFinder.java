@@ -85,6 +85,10 @@ public final class TargetFinder {
         settings.endpointsGiven()
             ? atEndpoints(settings, machine)
             : onThisMachine(settings, machine);
+    LocalEtcd local = found.local();
+    if (local != null && local.ofNode() && !found.endpointsChosen() && machine.displaced(local)) {
+      return new Target.Stopped(found.settings(), local.stopped());
+    }
     // In a container, etcd can be reachable although its process is not visible.
     return switch (found) {
       case Target.Stopped(Settings completed, LocalEtcd etcd) when accepts(completed, machine) ->

@@ -1,5 +1,7 @@
 package io.etcdprobe.fsync.host.look;
 
+import java.util.HashSet;
+import java.util.Set;
 import io.etcdprobe.core.look.Seen;
 import io.etcdprobe.core.look.Share;
 import io.etcdprobe.fsync.host.facts.ProcFs;
@@ -69,6 +71,27 @@ public record Processes(Path proc) {
   /** Returns the processes with a name. */
   public Seen named(String name) {
     return Seen.of(others().map(pid -> share(pid, 1)).filter(each -> each.name().equals(name)));
+  }
+
+  /**
+   * Returns whether a socket is known to belong to another program than etcd. An etcd with an
+   * unusual name is recognized by its open database.
+   */
+  public boolean isOtherProgram(long socket, Duration limit) {
+    Set<Long> holders = new HashSet<>();
+    Set<Long> members = new HashSet<>();
+    openFiles(System.nanoTime() + limit.toNanos())
+        .forEach(each -> {
+          if (each.target().equals("socket:[" + socket + "]")) {
+            holders.add(each.pid());
+          } else if (each.target().endsWith("/member/snap/db")) {
+            members.add(each.pid());
+          }
+        });
+    return !holders.isEmpty()
+        && holders.stream()
+            .noneMatch(
+                pid -> members.contains(pid) || share(pid, 0).name().matches("(etcd|k3s).*"));
   }
 
   Share share(long pid, double amount) {
