@@ -363,11 +363,13 @@ final class Check {
       return report;
     }
     LogSource log = supervisedLog(target).orElseGet(() -> machine.logOfStarts(target.local()));
-    return log == null
-        ? report
-        : new SupervisionText(report, node, installation)
-            .withRestartLoop(
-                PastCheck.starts(environment, log), false, machine.throttling(target.local()));
+    if (log == null) {
+      return report;
+    }
+    MemberLog starts = PastCheck.starts(environment, log);
+    SupervisionText text = new SupervisionText(report, node, installation);
+    CheckReport looping = text.withRestartLoop(starts, false, machine.throttling(target.local()));
+    return looping.equals(report) ? text.notServing(starts) : looping;
   }
 
   /** Returns the report of this node's sidecar, or null if it has no current one on the target. */

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.explain;
 
+import java.util.Set;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.LineOrder;
@@ -27,6 +28,16 @@ public record MemberLog(
 
   /** How long a log may go on after the error that ended the process, as it shuts down. */
   private static final long SHUTDOWN_NANOS = Duration.ofSeconds(60).toNanos();
+
+  private static final Set<Cause> OBSTACLES =
+      Set.of(
+          Cause.OTHER_CLUSTER,
+          Cause.CERTIFICATE,
+          Cause.CERTIFICATE_EXPIRY,
+          Cause.CERTIFICATE_FILE,
+          Cause.ONE_SIDED_TLS,
+          Cause.NAME_LOOKUP,
+          Cause.DATABASE_LOCKED);
 
   /** Returns whether a member wrote this log, or one of several that were read together. */
   public boolean isOf(String name) {
@@ -77,6 +88,16 @@ public record MemberLog(
                 .anyMatch(each -> each.is(EventType.FAILED_START) && each.toNanos() >= lastStart))
         .flatMap(each -> each.culprit().stream())
         .filter(each -> each.failedStarts() > 0)
+        .findFirst();
+  }
+
+  /** Returns what keeps a running member from its peers or its data, if it was logged since. */
+  public Optional<Incident.Culprit> obstacle(Instant from) {
+    return incidents().reversed().stream()
+        .flatMap(each -> each.culprit().stream())
+        .filter(each -> OBSTACLES.contains(each.cause()))
+        .filter(each ->
+            each.evidence().stream().anyMatch(event -> instant(event.toNanos()).isAfter(from)))
         .findFirst();
   }
 

@@ -1,5 +1,6 @@
 package io.etcdprobe.export.text.check;
 
+import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.availability.ClusterAvailability;
 import io.etcdprobe.core.availability.MemberAvailability;
 import io.etcdprobe.core.check.CheckReport;
@@ -62,6 +63,18 @@ public record SupervisionText(CheckReport present, Supervision node, Installatio
 
   /** The ends of a process that say nothing against starting it again. */
   private static final Set<How> OUTSIDE = EnumSet.of(How.ON_REQUEST, How.CLEANLY, How.KILLED);
+
+  /** etcd repeats an error that keeps it from serving within this time. */
+  private static final Duration STILL_LOGGED = Duration.ofMinutes(1);
+
+  /** The steps for a member that has started a cluster of its own. */
+  private static final List<Step> REJOIN =
+      List.of(
+          Step.of("If the other members have your data, stop etcd here.").as(Step.Action.STOP),
+          Step.of("Move the directory \"member\" out of its data directory, and keep it."),
+          Step.changeFlags(
+              "Then join their cluster", null, List.of("--initial-cluster-state=existing")),
+          Step.of("If they reject it, follow \"Replace a member\" in docs/runbook.md."));
 
   /** Returns the result for a running member, with its failures since a time, and its limits. */
   public CheckReport running(Instant from) {
@@ -169,6 +182,38 @@ public record SupervisionText(CheckReport present, Supervision node, Installatio
         .withRows(rows)
         .withLead(
             headline, present.impact(), ownFault && !steps.isEmpty() ? steps : present.next());
+  }
+
+  /** Returns the result with the reason in the log why the running member does not serve. */
+  public CheckReport notServing(MemberLog log) {
+    Culprit reason = log.obstacle(present.time().minus(STILL_LOGGED)).orElse(null);
+    boolean unexplained =
+        Optional.ofNullable(present.watch()).flatMap(WatchReport::lead).stream()
+            .map(Finding::cause)
+            .allMatch(each ->
+                MISSING.contains(each) || each == Cause.NOT_SERVING || each == Cause.UNRESPONSIVE);
+    if (reason == null || !unexplained) {
+      return present;
+    }
+    String self = installation.member();
+    boolean own =
+        log.explanation() != null
+            && log.explanation().members().stream()
+                .anyMatch(each -> each.member().equals(reason.member()));
+    boolean apart = own && reason.cause() == Cause.OTHER_CLUSTER;
+    return present
+        .withOnly(
+            new Item(Topic.LOG, present.status(), "etcd " + reason.evidence().getFirst().text()))
+        .withLead(
+            present.headline() + ". Reason in its log: " + reason.why(),
+            apart
+                ? "Requests through " + self + " fail. The other members run as another cluster."
+                : present.impact(),
+            apart
+                ? REJOIN
+                : reason.advice().stream()
+                    .map(step -> own && step.isOn(reason.member()) ? step.here() : step)
+                    .toList());
   }
 
   /** Returns the result with the reason why the member is down. */
