@@ -1,5 +1,7 @@
 package io.etcdprobe.watch.discovery;
 
+import io.etcdprobe.core.common.installation.InstallationKind;
+import io.etcdprobe.core.look.Denial;
 import io.etcdprobe.fsync.host.look.Processes;
 import com.fasterxml.jackson.core.type.TypeReference;
 import io.etcdprobe.core.check.Supervision;
@@ -100,6 +102,11 @@ public final class LocalMachine {
       Input.of("throttling", Throttling.class).as(Input.Role.OPTIONAL);
 
   private static final Input<Seen> LOOK = Input.of("look at", Seen.class).as(Input.Role.OPTIONAL);
+
+  private static final Input<Denial> DENIAL =
+      Input.of("permissions", Denial.class).as(Input.Role.OPTIONAL);
+
+  private static final Duration LOOK_LIMIT = Duration.ofSeconds(4);
 
   private final EtcdFinder finder;
 
@@ -337,8 +344,22 @@ public final class LocalMachine {
         LOOK.about(look.key()),
         () ->
             finder.isSystem() && Files.isReadable(Path.of("/proc/1/environ"))
-                ? TimeLimit.read(Duration.ofSeconds(4), reader)
+                ? TimeLimit.read(LOOK_LIMIT, reader)
                 : null);
+  }
+
+  /** Returns the owners and modes that explain a stopped member's error, or null if none do. */
+  public @Nullable Denial denial(Installation installation, String error)
+      throws InterruptedException {
+    Permissions permissions =
+        new Permissions(
+            new RootSettings(finder, installation.service().text()), installation.dataDirectory());
+    // Docker's paths and users are those of the container.
+    return installation.kind() == InstallationKind.DOCKER
+        ? null
+        : inputs.readOrNull(
+            DENIAL,
+            () -> TimeLimit.<Denial>read(LOOK_LIMIT, () -> permissions.explain(error), null));
   }
 
   private static List<StorageStack> stacksByPath(String directory) {

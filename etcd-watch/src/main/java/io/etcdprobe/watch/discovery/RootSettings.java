@@ -1,5 +1,7 @@
 package io.etcdprobe.watch.discovery;
 
+import java.util.Optional;
+import java.util.Map;
 import io.etcdprobe.core.common.text.Argument;
 import io.etcdprobe.core.common.text.Argument.Trusted;
 import io.etcdprobe.core.common.text.Argument.Untrusted;
@@ -23,6 +25,9 @@ record RootSettings(EtcdFinder finder, String unit) {
       List.of("/etc/systemd/system/", "/usr/lib/systemd/system/", "/lib/systemd/system/");
   private static final Pattern ENVIRONMENT_FILE = Pattern.compile("(?m)^EnvironmentFile=-?(/\\S+)");
   private static final Pattern CONFIG_FILE = setting("config-file", "ETCD_CONFIG_FILE");
+  private static final Pattern ANY_FILE =
+      setting("(?:cert|key|ca|config)-file", "ETCD_\\w*(?:CERT|KEY|CA|CONFIG)_FILE");
+  private static final String RKE2_MANIFEST = "/var/lib/rancher/rke2/agent/pod-manifests/etcd.yaml";
   private static final Pattern DATA_DIR = setting("data-dir", "ETCD_DATA_DIR");
 
   private static Pattern setting(String flag, String variable) {
@@ -75,6 +80,48 @@ record RootSettings(EtcdFinder finder, String unit) {
   /** Returns a file that a layout or the unit names, with its origin. */
   Argument settingsFile(String file) {
     return vouch(finder.path(file), true).with(file);
+  }
+
+  /** Returns the certificate, key and configuration files that root or the distribution names. */
+  List<Path> files() {
+    Stream<String> usual =
+        finder
+            .installedLayouts()
+            .flatMap(layout ->
+                Stream.concat(
+                    layout.defaults().entrySet().stream()
+                        .filter(each -> each.getKey().endsWith("-file"))
+                        .map(Map.Entry::getValue),
+                    Stream.of(layout.settingsFile()).filter(file -> file.endsWith("/config"))));
+    return Stream.concat(usual, values(ANY_FILE, texts())).map(finder::path).distinct().toList();
+  }
+
+  /** Returns one of the {@link #files} or a directory above etcd's files, with its origin. */
+  Argument changeable(Path path) {
+    return ForeignFiles.isProtected(path)
+        ? vouch(path, true)
+        : new Untrusted(OneLine.of(path.toString()), "another user can change this path");
+  }
+
+  /** Returns the last value that root has set for a key in the unit or in a static pod. */
+  Optional<Argument> account(String unitKey, String podKey) {
+    Pattern setting =
+        Pattern.compile("(?m)^(?:%s=| +%s: )(\\w[\\w.-]*)$".formatted(unitKey, podKey));
+    List<String> texts = new ArrayList<>(texts());
+    texts.addAll(read(Stream.of(RKE2_MANIFEST)));
+    return values(setting, texts).reduce((_, last) -> last).map(Trusted::new);
+  }
+
+  /** Returns the fields of a user's line in /etc/passwd, given its name or its ID. */
+  List<Argument> passwd(String user) {
+    return read(Stream.of("/etc/passwd")).stream()
+        .flatMap(String::lines)
+        .map(line -> List.of(line.split(":", -1)))
+        .filter(each -> each.size() > 3 && (each.get(0).equals(user) || each.get(2).equals(user)))
+        .limit(1)
+        .flatMap(List::stream)
+        .<Argument>map(Trusted::new)
+        .toList();
   }
 
   /** The kernel shows the path of an open file without its links. */

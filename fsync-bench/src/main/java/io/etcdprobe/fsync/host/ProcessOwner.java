@@ -149,6 +149,15 @@ public record ProcessOwner(long uid, Set<Long> groups, boolean superuser) {
     return may(inode, WRITE | SEARCH);
   }
 
+  /**
+   * Returns whether this user may use a file or directory, whatever the directories above it allow.
+   *
+   * @param access the sum of 4 to read, 2 to write and 1 to search
+   */
+  public boolean may(Path path, int access) throws IOException {
+    return may(Inode.of(path), access);
+  }
+
   boolean mayRead(Inode file) {
     return may(file, READ);
   }

@@ -1,5 +1,6 @@
 package io.etcdprobe.cli.check;
 
+import io.etcdprobe.core.look.Denial;
 import io.etcdprobe.cli.common.Environment;
 import io.etcdprobe.cli.common.Interrupt;
 import io.etcdprobe.cli.common.StopSignals;
@@ -692,9 +693,14 @@ final class Check {
         installation(target), process, local == null ? null : local.dataDirectory());
   }
 
-  private CheckReport down(CheckReport present, Supervision node, MemberLog log, Target target) {
+  private CheckReport down(CheckReport present, Supervision node, MemberLog log, Target target)
+      throws InterruptedException {
     exit = KernelQuestion.ofExit(present.time(), node, log);
-    return new SupervisionText(present.with(node, log), node, installation(target)).down(log);
+    Installation installation = installation(target);
+    CheckReport down = new SupervisionText(present.with(node, log), node, installation).down(log);
+    String error = log.deniedAccess().orElse(null);
+    Denial denial = error == null ? null : machine.denial(installation, error);
+    return denial == null ? down : down.withNext(denial.resolve(down.next()));
   }
 
   private static String place(Target target) throws UsageException {

@@ -117,6 +117,7 @@ public enum Topic implements Keyed {
           VIEW_MISSING,
           CLOCK,
           CONFIGURATION,
+          PERMISSION_DENIED,
           PORT_IN_USE,
           JOIN_FAILED ->
           SETTINGS;

@@ -74,6 +74,15 @@ public record MemberLog(
         .findFirst();
   }
 
+  /** Returns the error with which the member exited, if it may be about a file's permissions. */
+  public Optional<String> deniedAccess() {
+    return exit()
+        .filter(
+            each -> each.cause() == Cause.PERMISSION_DENIED || each.cause() == Cause.CERTIFICATE_FILE)
+        .map(each -> each.evidence().getFirst().quote())
+        .filter(error -> !error.contains("no such file"));
+  }
+
   /** Returns what ends the member's starts, if the log ends in a restart loop. */
   public Optional<Incident.Culprit> restartLoop() {
     long lastStart =

@@ -374,6 +374,11 @@ public enum Cause implements Keyed {
           "Check the names, addresses, dates and issuer of each certificate",
           HostCommand.CERTIFICATE_DETAILS),
       Step.of("Compare the clocks too.")),
+  /** The member's user may not use one of its files or directories. */
+  PERMISSION_DENIED(
+      "permission denied",
+      Step.run("Check that etcd's user can access the path in the error", HostCommand.FILE_ACCESS)
+          .on("%")),
   /** The member cannot start with its current configuration on this host. */
   CERTIFICATE_FILE(
       "certificate or key file missing or unreadable",
@@ -482,6 +487,7 @@ public enum Cause implements Keyed {
                   DISK_ERROR,
                   MEMBER_REMOVED,
                   CERTIFICATE_FILE,
+                  PERMISSION_DENIED,
                   PORT_IN_USE,
                   CONFIGURATION,
                   DATA_VERSION,
@@ -510,6 +516,7 @@ public enum Cause implements Keyed {
               MEMBER_REMOVED,
               CONFIGURATION,
               CERTIFICATE_FILE,
+              PERMISSION_DENIED,
               PORT_IN_USE,
               ADDRESS_MISMATCH,
               NAME_LOOKUP,

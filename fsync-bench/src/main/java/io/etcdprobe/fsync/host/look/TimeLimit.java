@@ -17,13 +17,20 @@ public final class TimeLimit {
   /** Returns what the reader saw, {@link Seen#TIMED_OUT} if it hangs, or null if it failed. */
   public static @Nullable Seen read(Duration limit, Callable<@Nullable Seen> reader)
       throws InterruptedException {
-    FutureTask<@Nullable Seen> task = new FutureTask<>(reader);
+    return read(limit, reader, Seen.TIMED_OUT);
+  }
+
+  /** Returns what the reader saw, the given value if it hangs, or null if it failed. */
+  public static <T> @Nullable T read(
+      Duration limit, Callable<@Nullable T> reader, @Nullable T timedOut)
+      throws InterruptedException {
+    FutureTask<@Nullable T> task = new FutureTask<>(reader);
     Thread.ofPlatform().daemon().name("look").start(task);
     try {
       return task.get(limit.toNanos(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException hangs) {
       task.cancel(true);
-      return Seen.TIMED_OUT;
+      return timedOut;
     } catch (ExecutionException unreadable) {
       return null;
     }
