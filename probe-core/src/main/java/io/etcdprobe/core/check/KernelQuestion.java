@@ -96,10 +96,16 @@ public record KernelQuestion(
     return blamed.equals(member) || blamed.equals(Finding.CLUSTER);
   }
 
-  /** Returns whether a line is worth showing. This node's disk cannot affect another member. */
+  /**
+   * Returns whether a line is worth showing. This node's disk cannot affect another member, and a
+   * killed etcd need not be this node's member.
+   */
   public boolean fits(KernelMessage message) {
     return switch (message.kind()) {
-      case KILLED -> !down || message.time().isAfter(from.minus(SKEW));
+      case KILLED ->
+          cause != null
+              && (message.explains(cause) || cause.ofOutage() || cause == Cause.NOT_SERVING)
+              && (!down || message.time().isAfter(from.minus(SKEW)));
       case LINK, EVIDENCE -> true;
       default -> cause != null;
     };

@@ -64,7 +64,7 @@ public record KernelMessage(
   /** Returns whether this line can be the reason for a problem of its node's member. */
   public boolean explains(Cause problem) {
     return switch (problem) {
-      case MEMBER_DOWN, OUT_OF_MEMORY -> kind == Kind.KILLED;
+      case MEMBER_DOWN, OUT_OF_MEMORY, MEMORY_LIMIT, RESTART_LOOP -> kind == Kind.KILLED;
       case DISK_ERROR -> kind.ofStorage();
       case DISK_SLOW, DISK_STALL, WRITES_STALLED, STORAGE_DEGRADED -> ofDevice();
       default -> kind == Kind.LINK && problem.ofLink();

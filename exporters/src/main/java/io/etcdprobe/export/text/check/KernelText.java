@@ -1,5 +1,7 @@
 package io.etcdprobe.export.text.check;
 
+import io.etcdprobe.core.finding.Cause;
+import java.util.stream.Stream;
 import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.check.CheckReport.Item;
 import io.etcdprobe.core.check.KernelQuestion;
@@ -34,10 +36,14 @@ public record KernelText(CheckReport report, KernelQuestion question, List<Strin
     List<Step> steps = log.resolve(report.next(), reason);
     String headline = report.headline();
     if (reason != null && !question.explained()) {
-      List<Step> fix = asked ? List.of() : List.of(Step.of(reason.fix()));
+      boolean killed = reason.kind() == KernelMessage.Kind.KILLED;
+      List<Step> limit = killed ? liftLimit(log.member()) : List.of();
+      List<Step> fix = asked || !limit.isEmpty() ? limit : List.of(Step.of(reason.fix()));
       steps =
-          question.down()
-              ? Step.concat(fix, steps.stream().filter(each -> !readsEtcdLog(each)).toList())
+          question.down() || killed
+              ? Step.concat(
+                  fix,
+                  steps.stream().filter(each -> !readsEtcdLog(each) && !fix.contains(each)).toList())
               : Step.concat(steps, fix);
       headline += ". The kernel logged that " + reason.meaning();
     }
@@ -46,6 +52,15 @@ public record KernelText(CheckReport report, KernelQuestion question, List<Strin
         .withReasonsFrom(log)
         .withRows(worthARow ? List.of(row(log, reason)) : List.of())
         .withLead(headline, report.impact(), steps);
+  }
+
+  /** Returns the steps for a member's memory limit, if that was measured. */
+  private List<Step> liftLimit(String member) {
+    return Stream.ofNullable(report.watch())
+        .flatMap(watch -> watch.findings().stream())
+        .filter(each -> each.cause() == Cause.MEMORY_LIMIT && each.member().equals(member))
+        .flatMap(each -> each.advice().stream())
+        .toList();
   }
 
   private boolean readsEtcdLog(Step step) {
