@@ -97,6 +97,11 @@ record Handshake(String host, Reason reason, String error, boolean clientPort) {
         + (error.isEmpty() ? "" : ": " + error);
   }
 
+  /** Returns whether a caller on this host had a certificate that is not for clients. */
+  boolean localWithWrongUsage() {
+    return (host.startsWith("127.") || host.equals("[::1]")) && error.endsWith(" key usage");
+  }
+
   /** Returns whether the line is known to need no action. */
   boolean harmless() {
     return reason == Reason.CLOSED || reason == Reason.OWN_REQUEST;

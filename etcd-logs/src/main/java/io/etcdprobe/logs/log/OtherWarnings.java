@@ -87,6 +87,8 @@ final class OtherWarnings {
   private boolean unexplained;
   private boolean unknown;
   private @Nullable TimeRange failedChecks;
+  private @Nullable LogLine wrongUsage;
+  private @Nullable LogLine gatewayFailed;
 
   /** Returns the line that rules out OK, or else the first that reports a failure, or null. */
   @Nullable LoggedError first() {
@@ -131,6 +133,12 @@ final class OtherWarnings {
   void take(LogRecord record, OwnText own, @Nullable LogMessage message, LogLine line) {
     Level level = record.level();
     LogStream writer = line.writer();
+    if (message != null
+        && message.text().contains("addrConn.createTransport")
+        && own.contains("remote error: tls: ")) {
+      gatewayFailed = line;
+      checkGateway(line);
+    }
     if (level == Level.INFO || level == Level.NOTICE) {
       return;
     }
@@ -179,6 +187,10 @@ final class OtherWarnings {
 
   /** Counts a failed handshake that is no event. It never rules out OK. */
   void note(LogRecord record, Handshake handshake, LogLine line) {
+    if (handshake.localWithWrongUsage()) {
+      wrongUsage = line;
+      checkGateway(line);
+    }
     Series same =
         series.computeIfAbsent(
             "handshake " + handshake.reason() + handshake.error().split(": current time", 2)[0],
@@ -188,6 +200,24 @@ final class OtherWarnings {
       same.meaning = handshake.meaning();
       same.harmless = handshake.harmless();
       same.sample = record.sample();
+    }
+  }
+
+  /**
+   * Adds an event if both ends of the gateway's connection have logged its failure. The gateway
+   * presents the server certificate as a client.
+   */
+  private void checkGateway(LogLine line) {
+    if (wrongUsage != null
+        && gatewayFailed != null
+        && wrongUsage.writer().equals(gatewayFailed.writer())
+        && Math.abs(wrongUsage.at() - gatewayFailed.at()) <= 2 * SECOND) {
+      line.quoted(
+          EventType.FAILED,
+          "",
+          "rejected its own gateway: x509: certificate specifies an incompatible key usage");
+      wrongUsage = null;
+      gatewayFailed = null;
     }
   }
 
