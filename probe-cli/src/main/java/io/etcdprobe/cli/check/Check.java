@@ -261,7 +261,9 @@ final class Check {
   }
 
   private WatchReport report(ClusterProbe probe) {
-    return request.localOnly() ? probe.latest().of(probe.watch().localMember()) : probe.latest();
+    String member = probe.watch().localMember();
+    WatchReport all = probe.latest();
+    return request.localOnly() ? all.of(member) : probe.onNode() ? all.preferring(member) : all;
   }
 
   /** Starts to read the history. Returns null if only the present is checked. */
@@ -393,7 +395,8 @@ final class Check {
           default -> "";
         };
     WatchReport all = withSteps(sidecar, target);
-    WatchReport watch = request.localOnly() ? all.of(sidecar.member()) : all;
+    WatchReport watch = 
+        request.localOnly() ? all.of(sidecar.member()) : all.preferring(sidecar.member());
     CheckReport present =
         new ClusterChecklist(watch).report(tool(), label + " through this node's sidecar");
     return past == null

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.finding;
 
+import io.etcdprobe.core.common.stall.WaitReason;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
@@ -242,5 +243,25 @@ public record Finding(
   /** Returns the status of the worst finding, or {@link Status#OK} if none needs action. */
   public static Status worst(List<Finding> findings) {
     return findings.stream().map(each -> each.severity.status()).reduce(Status.OK, Status::worse);
+  }
+
+  /**
+   * Returns whether this can lead in place of another member's finding. That one must not be much
+   * worse, name a reason that this one lacks, or have a step that protects the clients.
+   */
+  boolean isLike(Finding other) {
+    return cause == other.cause
+        && severity == other.severity
+        && 2 * delayNanos() >= other.delayNanos()
+        && (namesReason() || !other.namesReason())
+        && other.advice.stream().noneMatch(Step::protectsClients);
+  }
+
+  private long delayNanos() {
+    return Math.max(stallNanos(), impact == null ? 0 : impact.delayNanos());
+  }
+
+  private boolean namesReason() {
+    return (reason != null && reason.kind() != WaitReason.DISK) || !contributors().isEmpty();
   }
 }

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.finding;
 
+import java.util.Comparator;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.etcdprobe.core.availability.ClusterAvailability;
@@ -208,6 +209,26 @@ public record WatchReport(
   /** Returns the finding that the headline names, if any needs action. */
   public Optional<Finding> lead() {
     return findings.stream().filter(each -> each.severity() != Severity.INFO).findFirst();
+  }
+
+  /** Returns a copy in which a member leads if its problem is like the leading one. */
+  public WatchReport preferring(String member) {
+    Finding own =
+        lead()
+            .flatMap(lead ->
+                findings.stream()
+                    .filter(each -> each.member().equals(member) && each.isLike(lead))
+                    .findFirst())
+            .orElse(null);
+    return own == null
+        ? this
+        : withIncidents(
+            incidents.stream()
+                .sorted(
+                    Comparator.comparing(
+                        each -> !each.member().equals(member) || each.cause() != own.cause()))
+                .toList(),
+            findings.stream().sorted(Comparator.comparing(each -> !each.isSameAs(own))).toList());
   }
 
   /** Returns the problems, without those of the setup. They make a sidecar poll often. */
