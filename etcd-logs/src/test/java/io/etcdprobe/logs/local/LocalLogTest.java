@@ -443,4 +443,19 @@ class LocalLogTest {
     assertThat(exit(started)).isEmpty();
     assertThat(exit(started + failed)).contains(Cause.CERTIFICATE_FILE);
   }
+
+  @ParameterizedTest
+  @CsvSource({"PT1S, true", "PT10M, false"})
+  void takesOnlyARecentErrorForWhatKeepsAMemberFromServing(Duration ago, boolean current)
+      throws Exception {
+    String mismatch =
+        "\"msg\":\"request sent was ignored by remote peer due to cluster ID mismatch\","
+            + "\"remote-peer-id\":\"%s\",\"error\":\"cluster ID mismatch\"";
+    String log =
+        line(ago, "warn", mismatch.formatted("25d6c83b370ba460"))
+            + line(ago, "warn", mismatch.formatted("84f6e37d896118ce"));
+
+    assertThat(read(file(log)).obstacle(NOW.minusSeconds(60)).map(Incident.Culprit::cause))
+        .isEqualTo(current ? Optional.of(Cause.OTHER_CLUSTER) : Optional.empty());
+  }
 }

@@ -209,6 +209,7 @@ class StartFailuresTest {
       textBlock =
           """
           port-in-use  | listen tcp 192.0.2.1:2380: bind: address already in use
+          permission-denied | cannot access data directory: open /data/.touch: permission denied
           data-damaged | panic: page 812 already freed~goroutine 1 [running]:~go.etcd.io/bbolt.(*freelist).free()
           member-down  | a reason that nobody has seen yet
           """)
@@ -299,5 +300,23 @@ class StartFailuresTest {
 
     assertThat(answer(plain + refused)).isEqualTo("EXPLAINED m1: configuration");
     assertThat(answer(HEALTHY + "[pod/etcd-0/backup] " + refused)).isEqualTo("QUIET");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"127.0.0.1, 28, true", "[::1], 28, true", "192.0.2.9, 28, false", "[::1], 58, false"})
+  void blamesTheServerCertificateOnlyIfTheRejectedCallerIsTheGateway(
+      String caller, int second, boolean blamed) {
+    String log =
+        """
+        Jun 16 09:22:28 m1 etcd[7]: {"level":"warn","ts":"2025-06-16T09:22:28.5Z",\
+        "caller":"embed/config_logging.go:169","msg":"rejected connection","remote-addr":"%s:35480",\
+        "error":"tls: failed to verify certificate: x509: certificate specifies an incompatible key usage"}
+        Jun 16 09:22:%2$d m1 etcd[7]: 2025/06/16 09:22:%2$d WARNING: [core] grpc: \
+        addrConn.createTransport failed to connect to {Addr: "[::]:2379"}. Err: connection error: \
+        desc = "error reading server preface: remote error: tls: bad certificate"
+        """
+            .formatted(caller, second);
+
+    assertThat(answer(log).contains("m1: certificate")).isEqualTo(blamed);
   }
 }

@@ -1,6 +1,7 @@
 package io.etcdprobe.fsync.host.look;
 
 import io.etcdprobe.core.look.LocalPorts;
+import java.util.stream.LongStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.look.Seen;
@@ -191,5 +192,24 @@ class LooksTest {
     }
 
     assertThat(new Processes(root).largest().largest()).startsWith(new Share("java", 8, 500 << 10));
+  }
+
+  @Test
+  void takesAListenerForAnotherProgramOnlyIfItIsVisibleAndIsNoEtcd() throws Exception {
+    process(11, "haproxy", "socket:[1]");
+    process(12, "etcd", "socket:[2]");
+    process(13, "renamed", "socket:[3]", "/data/member/snap/db");
+    Processes processes = new Processes(root);
+
+    assertThat(LongStream.rangeClosed(1, 4).filter(each -> processes.isOtherProgram(each, PATIENT)))
+        .containsExactly(1L);
+  }
+
+  private void process(int pid, String name, String... open) throws IOException {
+    Path descriptors = Files.createDirectories(root.resolve(pid + "/fd"));
+    Files.writeString(descriptors.resolveSibling("comm"), name + "\n");
+    for (int i = 0; i < open.length; i++) {
+      Files.createSymbolicLink(descriptors.resolve(String.valueOf(i)), Path.of(open[i]));
+    }
   }
 }
