@@ -104,7 +104,7 @@ public record KernelQuestion(
     return switch (message.kind()) {
       case KILLED ->
           cause != null
-              && (message.explains(cause) || cause.ofOutage() || cause == Cause.NOT_SERVING)
+              && message.explains(cause)
               && (!down || message.time().isAfter(from.minus(SKEW)));
       case LINK, EVIDENCE -> true;
       default -> cause != null;

@@ -53,7 +53,7 @@ class NodeStepsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"m3, MEMBER_DOWN", "m1, CERTIFICATE"})
+  @CsvSource({"m3, MEMBER_DOWN", "m1, CERTIFICATE", "m1, NOT_SERVING"})
   void quotesNoKillBesideAProblemThatItCannotExplain(String member, Cause cause) {
     assertThat(afterKill(finding(member, cause)).items())
         .noneMatch(row -> row.text().contains(KILL.text()));
