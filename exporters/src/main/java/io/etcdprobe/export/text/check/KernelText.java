@@ -1,7 +1,7 @@
 package io.etcdprobe.export.text.check;
 
 import io.etcdprobe.core.finding.Cause;
-import java.util.stream.Stream;
+import java.util.Optional;
 import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.check.CheckReport.Item;
 import io.etcdprobe.core.check.KernelQuestion;
@@ -56,7 +56,7 @@ public record KernelText(CheckReport report, KernelQuestion question, List<Strin
 
   /** Returns the steps for a member's memory limit, if that was measured. */
   private List<Step> liftLimit(String member) {
-    return Stream.ofNullable(report.watch())
+    return Optional.ofNullable(report.watch()).stream()
         .flatMap(watch -> watch.findings().stream())
         .filter(each -> each.cause() == Cause.MEMORY_LIMIT && each.member().equals(member))
         .flatMap(each -> each.advice().stream())
