@@ -1,5 +1,8 @@
 package io.etcdprobe.watch.discovery;
 
+import io.etcdprobe.core.common.installation.InstallationKind;
+import io.etcdprobe.core.look.Denial;
+import io.etcdprobe.fsync.host.look.Processes;
 import com.fasterxml.jackson.core.type.TypeReference;
 import io.etcdprobe.core.check.Supervision;
 import io.etcdprobe.core.common.installation.Installation;
@@ -65,6 +68,9 @@ public final class LocalMachine {
 
   private static final Input<String> PORT_TAKEN = Input.of("port taken", String.class);
 
+  private static final Input<Boolean> DISPLACED =
+      Input.of("displaced from port", Boolean.class).as(Input.Role.OPTIONAL);
+
   private static final Input<Boolean> LOCAL = Input.of("is local", Boolean.class);
 
   private static final Input<Boolean> LISTENING = Input.of("listens at", Boolean.class);
@@ -96,6 +102,11 @@ public final class LocalMachine {
       Input.of("throttling", Throttling.class).as(Input.Role.OPTIONAL);
 
   private static final Input<Seen> LOOK = Input.of("look at", Seen.class).as(Input.Role.OPTIONAL);
+
+  private static final Input<Denial> DENIAL =
+      Input.of("permissions", Denial.class).as(Input.Role.OPTIONAL);
+
+  private static final Duration LOOK_LIMIT = Duration.ofSeconds(4);
 
   private final EtcdFinder finder;
 
@@ -146,6 +157,23 @@ public final class LocalMachine {
   /** See {@link EtcdFinder#portTaken}. */
   public @Nullable String portTaken(URI endpoint) {
     return inputs.readOrNull(PORT_TAKEN, () -> finder.portTaken(endpoint));
+  }
+
+  /**
+   * Returns whether another program, such as a load balancer, listens at the endpoint of the node's
+   * member, while no process has that member's database open.
+   */
+  public boolean displaced(LocalEtcd etcd) {
+    return Boolean.TRUE.equals(inputs.readOrNull(DISPLACED, () -> readDisplaced(etcd)));
+  }
+
+  private @Nullable Boolean readDisplaced(LocalEtcd etcd) {
+    Path data = etcd.dataDirectory();
+    if (!finder.isSystem() || data == null || finder.processes().using(data).isPresent()) {
+      return null;
+    }
+    return LocalEndpoint.socket(ClientUrl.of(etcd.endpoint())).stream()
+        .anyMatch(socket -> Processes.SYSTEM.isOtherProgram(socket, Duration.ofSeconds(1)));
   }
 
   /** See {@link EtcdFinder#log}. */
@@ -316,8 +344,22 @@ public final class LocalMachine {
         LOOK.about(look.key()),
         () ->
             finder.isSystem() && Files.isReadable(Path.of("/proc/1/environ"))
-                ? TimeLimit.read(Duration.ofSeconds(4), reader)
+                ? TimeLimit.read(LOOK_LIMIT, reader)
                 : null);
+  }
+
+  /** Returns the owners and modes that explain a stopped member's error, or null if none do. */
+  public @Nullable Denial denial(Installation installation, String error)
+      throws InterruptedException {
+    Permissions permissions =
+        new Permissions(
+            new RootSettings(finder, installation.service().text()), installation.dataDirectory());
+    // Docker's paths and users are those of the container.
+    return installation.kind() == InstallationKind.DOCKER
+        ? null
+        : inputs.readOrNull(
+            DENIAL,
+            () -> TimeLimit.<Denial>read(LOOK_LIMIT, () -> permissions.explain(error), null));
   }
 
   private static List<StorageStack> stacksByPath(String directory) {

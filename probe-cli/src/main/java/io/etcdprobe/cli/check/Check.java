@@ -1,5 +1,6 @@
 package io.etcdprobe.cli.check;
 
+import io.etcdprobe.core.look.Denial;
 import io.etcdprobe.cli.common.Environment;
 import io.etcdprobe.cli.common.Interrupt;
 import io.etcdprobe.cli.common.StopSignals;
@@ -260,7 +261,9 @@ final class Check {
   }
 
   private WatchReport report(ClusterProbe probe) {
-    return request.localOnly() ? probe.latest().of(probe.watch().localMember()) : probe.latest();
+    String member = probe.watch().localMember();
+    WatchReport all = probe.latest();
+    return request.localOnly() ? all.of(member) : probe.onNode() ? all.preferring(member) : all;
   }
 
   /** Starts to read the history. Returns null if only the present is checked. */
@@ -363,11 +366,13 @@ final class Check {
       return report;
     }
     LogSource log = supervisedLog(target).orElseGet(() -> machine.logOfStarts(target.local()));
-    return log == null
-        ? report
-        : new SupervisionText(report, node, installation)
-            .withRestartLoop(
-                PastCheck.starts(environment, log), false, machine.throttling(target.local()));
+    if (log == null) {
+      return report;
+    }
+    MemberLog starts = PastCheck.starts(environment, log);
+    SupervisionText text = new SupervisionText(report, node, installation);
+    CheckReport looping = text.withRestartLoop(starts, false, machine.throttling(target.local()));
+    return looping.equals(report) ? text.notServing(starts) : looping;
   }
 
   /** Returns the report of this node's sidecar, or null if it has no current one on the target. */
@@ -390,7 +395,8 @@ final class Check {
           default -> "";
         };
     WatchReport all = withSteps(sidecar, target);
-    WatchReport watch = request.localOnly() ? all.of(sidecar.member()) : all;
+    WatchReport watch = 
+        request.localOnly() ? all.of(sidecar.member()) : all.preferring(sidecar.member());
     CheckReport present =
         new ClusterChecklist(watch).report(tool(), label + " through this node's sidecar");
     return past == null
@@ -690,9 +696,14 @@ final class Check {
         installation(target), process, local == null ? null : local.dataDirectory());
   }
 
-  private CheckReport down(CheckReport present, Supervision node, MemberLog log, Target target) {
+  private CheckReport down(CheckReport present, Supervision node, MemberLog log, Target target)
+      throws InterruptedException {
     exit = KernelQuestion.ofExit(present.time(), node, log);
-    return new SupervisionText(present.with(node, log), node, installation(target)).down(log);
+    Installation installation = installation(target);
+    CheckReport down = new SupervisionText(present.with(node, log), node, installation).down(log);
+    String error = log.deniedAccess().orElse(null);
+    Denial denial = error == null ? null : machine.denial(installation, error);
+    return denial == null ? down : down.withNext(denial.resolve(down.next()));
   }
 
   private static String place(Target target) throws UsageException {
