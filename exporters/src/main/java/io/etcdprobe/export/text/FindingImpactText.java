@@ -56,6 +56,10 @@ public final class FindingImpactText {
       return "Writes through %s fail. If the other members are down, all writes fail. %s"
           .formatted(name, withoutLeader());
     }
+    if (finding.severity() == Severity.WARNING
+        && Measure.PEER_UNANSWERED_DIALS.isIn(finding.evidence())) {
+      return "Open connections keep working, but a restart can leave " + name + " cut off.";
+    }
     String delay = ValueText.nanos(impact.delayNanos());
     return switch (impact.effect()) {
       case IMPLIED -> implied();
@@ -93,6 +97,8 @@ public final class FindingImpactText {
           finding.severity() == Severity.INFO
               ? "Clients may be unaffected, but a problem on " + name + " would go unnoticed."
               : "Clients on this network path cannot use " + name + ".";
+      case WRONG_ADDRESS ->
+          "The cluster works, but whoever follows the member list does not reach " + name + ".";
       case NAME_LOOKUP ->
           "Open connections keep working, but " + name + " cannot rejoin after a restart.";
       case PEER_LINK_DOWN ->

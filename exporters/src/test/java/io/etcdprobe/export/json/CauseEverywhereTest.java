@@ -80,6 +80,8 @@ class CauseEverywhereTest {
           Cause.ADDRESS_MISMATCH,
           Cause.CERTIFICATE,
           Cause.NAME_LOOKUP,
+          // This needs members with separate IP addresses. ReachVerdictTest covers it.
+          Cause.WRONG_ADDRESS,
           // lab/waits causes this, and ReasonRecordingsTest replays it.
           Cause.COMPACTION,
           // This is a fault of a sidecar, and not of etcd. PeerSidecarsIT tests it.

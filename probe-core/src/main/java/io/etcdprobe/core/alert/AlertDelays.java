@@ -640,7 +640,7 @@ final class AlertDelays {
   /** Returns whether a member has replicated for too long without serving us to be in a restart. */
   private boolean portBlocked(String member) {
     return warnings()
-        .filter(each -> each.member().equals(member))
+        .filter(each -> each.member().equals(member) && each.cause() == Cause.NOT_REACHABLE)
         .anyMatch(each -> Measure.REACHED_BY_PEERS.of(each.evidence()) > 0);
   }
 

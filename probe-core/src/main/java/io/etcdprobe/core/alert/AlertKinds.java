@@ -44,7 +44,8 @@ final class AlertKinds {
           NOT_DURABLE,
           PEER_LINK_DOWN,
           SETTINGS_DIFFER,
-          STORAGE_DEGRADED ->
+          STORAGE_DEGRADED,
+          WRONG_ADDRESS ->
           Kind.MAINTENANCE;
       default -> finding.onlySteal() && !critical ? Kind.MAINTENANCE : Kind.DEGRADED;
     };

@@ -90,6 +90,7 @@ public enum Topic implements Keyed {
           PEER_LINK_DOWN,
           NAME_LOOKUP,
           ADDRESS_MISMATCH,
+          WRONG_ADDRESS,
           SNAPSHOT_FAILED ->
           NETWORK;
       case QUOTA,

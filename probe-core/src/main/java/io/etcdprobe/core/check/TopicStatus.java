@@ -1,5 +1,6 @@
 package io.etcdprobe.core.check;
 
+import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Doubt;
@@ -50,7 +51,15 @@ public record TopicStatus(WatchReport watch) {
     boolean led = !watch.cluster().leader().isEmpty();
     int silent = watch.members().size() - watch.respondingCount();
     long reachedByPeers =
-        watch.findings().stream().filter(found -> found.cause() == Cause.NOT_REACHABLE).count();
+        watch.members().stream()
+            .filter(member -> !member.reachable())
+            .filter(member ->
+                watch.findings().stream()
+                    .filter(found -> found.member().equals(member.name()))
+                    .anyMatch(found ->
+                        found.cause() == Cause.NOT_REACHABLE
+                            || Measure.REACHED_BY_PEERS.of(found.evidence()) > 0))
+            .count();
     if (led && silent == 0) {
       return Status.OK;
     }

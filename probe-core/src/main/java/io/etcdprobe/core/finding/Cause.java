@@ -122,6 +122,10 @@ public enum Cause implements Keyed {
   ADDRESS_MISMATCH(
       "address differs from the member list",
       Step.check("Compare its addresses, and get the fix", "%")),
+  /** The member works, but one of its URLs in the member list leads to another host, or to none. */
+  WRONG_ADDRESS(
+      "listed at a wrong address",
+      Step.etcdctl("Compare the URLs of % with the addresses of its node", "member list")),
   /** The member was added but never started, so it counts toward the quorum but cannot vote. */
   NOT_STARTED(
       "never started",
@@ -588,6 +592,7 @@ public enum Cause implements Keyed {
         || this == BOND_DEGRADED
         || this == CERTIFICATE_EXPIRY
         || this == VIEW_MISSING
+        || this == WRONG_ADDRESS
         || this == SETTINGS_DIFFER;
   }
 

@@ -245,6 +245,9 @@ public record Headline(String title, Optional<Finding> finding) {
     if (Measure.BACKOFF_SECONDS.isIn(evidence)) {
       return "the network is back, but TCP waits to retransmit";
     }
+    if (Measure.PEER_UNANSWERED_DIALS.isIn(evidence)) {
+      return "new connections are blocked";
+    }
     if (Measure.CARRIER_LOSSES.isIn(evidence)) {
       return "network link went down";
     }

@@ -2,6 +2,8 @@ package io.etcdprobe.watch.live.loop;
 
 import io.etcdprobe.core.member.ReadError.Kind;
 import io.etcdprobe.watch.client.http.Detours;
+import io.etcdprobe.fsync.host.facts.SmallFile;
+import java.nio.file.Path;
 import io.etcdprobe.core.member.Climb;
 import io.etcdprobe.core.member.Climb.Rung;
 import io.etcdprobe.core.member.MemberInfo;
@@ -124,7 +126,8 @@ final class LadderSampler implements AutoCloseable {
             : onlyNames && last.reading.climbs().isEmpty()
                 ? 60 * SECOND
                 : Math.clamp((clock.nanoTime() - wantedSince) / 10, 2 * SECOND, 10 * SECOND);
-    request.refresh(interval, 10 * SECOND, () -> read(targets));
+    List<MemberInfo> listed = window.membership().listed();
+    request.refresh(interval, 10 * SECOND, () -> read(targets, listed));
     return request.running() && !targets.stream().map(Target::url).allMatch(covered::contains);
   }
 
@@ -163,7 +166,7 @@ final class LadderSampler implements AutoCloseable {
         && sources.credentials().access().names().refusal(url) == null;
   }
 
-  private ReadResult<Result> read(List<Target> targets)
+  private ReadResult<Result> read(List<Target> targets, List<MemberInfo> listed)
       throws InterruptedException, ExecutionException {
     long start = clock.nanoTime();
     ladders.keySet().retainAll(targets.stream().map(Target::url).toList());
@@ -178,13 +181,21 @@ final class LadderSampler implements AutoCloseable {
     for (FutureTask<Climb> task : tasks) {
       all.add(task.get());
     }
+    Set<String> addresses = new HashSet<>();
+    listed.stream()
+        .flatMap(each -> each.peerUrls().stream())
+        .filter(url -> ClientUrl.unusable(url) == null)
+        .map(ClientUrl::of)
+        .filter(ClientUrl::numeric)
+        .forEach(url -> addresses.add(InetAddress.ofLiteral(url.host()).getHostAddress()));
+    all.forEach(each -> addresses.add(each.address()));
     // A name that resolves says nothing about its port.
     List<Climb> climbs =
         withDetours(targets, all).stream()
             .filter(each -> each.error() != null || each.rung() != Rung.NAME)
             .toList();
     boolean failed = climbs.stream().anyMatch(each -> each.error() != null);
-    LadderReading reading = new LadderReading(climbs, failed ? own(climbs) : null);
+    LadderReading reading = new LadderReading(climbs, failed ? own(climbs, addresses) : null);
     return ReadResult.answered(start, clock.nanoTime(), new Result(targets, reading));
   }
 
@@ -216,8 +227,13 @@ final class LadderSampler implements AutoCloseable {
         url, sources.credentials(), sources.timeout(), () -> ProcFs.SYSTEM.lines("net/arp"));
   }
 
-  /** Reads the sockets of the local member. Returns null if it has none in this namespace. */
-  private LadderReading.@Nullable Own own(List<Climb> climbs) throws InterruptedException {
+  /**
+   * Reads the sockets of the local member. Returns null if it has none in this namespace.
+   *
+   * @param listed the addresses that the members' URLs lead to
+   */
+  private LadderReading.@Nullable Own own(List<Climb> climbs, Set<String> listed)
+      throws InterruptedException {
     StartSettings flags = machine == null ? null : sources.startSettings(local);
     if (machine == null || flags == null) {
       return null;
@@ -240,7 +256,7 @@ final class LadderSampler implements AutoCloseable {
             .sorted()
             .toList();
     // A member writes to the streams that its peers have opened, at least every 1.7s.
-    long sendsTo =
+    List<String> sendsTo =
         peers.stream()
             .filter(tcp -> tcp.open() && ports.contains(tcp.localPort()))
             .filter(tcp -> tcp.sending().sentSegments() > tcp.receiving().segments())
@@ -248,7 +264,7 @@ final class LadderSampler implements AutoCloseable {
             .filter(tcp -> tcp.sending().acknowledgedAgoNanos() < 2 * SECOND)
             .map(TcpConnection::remoteAddress)
             .distinct()
-            .count();
+            .toList();
     // The certificate matters only if the member is not where its peers look for it.
     boolean elsewhere =
         climbs.stream().anyMatch(each -> each.from().equals(each.address()) && !each.connected());
@@ -262,7 +278,24 @@ final class LadderSampler implements AutoCloseable {
             elsewhere && !listening.isEmpty() && listening.getFirst().secure()
                 ? ladder(listening.getFirst().toString()).climb(Rung.CERTIFICATE, "").names()
                 : List.of(),
-            (int) sendsTo);
+            sendsTo.size(),
+            sendsTo.stream()
+                .filter(each -> !listed.contains(InetAddress.ofLiteral(each).getHostAddress()))
+                .limit(MAX_TARGETS)
+                .toList(),
+            inHostsFile(climbs));
+  }
+
+  private static List<String> inHostsFile(List<Climb> climbs) {
+    List<String> names =
+        climbs.stream()
+            .filter(each -> each.error() != null && !each.numeric())
+            .map(Climb::host)
+            .distinct()
+            .toList();
+    String text = names.isEmpty() ? null : SmallFile.text(Path.of("/etc/hosts"));
+    List<String> words = text == null ? List.of() : List.of(text.replaceAll("#.*", "").split("\\s+"));
+    return names.stream().filter(name -> words.stream().anyMatch(name::equalsIgnoreCase)).toList();
   }
 
   private static String listener(TcpConnection tcp) {

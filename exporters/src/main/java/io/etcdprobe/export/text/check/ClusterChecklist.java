@@ -131,12 +131,37 @@ public record ClusterChecklist(WatchReport watch, String machine) {
             .filter(item -> item.status() == null)
             .map(item -> item.topic().title())
             .toList();
+    if (watch.status() == OK && closedPort().isPresent()) {
+      return headline.title() + ". " + Headline.title(closedPort().orElseThrow());
+    }
     return unknown.isEmpty() || watch.status() != OK
         ? headline.title()
         : "No problem found"
             + Headline.caveat(watch)
             + ". No data for: "
             + String.join(", ", unknown);
+  }
+
+  /** Returns the note about a member that works, but whose client port we cannot reach. */
+  private Optional<Finding> closedPort() {
+    return watch.findings().stream()
+        .filter(each -> each.cause() == Cause.NOT_REACHABLE && takesPart(each))
+        .findFirst();
+  }
+
+  private static boolean takesPart(Finding finding) {
+    return Measure.REACHED_BY_PEERS.of(finding.evidence()) > 0;
+  }
+
+  /** Counts the members that respond, and those that lead or keep up without responding to us. */
+  private long up() {
+    return watch.respondingCount()
+        + watch.findings().stream()
+            .filter(ClusterChecklist::takesPart)
+            .map(Finding::member)
+            .distinct()
+            .filter(name -> responding().noneMatch(each -> each.name().equals(name)))
+            .count();
   }
 
   private List<Step> nextWithoutProblem() {
@@ -160,6 +185,11 @@ public record ClusterChecklist(WatchReport watch, String machine) {
     }
     if (watch.status() == UNKNOWN) {
       return List.of(Step.of("Run the same command with --duration 1m, to check for longer."));
+    }
+    if (closedPort().isPresent()) {
+      return Step.concat(
+          List.of(Step.of("If the client port is closed on purpose, nothing needs to change.")),
+          closedPort().orElseThrow().advice());
     }
     if (responding().anyMatch(MemberReport::diskUnseen)) {
       return List.of(
@@ -334,12 +364,12 @@ public record ClusterChecklist(WatchReport watch, String machine) {
   private Item quorum() {
     String leader = watch.cluster().leader();
     boolean behindLink =
-        watch.respondingCount() < watch.known()
+        up() < watch.known()
             && Finding.worst(Topic.NETWORK.select(watch.findings())) != OK;
     String text =
         (sizeUnknown()
                 ? "1 member up (no member list)"
-                : watch.respondingCount()
+                : up()
                     + " of "
                     + Plural.of(watch.known(), "member")
                     + (behindLink ? " reached" : " up"))
@@ -383,7 +413,7 @@ public record ClusterChecklist(WatchReport watch, String machine) {
             && Headline.worstOutage(watch).isEmpty()
             && !watch.cluster().leader().isEmpty()
             && watch.cluster().learners() == 0
-            && watch.respondingCount() == watch.cluster().quorum();
+            && up() == watch.cluster().quorum();
     return "; no response from "
         + String.join(", ", silent)
         + (last ? ", so one more failure stops all writes" : "");

@@ -1,5 +1,6 @@
 package io.etcdprobe.export.text.check;
 
+import io.etcdprobe.core.finding.Measure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.check.CheckReport;
@@ -106,6 +107,29 @@ class CheckTextTest {
         .filteredOn(item -> item.text().startsWith("only m1 and m2 checked: "))
         .extracting(CheckReport.Item::topic)
         .containsExactly(Topic.DISK, Topic.CPU);
+  }
+
+  @Test
+  void countsAMemberThatKeepsUpBehindAClosedClientPortAndGivesItsStep() {
+    List<MemberReport> members = new ArrayList<>(WatchReports.healthy().members());
+    members.add(RecordBuilder.from(members.removeLast()).with("reachable", false).build());
+    Step open = Step.of("Allow the port.");
+    List<Evidence> reached = List.of(new Evidence(Measure.REACHED_BY_PEERS, 1, ""));
+    Finding closed =
+        new Finding(
+            "m3", Cause.NOT_REACHABLE, Severity.INFO, WatchReports.NOW, "", reached, List.of(open));
+
+    CheckReport report =
+        cluster(
+            RecordBuilder.from(WatchReports.healthy())
+                .with("members", members)
+                .with("findings", List.of(closed))
+                .build());
+
+    assertThat(report.items().getFirst().text())
+        .startsWith("3 of 3 members up")
+        .doesNotContain("one more failure");
+    assertThat(report.next()).contains(open);
   }
 
   @Test

@@ -155,6 +155,9 @@ public final class SuppressionTable {
                   Set.of(Cause.ADDRESS_MISMATCH, Cause.CERTIFICATE),
                   with(union(LATE_OR_ABSENT, CONGESTED), NETWORK_PARTITION))
               .because("a member that its peers cannot connect to takes no part in the cluster"),
+          row(Set.of(Cause.WRONG_ADDRESS), Set.of(MEMBER_DOWN, NOT_REACHABLE, NETWORK_PARTITION))
+              .when(CAUSE_IS_MEASURED)
+              .because("the member runs, but not at the address that was tried"),
           row(Set.of(Cause.NAME_LOOKUP), Set.of(NOT_SERVING))
               .because("a starting member serves no clients until it finds its peers"),
           row(Set.of(MEMBER_DOWN), Set.of(CPU_STARVED, UNRESPONSIVE, NOT_SERVING))

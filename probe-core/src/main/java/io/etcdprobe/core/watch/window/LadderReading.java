@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.window;
 
+import java.util.Objects;
 import io.etcdprobe.core.member.Climb;
 import java.util.List;
 import java.util.Optional;
@@ -30,6 +31,8 @@ public record LadderReading(List<Climb> climbs, @Nullable Own own) {
    * @param peerUrls its {@code --initial-advertise-peer-urls}
    * @param names the names and addresses in its peer certificate; empty if unknown
    * @param sendsTo how many hosts have just acknowledged data from its peer port
+   * @param strangers those of these hosts whose address is in no member's peer URL
+   * @param inHostsFile the host names of the failed climbs that /etc/hosts resolves
    */
   public record Own(
       String endpoint,
@@ -37,9 +40,14 @@ public record LadderReading(List<Climb> climbs, @Nullable Own own) {
       List<String> peerPorts,
       List<String> peerUrls,
       List<String> names,
-      int sendsTo) {
+      int sendsTo,
+      List<String> strangers,
+      List<String> inHostsFile) {
 
     public Own {
+      // Older recordings (traces) do not have these two fields.
+      strangers = List.copyOf(Objects.requireNonNullElse(strangers, List.of()));
+      inHostsFile = List.copyOf(Objects.requireNonNullElse(inHostsFile, List.of()));
       listeners = List.copyOf(listeners);
       peerPorts = List.copyOf(peerPorts);
       peerUrls = List.copyOf(peerUrls);

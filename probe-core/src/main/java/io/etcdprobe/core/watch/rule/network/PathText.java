@@ -1,5 +1,9 @@
 package io.etcdprobe.core.watch.rule.network;
 
+import io.etcdprobe.core.watch.fact.PeerReachability;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import java.util.stream.Stream;
+import java.util.Optional;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
@@ -221,17 +225,36 @@ record PathText(KernelLink link, Blame blame, String from, String to) {
   }
 
   private Suspicion refusesNew() {
-    return suspicion(Cause.NETWORK_LOSS)
-        .text(
-            ("new connections from %s to %s time out while open ones work, which points to"
-                    + " conntrack or a firewall")
-                .formatted(from, to))
-        .evidence("peer_unanswered_dials", link.state().unansweredDials(), SOCKETS)
-        .evidence(Measure.PEER_SILENT_SECONDS, path().silentNanos() / 1e9, SOCKETS)
-        .advice(
-            Step.of("Check the firewall rules for the peer port."),
-            Step.check("See whether its conntrack table is full", to))
-        .after(Thresholds.CONFIRM_NANOS);
+    ClusterWindow cluster = link.facts().window();
+    Optional<MemberWindow> peer =
+        cluster.members().stream()
+            .filter(each -> each.id().equals(path().peer()) && each.name().equals(blame.member()))
+            .findFirst();
+    List<String> ports =
+        peer.map(each -> Reach.of(each, cluster)).stream()
+            .flatMap(each ->
+                Stream.concat(Stream.ofNullable(each.client()), Stream.ofNullable(each.peer())))
+            .filter(each -> each.failedAt(Climb.Rung.TCP))
+            .map(each -> Step.name(each.port()))
+            .toList();
+    Suspicion found =
+        suspicion(Cause.NETWORK_LOSS)
+            .text(
+                ("new connections from %s to %s time out while open ones work, which points to"
+                        + " conntrack or a firewall")
+                    .formatted(from, to))
+            .evidence(Measure.PEER_UNANSWERED_DIALS, link.state().unansweredDials(), SOCKETS)
+            .evidence(Measure.PEER_SILENT_SECONDS, path().silentNanos() / 1e9, SOCKETS)
+            .advice(
+                ports.isEmpty()
+                    ? Step.of("Check the firewall rules for the peer port.")
+                    : ClimbSteps.allow(
+                        String.join(" and port ", ports), Step.name(to), "the other members"),
+                Step.check("See whether its conntrack table is full", to))
+            .after(Thresholds.CONFIRM_NANOS);
+    return peer.filter(each -> PeerReachability.of(each, cluster) == PeerReachability.REACHED)
+        .map(_ -> found.evidence(Measure.REACHED_BY_PEERS, 1, "/debug/vars"))
+        .orElse(found);
   }
 
   private Suspicion narrow() {

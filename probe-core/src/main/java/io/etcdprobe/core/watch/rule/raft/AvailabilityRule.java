@@ -83,6 +83,7 @@ public final class AvailabilityRule implements Rule {
             Absence.explain(unreachedByAll(member, cluster, quorum, left), member.id(), facts));
       }
     }
+    suspicions.addAll(WrongAddresses.find(cluster));
     if (noLeader) {
       suspicions.add(
           facts

@@ -266,7 +266,7 @@ final class ReachVerdict {
     Optional<Climb> peer =
         Optional.ofNullable(reach.peer())
             .filter(each -> !each.connected() && cluster.localMember().isPresent());
-    boolean harmless = reached && !lost && own == null && peer.isEmpty();
+    boolean harmless = reached && !lost && own == null && peer.isEmpty() && !aloneRejects(client);
     String but =
         own != null
             ? "but etcd listens there"
@@ -301,10 +301,19 @@ final class ReachVerdict {
             .toList();
     // A check on its node would say OK if only the way to a port that worked is blocked.
     return found.advice(
-        lost || client.failedAt(Rung.ROUTE)
+        lost || client.failedAt(Rung.ROUTE) || client.failedWith(ReadError.Kind.FORBIDDEN)
             ? fixes
             : Step.concat(
                 fixes, List.of(Step.check("Or check it from its own node", member.name()))));
+  }
+
+  /** A firewall that is closed on purpose would turn us away at the other remote members too. */
+  private boolean aloneRejects(Climb client) {
+    return client.failedAt(Rung.TCP)
+        && client.failedWith(ReadError.Kind.FORBIDDEN)
+        && cluster.members().stream()
+            .filter(each -> cluster.localMember().filter(each::is).isEmpty())
+            .anyMatch(each -> Lookback.fresh(each.raft(), cluster.nowNanos()) != null);
   }
 
   /** Reports a member whose responses etcd-probe cannot use, because of its own settings. */

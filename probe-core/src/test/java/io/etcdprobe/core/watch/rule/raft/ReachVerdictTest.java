@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.rule.raft;
 
+import io.etcdprobe.core.finding.Severity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.finding.Cause;
@@ -133,6 +134,83 @@ class ReachVerdictTest {
     assertThat(Steps.flat(found.advice())).contains("/etc/resolv.conf", "/etc/hosts");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "http://10.0.0.2:2379, http://10.0.0.2:2379, true",
+    "http://m2, http://m2, true",
+    "http://10.0.0.2:2379, http://10.0.0.3:2379, false",
+    "http://10.0.0.2:2379, http://10.0.0.2:2379 http://10.0.0.3:2379, false",
+    "http://localhost:2379, http://localhost:2379, false",
+    "http://balancer:2379, http://balancer:2379, false"
+  })
+  void warnsIfAMemberAdvertisesOnlyTheClientUrlOfAnother(String ofM2, String ofM3, boolean wrong) {
+    List<MemberInfo> listed =
+        List.of(listed(1, "http://m1"), listed(2, ofM2), listed(3, ofM3.split(" ", -1)));
+
+    List<Suspicion> found =
+        Samples.judge(window(listed, leader(true), Samples.follower("m3").healthy(20), null));
+
+    assertThat(found)
+        .map(each -> each.member() + " " + each.cause().key())
+        .isEqualTo(wrong ? List.of("m3 wrong-address") : List.of());
+  }
+
+  @Test
+  void blamesTheClientUrlIfNoHostHasItsAddressWhileThePeerPortResponds() {
+    Climb client = climb("http://m3", "10.0.0.1", Rung.NEIGHBOR, Kind.NO_CONNECTION);
+
+    Suspicion found = only(window(leader(true), silent(), null, client, peer(Rung.SERVING, null)));
+
+    assertThat(found.cause()).isEqualTo(Cause.WRONG_ADDRESS);
+    assertThat(Steps.flat(found.advice())).contains("--advertise-client-urls");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "etcd3, etcd3, 2, true, WRONG_ADDRESS, etcd3 to 10.0.0.13 in /etc/hosts",
+    "etcd3, '', 2, true, WRONG_ADDRESS, DNS record of etcd3 to 10.0.0.13",
+    "10.0.0.3, '', 2, true, WRONG_ADDRESS, http://10.0.0.13:2380",
+    "etcd3, etcd3, 1, true, NOT_REACHABLE, ''",
+    "etcd3, etcd3, 2, false, MEMBER_DOWN, ''"
+  })
+  void findsAMemberThatKeepsUpFromAnotherAddress(
+      String host, String pinned, int callers, boolean keepsUp, Cause cause, String fix) {
+    String url = "http://" + host + ":2380";
+    List<MemberInfo> listed =
+        List.of(
+            listed(1, "http://m1"),
+            listed(2, "http://m2"),
+            new MemberInfo("m3", "m3", List.of("http://m3"), List.of(url), false));
+    List<String> none = List.of();
+    Own own =
+        new Own("http://m1", none, none, none, none, callers, List.of("10.0.0.13"), List.of(pinned));
+    Climb peer = climb(url, "10.0.0.1", Rung.NEIGHBOR, Kind.NO_CONNECTION);
+
+    Suspicion found = only(window(listed, leader(keepsUp), silent(), own, peer));
+
+    assertThat(found.cause()).isEqualTo(cause);
+    assertThat(Steps.flat(found.advice())).contains(fix);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"FORBIDDEN, WARNING", "NO_CONNECTION, INFO"})
+  void warnsIfOnlyOneMembersFirewallRejectsItsClientPort(Kind kind, Severity severity) {
+    Samples m3 = Samples.follower("m3").silent(Kind.NO_CONNECTION, 20);
+    Climb client = climb("http://m3", "10.0.0.1", Rung.TCP, kind);
+
+    Suspicion found = only(window(leader(true), m3, null, client, peer(Rung.SERVING, null)));
+
+    assertThat(found.cause()).isEqualTo(Cause.NOT_REACHABLE);
+    assertThat(found.severity()).isEqualTo(severity);
+    assertThat(Steps.flat(found.advice())).startsWith("Allow TCP port 80 of m3");
+  }
+
+  private static MemberInfo listed(int number, String... clientUrls) {
+    String name = "m" + number;
+    return new MemberInfo(
+        name, name, List.of(clientUrls), List.of("http://10.0.0." + number + ":2380"), false);
+  }
+
   @Test
   void triesNoPortWhileTheClusterIsHealthy() {
     Samples healthy = Samples.follower("m3").healthy(20);
@@ -157,7 +235,8 @@ class ReachVerdictTest {
 
   private static Own own(String advertised, String listener) {
     return new Own(
-        "http://m3", List.of(listener), List.of("2380"), List.of(advertised), List.of(), 0);
+        "http://m3", List.of(listener), List.of("2380"), List.of(advertised), List.of(), 0,
+        List.of(), List.of());
   }
 
   private static Climb peer(Rung rung, @Nullable Kind failure) {
@@ -170,8 +249,11 @@ class ReachVerdictTest {
   }
 
   private ClusterWindow window(Samples leader, Samples m3, @Nullable Own own, Climb... climbs) {
-    List<MemberInfo> listed =
-        List.of(new MemberInfo("m3", "m3", List.of("http://m3"), List.of(PEER_URL), false));
+    return window(List.of(listed(3, "http://m3")), leader, m3, own, climbs);
+  }
+
+  private ClusterWindow window(
+      List<MemberInfo> listed, Samples leader, Samples m3, @Nullable Own own, Climb... climbs) {
     NodeReading node = NodeReading.NONE.with(new LadderReading(List.of(climbs), own));
     return Samples.withMembership(
         Samples.cluster(leader, m2, m3), Membership.of(3).with(List.of(), List.of(), listed, node));

@@ -1,0 +1,182 @@
+package io.etcdprobe.core.watch.rule.raft;
+
+import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Measure;
+import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.member.Climb;
+import io.etcdprobe.core.member.Climb.Rung;
+import io.etcdprobe.core.member.MemberInfo;
+import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.core.watch.fact.PeerReachability;
+import io.etcdprobe.core.watch.fact.Reach;
+import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.core.watch.rule.ClusterSteps;
+import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.LadderReading.Own;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds a member that takes part in the cluster, although its listed URLs lead elsewhere. */
+record WrongAddresses(MemberInfo member, ClusterWindow cluster) {
+
+  /** Returns at most one suspicion for each member in the member list. */
+  static List<Suspicion> find(ClusterWindow cluster) {
+    return cluster.membership().listed().stream()
+        .map(each -> new WrongAddresses(each, cluster))
+        .flatMap(each ->
+            each.moved().or(each::advertisesAnother).or(each::advertisesNobody).stream())
+        .toList();
+  }
+
+  private Optional<MemberWindow> watched() {
+    return cluster.members().stream().filter(each -> each.id().equals(member.id())).findFirst();
+  }
+
+  /** A member that is down may have passed its address on, as pods do. */
+  private boolean takesPart() {
+    return watched()
+        .map(each ->
+            Lookback.fresh(each.raft(), cluster.nowNanos()) != null
+                || PeerReachability.of(each, cluster) == PeerReachability.REACHED)
+        .orElseGet(() -> PeerReachability.of(member, cluster) == PeerReachability.REACHED);
+  }
+
+  private Stream<MemberInfo> others() {
+    return cluster.membership().listed().stream().filter(each -> !each.id().equals(member.id()));
+  }
+
+  private Suspicion found() {
+    return Suspicion.of(member.displayName(), Cause.WRONG_ADDRESS, Severity.WARNING)
+        .evidence(Measure.REACHED_BY_PEERS, 1, "/debug/vars");
+  }
+
+  /**
+   * A member that has moved keeps up, because it receives over the connections that it opens. It is
+   * the one caller with an unlisted address, if all other members call this node too.
+   */
+  private Optional<Suspicion> moved() {
+    Own own = cluster.membership().node().ladder().own();
+    Climb listed = Reach.peer(member.id(), cluster).orElse(null);
+    if (own == null
+        || listed == null
+        || listed.connected()
+        || listed.address().isEmpty()
+        || listed.failedAt(Rung.NAME)
+        // A firewall in front of a host with two addresses would look the same.
+        || (listed.numeric() && !listed.failedAt(Rung.NEIGHBOR))
+        || own.strangers().size() != 1
+        || own.sendsTo() != others().count()
+        || watched().filter(each -> each.endpoint().equals(own.endpoint())).isPresent()
+        || !takesPart()) {
+      return Optional.empty();
+    }
+    String caller = own.strangers().getFirst();
+    boolean pinned = own.inHostsFile().contains(listed.host());
+    String leads =
+        listed.numeric()
+            ? "its peer URL has the address " + listed.address()
+            : "%s resolves to %s %s"
+                .formatted(
+                    listed.host(), listed.address(), pinned ? "in /etc/hosts" : "through DNS");
+    String host = Step.name(listed.host());
+    String address = Step.name(caller);
+    Step fix =
+        listed.numeric()
+            ? ClusterSteps.etcdctl(
+                    "If the new address is right, put it into its advertised URLs and"
+                        + " certificates, and tell the cluster",
+                    cluster,
+                    "member update")
+                .reported(member.id())
+                .words("--peer-urls")
+                .reported(
+                    listed
+                        .url()
+                        .replace(listed.host(), caller.contains(":") ? "[" + caller + "]" : caller))
+            : Step.of(
+                pinned
+                    ? "Change %s to %s in /etc/hosts, on each member's node and on the clients."
+                        .formatted(host, address)
+                    : "Change the DNS record of %s to %s.".formatted(host, address));
+    return Optional.of(
+        found()
+            .text(
+                "%s (%s), but it keeps up, and connects from %s"
+                    .formatted(leads, listed.result(), caller))
+            .advice(fix)
+            .asMeasured());
+  }
+
+  private Optional<Suspicion> advertisesAnother() {
+    List<String> urls = member.clientUrls();
+    if (urls.isEmpty() || !urls.stream().allMatch(url -> owner(url).isPresent()) || !takesPart()) {
+      return Optional.empty();
+    }
+    return owner(urls.getFirst())
+        .map(owner -> advertises(urls.getFirst(), "which belongs to " + owner.displayName()));
+  }
+
+  /**
+   * Returns the other member that a client URL leads to. A URL that all members advertise can be a
+   * load balancer's, and a loopback address is meant for each member's own node.
+   */
+  private Optional<MemberInfo> owner(String url) {
+    String host = host(url);
+    if (host.matches("localhost|127\\..*|0\\.0\\.0\\.0|\\[::1?]")) {
+      return Optional.empty();
+    }
+    boolean common = others().allMatch(each -> each.clientUrls().contains(url));
+    return others()
+        .filter(each -> each.clientUrls().contains(url))
+        .filter(each ->
+            (isAt(each, host) && !isAt(member, host)) || (!common && respondsAt(each, url)))
+        .findFirst();
+  }
+
+  private boolean respondsAt(MemberInfo other, String url) {
+    return cluster.members().stream()
+        .filter(each -> each.id().equals(other.id()) && each.endpoint().equals(url))
+        .anyMatch(each -> Lookback.fresh(each.raft(), cluster.nowNanos()) != null);
+  }
+
+  private Optional<Suspicion> advertisesNobody() {
+    return watched()
+        .filter(each -> member.clientUrls().equals(List.of(each.endpoint())))
+        .map(each -> Reach.of(each, cluster))
+        .filter(reach -> reach.peer() != null && reach.peer().connected())
+        .map(Reach::client)
+        .filter(client -> client.failedAt(Rung.NEIGHBOR) && !isAt(member, client.host()))
+        .filter(_ -> takesPart())
+        .map(client -> advertises(client.url(), "where no host responds (" + client.result() + ")"))
+        .map(Suspicion::asMeasured);
+  }
+
+  private Suspicion advertises(String url, String problem) {
+    // Clients may have a network of their own, so the peers' address is only an example.
+    String example =
+        member.peerUrls().stream()
+            .findFirst()
+            .map(peer -> ", such as " + Step.name(host(peer)))
+            .orElse("");
+    return found()
+        .text("it advertises the client URL " + url + ", " + problem)
+        .advice(
+            Step.of(
+                ("In --advertise-client-urls (ETCD_ADVERTISE_CLIENT_URLS) of %s, replace %s with"
+                        + " its own address%s. Then restart it.")
+                    .formatted(Step.name(member.displayName()), Step.name(host(url)), example)))
+        .after(Thresholds.LASTING_NANOS);
+  }
+
+  private static boolean isAt(MemberInfo member, String host) {
+    return member.peerUrls().stream().map(WrongAddresses::host).anyMatch(host::equals);
+  }
+
+  private static String host(String url) {
+    return Climb.of(url, null).host();
+  }
+}
