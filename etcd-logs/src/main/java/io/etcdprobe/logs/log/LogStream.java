@@ -89,6 +89,7 @@ final class LogStream {
   private final long fromNanos;
   private final long toNanos;
   private final PeerStreams peers = new PeerStreams();
+  private final OwnAddress address = new OwnAddress();
   private final ProcessLifetimes lives = new ProcessLifetimes();
   private final NavigableSet<Long> starts = new TreeSet<>();
   private String writer;
@@ -176,6 +177,10 @@ final class LogStream {
 
   LogLabel label() {
     return label;
+  }
+
+  OwnAddress address() {
+    return address;
   }
 
   PeerStreams peers() {

@@ -128,6 +128,9 @@ final class MessageEvents {
       case NOT_PUBLISHED -> {
         published(writer);
         addIf(line, EventType.NOT_PUBLISHED, "timed out", "deadline exceeded");
+        if (own.contains("timed out") || own.contains("deadline exceeded")) {
+          writer.address().mismatch().ifPresent(text -> line.quoted(EventType.MOVED, "", text));
+        }
       }
       case UNKNOWN_PEER -> {
         if (writer.keepsRefusing(line.at())) {
@@ -155,6 +158,9 @@ final class MessageEvents {
         writer.name(own.word("name", null));
         writer.timing(
             own.seconds("heartbeat-interval", null), own.seconds("election-timeout", null));
+        writer
+            .address()
+            .started(own.words("initial-advertise-peer-urls"), own.words("listen-peer-urls"));
         writer.preVotes(!own.field("pre-vote").equals("false"));
         writer.started(line);
       }
@@ -458,6 +464,12 @@ final class MessageEvents {
    * again for every member that joined earlier.
    */
   private void added(LogLine line) {
+    for (String prefix : List.of("added-peer", "recovered-remote", "updated-remote")) {
+      String member = own.word(prefix.equals("added-peer") ? "added-peer-id" : prefix + "-peer-id", null);
+      if (!member.isEmpty() && line.writer().is(member)) {
+        line.writer().address().listed(own.words(prefix + "-peer-urls"));
+      }
+    }
     String id = own.word("added-peer-id", "added member ");
     if (id.isEmpty()) {
       peers.address(

@@ -98,6 +98,13 @@ final class OwnText {
     return firstWord(value(field, before));
   }
 
+  /** Returns the first word of each string in an array field, or none if it is not readable. */
+  List<String> words(String field) {
+    return field(field).isEmpty()
+        ? List.of()
+        : JsonText.strings(record.fields(), field).stream().map(OwnText::firstWord).toList();
+  }
+
   /**
    * Returns the word that follows the last occurrence of {@code before} in the message, or an empty
    * string if there is none.

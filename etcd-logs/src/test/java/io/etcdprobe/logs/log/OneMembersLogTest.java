@@ -52,6 +52,7 @@ class OneMembersLogTest {
           replaced-on-same-node  | QUIET
           removed                | EXPLAINED 23284278: member-removed
           firewall-at-install    | EXPLAINED node1: join-failed
+          new-address            | EXPLAINED node3: address-mismatch
           disk-slow              | EXPLAINED m3: disk-stall or cpu-starved
           """)
   void namesCulpritOrAsksForMissingLog(String log, String answer) throws IOException {

@@ -46,6 +46,8 @@ final class LadderSampler implements AutoCloseable {
   /** Limits the threads. etcd recommends at most seven members, and each has two ports. */
   private static final int MAX_TARGETS = 16;
 
+  private static final int MAX_HOSTS_BYTES = 256_000;
+
   /**
    * A URL to try.
    *
@@ -293,7 +295,7 @@ final class LadderSampler implements AutoCloseable {
             .map(Climb::host)
             .distinct()
             .toList();
-    String text = names.isEmpty() ? null : SmallFile.text(Path.of("/etc/hosts"));
+    String text = names.isEmpty() ? null : SmallFile.head(Path.of("/etc/hosts"), MAX_HOSTS_BYTES);
     List<String> words = text == null ? List.of() : List.of(text.replaceAll("#.*", "").split("\\s+"));
     return names.stream().filter(name -> words.stream().anyMatch(name::equalsIgnoreCase)).toList();
   }

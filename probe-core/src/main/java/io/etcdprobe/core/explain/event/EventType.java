@@ -68,6 +68,8 @@ public enum EventType implements Keyed {
   LEADS_ALONE(Weight.HINT, "leads as the only voter{times}"),
   /** The member could not publish its addresses after starting, because there was no quorum. */
   NOT_PUBLISHED(Weight.ANCHOR, "found no quorum after starting{times}"),
+  /** The member found no quorum, and does not listen at its peer URL in the member list. */
+  MOVED(Weight.ANCHOR, "is not at its listed peer URL"),
   /** systemd stopped the member, because it was not ready in time. */
   START_TIMEOUT(Weight.ANCHOR, "hit systemd's start timeout{times}"),
   /** The member saw a leader change. */
@@ -267,6 +269,7 @@ public enum EventType implements Keyed {
               DATA_LOST,
               DESCRIPTORS_EXHAUSTED,
               NAME_UNRESOLVED,
+              MOVED,
               DATABASE_LOCKED,
               QUOTA_REACHED,
               VOLUME_FULL,

@@ -66,6 +66,7 @@ record StatedCauses(IncidentEvidence incident, EvidenceSink taker) {
       causes.storage(member);
       taker.add(
           member, Cause.JOIN_FAILED, DECISIVE, incident.of(member, EventType.NO_FIRST_QUORUM));
+      taker.add(member, Cause.ADDRESS_MISMATCH, DECISIVE, incident.of(member, EventType.MOVED));
       taker.add(member, Cause.DATA_LOST, DECISIVE, incident.of(member, EventType.DATA_LOST));
       taker.add(
           member, Cause.SNAPSHOT_FAILED, STRONG, incident.about(member, EventType.SNAPSHOT_FAILED));
