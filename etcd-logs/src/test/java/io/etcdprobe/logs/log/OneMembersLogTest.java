@@ -1,5 +1,7 @@
 package io.etcdprobe.logs.log;
 
+import io.etcdprobe.core.explain.MemberLog;
+import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.explain.Incident;
@@ -67,6 +69,17 @@ class OneMembersLogTest {
         .extracting(Event::quote)
         .containsExactly(
             "cannot reach node2 (192.0.2.2:2380) and node3 (192.0.2.3:2380): no route to host");
+  }
+
+  @Test
+  void showsThatAPeerRunsOnlyWhileItsCertificateIsBeingRejected() throws IOException {
+    String text = Files.readString(LOGS.resolve("peer-on-new-address.log"));
+    MemberLog log = new MemberLog("node1", Answer.explained(text), null, "");
+    Instant end = log.time().orElseThrow().to();
+
+    assertThat(log.rejects("node3", end)).isTrue();
+    assertThat(log.rejects("node2", end)).isFalse();
+    assertThat(log.rejects("node3", end.plusSeconds(60))).isFalse();
   }
 
   /**

@@ -28,6 +28,9 @@ public record MemberLog(
   /** How long a log may go on after the error that ended the process, as it shuts down. */
   private static final long SHUTDOWN_NANOS = Duration.ofSeconds(60).toNanos();
 
+  /** How long before the end of a check its log may have been read. */
+  private static final long READ_NANOS = Duration.ofSeconds(20).toNanos();
+
   /** Returns whether a member wrote this log, or one of several that were read together. */
   public boolean isOf(String name) {
     List<MemberCoverage> writers = explanation == null ? List.of() : explanation.members();
@@ -78,6 +81,15 @@ public record MemberLog(
         .flatMap(each -> each.culprit().stream())
         .filter(each -> each.failedStarts() > 0)
         .findFirst();
+  }
+
+  /** Returns whether the log has just rejected a peer's certificate, which shows that it runs. */
+  public boolean rejects(String peer, Instant now) {
+    return incidents().stream()
+        .flatMap(each -> each.suspects().stream())
+        .filter(each -> each.cause() == Cause.CERTIFICATE && each.member().equals(peer))
+        .flatMap(each -> each.evidence().stream())
+        .anyMatch(each -> instant(each.toNanos()).plusNanos(READ_NANOS).isAfter(now));
   }
 
   /** Returns whether the log ends with an error that is not known to be older than a time. */

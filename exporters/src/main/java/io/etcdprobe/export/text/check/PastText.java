@@ -1,5 +1,6 @@
 package io.etcdprobe.export.text.check;
 
+import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.check.CheckReport.Item;
 import io.etcdprobe.core.check.CheckReport.Lead;
@@ -113,7 +114,7 @@ public record PastText(CheckReport present) {
     }
     CheckReport report = present.withRows(rows);
     if (report.lead() == Lead.PRESENT) {
-      return report;
+      return log == null ? report : withRejectedPeer(report, log);
     }
     String unknown = past.present() == Status.OK ? "" : ". " + present.headline();
     if (report.lead() == Lead.RISK) {
@@ -148,6 +149,26 @@ public record PastText(CheckReport present) {
         title + related.map(each -> ". " + each.title()).orElse("") + now,
         main.impact(),
         related.orElse(main).next(local, recorded, member -> wasRead(member, log)));
+  }
+
+  /** Corrects the result for a member that only seems down, because it still connects to us. */
+  private static CheckReport withRejectedPeer(CheckReport report, MemberLog log) {
+    return Optional.ofNullable(report.watch())
+        .flatMap(WatchReport::lead)
+        .filter(lead -> lead.cause() == Cause.MEMBER_DOWN && log.rejects(lead.member(), report.time()))
+        .filter(lead -> report.headline().startsWith(Headline.title(lead)))
+        .map(lead ->
+            report.withLead(
+                lead.member()
+                    + ": certificate rejected, and no response at its listed address"
+                    + report.headline().substring(Headline.title(lead).length()),
+                report.impact(),
+                List.of(
+                    Step.check(
+                        "It runs, because it still connects to this node. Compare its addresses"
+                            + " and its peer certificate with the member list",
+                        lead.member()))))
+        .orElse(report);
   }
 
   private String title(CountedProblem count) {

@@ -610,6 +610,7 @@ class KernelLinkTest {
         .satisfies(full -> {
           assertThat(full.cause()).isEqualTo(Cause.NETWORK_LOSS);
           assertThat(full.text()).contains("new connections from m1 to m2 time out", "conntrack");
+          assertThat(Measure.PEER_UNANSWERED_DIALS.isIn(full.evidence())).isTrue();
         });
   }
 
