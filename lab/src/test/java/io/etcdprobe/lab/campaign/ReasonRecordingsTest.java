@@ -300,7 +300,7 @@ class ReasonRecordingsTest {
     "dns-silent, m1 name-lookup, 192.0.2.2 m2.lab.test",
     "dns-silent-restart, m1 name-lookup, 192.0.2.2 m2.lab.test",
     "address-own, m3 address-mismatch, Use 192.0.2.3 again",
-    "address-peer, m3 member-down, see why etcd is down",
+    "address-peer, m3 member-down, it still connects to this node",
     "certificate-peer, m3 certificate, includes 192.0.2.3",
     "new-connections-own, m1 not-reachable, nf_conntrack_max",
     "new-connections-peer, m1 network-loss, conntrack",
