@@ -191,6 +191,14 @@ public record Retrospect(
 
   /** Returns whether the findings of the present say all that is known about an incident. */
   private boolean addsNothing(Incident incident) {
+    // A log shows only that nothing responds at the old address of a member that has moved.
+    if (incident.culprit().filter(each -> each.hostSilent()).isPresent()
+        && incident.time().to().plus(YOUNG).isAfter(now())
+        && present.stream()
+            .anyMatch(now ->
+                now.cause() == Cause.WRONG_ADDRESS && now.member().equals(incident.member()))) {
+      return true;
+    }
     Harm harm = incident.harm();
     if (!goesOn(incident)) {
       // m2 logs that it has no leader until it has received its snapshot.
