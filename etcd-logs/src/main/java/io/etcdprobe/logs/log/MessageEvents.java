@@ -465,7 +465,8 @@ final class MessageEvents {
    */
   private void added(LogLine line) {
     for (String prefix : List.of("added-peer", "recovered-remote", "updated-remote")) {
-      String member = own.word(prefix.equals("added-peer") ? "added-peer-id" : prefix + "-peer-id", null);
+      String member =
+          own.word(prefix.equals("added-peer") ? "added-peer-id" : prefix + "-peer-id", null);
       if (!member.isEmpty() && line.writer().is(member)) {
         line.writer().address().listed(own.words(prefix + "-peer-urls"));
       }

@@ -1,16 +1,16 @@
 package io.etcdprobe.logs.log;
 
-import io.etcdprobe.core.explain.MemberLog;
-import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.explain.Incident;
+import io.etcdprobe.core.explain.MemberLog;
 import io.etcdprobe.core.explain.Suspect;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.timeline.Harm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

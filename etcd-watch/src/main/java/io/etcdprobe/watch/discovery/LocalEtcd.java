@@ -59,7 +59,15 @@ public record LocalEtcd(
   /** Returns a copy that does not run. */
   public LocalEtcd stopped() {
     return new LocalEtcd(
-        distribution, ofNode, false, endpoint, dataDirectory, usableWalDirectory, log, access, timing);
+        distribution,
+        ofNode,
+        false,
+        endpoint,
+        dataDirectory,
+        usableWalDirectory,
+        log,
+        access,
+        timing);
   }
 
   /** Returns the IDs in the member's WAL, or null if it cannot be read. */

@@ -1,11 +1,9 @@
 package io.etcdprobe.watch.discovery;
 
-import io.etcdprobe.core.common.installation.InstallationKind;
-import io.etcdprobe.core.look.Denial;
-import io.etcdprobe.fsync.host.look.Processes;
 import com.fasterxml.jackson.core.type.TypeReference;
 import io.etcdprobe.core.check.Supervision;
 import io.etcdprobe.core.common.installation.Installation;
+import io.etcdprobe.core.common.installation.InstallationKind;
 import io.etcdprobe.core.common.installation.Shell;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stall.Throttling;
@@ -17,6 +15,7 @@ import io.etcdprobe.core.finding.InterfaceReading;
 import io.etcdprobe.core.finding.MachineReading;
 import io.etcdprobe.core.finding.PeersReport;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.look.Denial;
 import io.etcdprobe.core.look.Look;
 import io.etcdprobe.core.look.Seen;
 import io.etcdprobe.core.member.MemberInfo;
@@ -29,6 +28,7 @@ import io.etcdprobe.fsync.host.facts.ProcFs;
 import io.etcdprobe.fsync.host.facts.StackReader;
 import io.etcdprobe.fsync.host.facts.StoppedFileSystems;
 import io.etcdprobe.fsync.host.facts.TargetInspector;
+import io.etcdprobe.fsync.host.look.Processes;
 import io.etcdprobe.fsync.host.look.TimeLimit;
 import io.etcdprobe.fsync.host.supervisor.Docker;
 import io.etcdprobe.fsync.host.supervisor.Kubelet;

@@ -386,7 +386,9 @@ class ReasonRecordingsTest {
     assertThat(result.path("headline").asText()).contains("iqn.2027-01.test:etcd", "10.9.1.2");
   }
 
-  /** A real member ran on a loop device or iSCSI, and the steps for a file system brought it back. */
+  /**
+   * A real member ran on a loop device or iSCSI, and the steps for a file system brought it back.
+   */
   @ParameterizedTest
   @CsvSource({
     "ext4-aborted, critical, umount /var/lib/etcd && e2fsck -p",

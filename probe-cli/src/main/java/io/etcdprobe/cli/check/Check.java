@@ -1,6 +1,5 @@
 package io.etcdprobe.cli.check;
 
-import io.etcdprobe.core.look.Denial;
 import io.etcdprobe.cli.common.Environment;
 import io.etcdprobe.cli.common.Interrupt;
 import io.etcdprobe.cli.common.StopSignals;
@@ -30,6 +29,7 @@ import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.ProcessExit;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.look.Denial;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.pod.PodFindings;
 import io.etcdprobe.core.watch.pod.PodReadings;
@@ -395,7 +395,7 @@ final class Check {
           default -> "";
         };
     WatchReport all = withSteps(sidecar, target);
-    WatchReport watch = 
+    WatchReport watch =
         request.localOnly() ? all.of(sidecar.member()) : all.preferring(sidecar.member());
     CheckReport present =
         new ClusterChecklist(watch).report(tool(), label + " through this node's sidecar");

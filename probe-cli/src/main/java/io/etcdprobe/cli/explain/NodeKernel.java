@@ -1,13 +1,10 @@
 package io.etcdprobe.cli.explain;
 
-import io.etcdprobe.core.explain.event.LineOrder;
-import io.etcdprobe.core.finding.Cause;
-import java.util.stream.Stream;
-import java.util.EnumSet;
-import java.util.Set;
 import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Incident;
+import io.etcdprobe.core.explain.event.LineOrder;
+import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.kernel.KernelLog;
 import io.etcdprobe.core.kernel.KernelMessage;
 import io.etcdprobe.logs.catalog.KernelErrors;
@@ -18,9 +15,12 @@ import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,12 +1,10 @@
 package io.etcdprobe.cli.settings;
 
-import io.etcdprobe.fsync.host.look.Processes;
-import io.etcdprobe.fsync.host.look.Sockets;
-import io.etcdprobe.core.look.LocalPorts;
 import io.etcdprobe.cli.common.Environment;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.core.common.installation.ClientPort;
 import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.look.LocalPorts;
 import io.etcdprobe.core.member.Certificate;
 import io.etcdprobe.core.member.CertificateChain;
 import io.etcdprobe.core.member.MemberInfo;
@@ -15,6 +13,8 @@ import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.member.StatusReading;
 import io.etcdprobe.export.text.StepText;
 import io.etcdprobe.fsync.ProbeException;
+import io.etcdprobe.fsync.host.look.Processes;
+import io.etcdprobe.fsync.host.look.Sockets;
 import io.etcdprobe.watch.client.access.ClientUrl;
 import io.etcdprobe.watch.discovery.EtcdFinder;
 import io.etcdprobe.watch.discovery.LocalEndpoint;

@@ -1,10 +1,10 @@
 package io.etcdprobe.core.check;
 
-import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Doubt;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.WatchReport;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

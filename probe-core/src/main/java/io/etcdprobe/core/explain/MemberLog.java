@@ -1,6 +1,5 @@
 package io.etcdprobe.core.explain;
 
-import java.util.Set;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.LineOrder;
@@ -12,6 +11,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -80,8 +80,8 @@ public record MemberLog(
   /** Returns the error with which the member exited, if it may be about a file's permissions. */
   public Optional<String> deniedAccess() {
     return exit()
-        .filter(
-            each -> each.cause() == Cause.PERMISSION_DENIED || each.cause() == Cause.CERTIFICATE_FILE)
+        .filter(each ->
+            each.cause() == Cause.PERMISSION_DENIED || each.cause() == Cause.CERTIFICATE_FILE)
         .map(each -> each.evidence().getFirst().quote())
         .filter(error -> !error.contains("no such file"));
   }

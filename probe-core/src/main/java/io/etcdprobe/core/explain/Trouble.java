@@ -460,7 +460,10 @@ final class Trouble {
         found(each -> each.finding().isolated() && each.finding().member().equals(member()));
     // In its sidecar's next record, the finding may already have lost that evidence.
     return blames.stream()
-            .filter(each -> inside.stream().anyMatch(own -> own.time().overlaps(each.time().fromNanos(), each.time().fromNanos())))
+            .filter(each ->
+                inside.stream()
+                    .anyMatch(own ->
+                        own.time().overlaps(each.time().fromNanos(), each.time().fromNanos())))
             .anyMatch(each -> each.time().gapNanos(when) == 0)
         && blames.stream()
             .allMatch(each -> inside.stream().anyMatch(own -> sameSidecar(own, each)));

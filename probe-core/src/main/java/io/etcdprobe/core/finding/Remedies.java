@@ -50,8 +50,7 @@ public final class Remedies {
     StallReason reason = finding.reason();
     // The steps for the cause would be wrong, such as more CPUs for a process that was stopped.
     if (reason != null && !reason.kind().ofDisk()) {
-      return Step.concat(
-          Cause.forMember(general(reason), member), List.of(exactStep(member)));
+      return Step.concat(Cause.forMember(general(reason), member), List.of(exactStep(member)));
     }
     // Only the first step, because a command must not be built from another process's words.
     if (!finding.contributors().isEmpty()) {

@@ -1,6 +1,5 @@
 package io.etcdprobe.core.finding;
 
-import java.util.Comparator;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.etcdprobe.core.availability.ClusterAvailability;
@@ -12,6 +11,7 @@ import io.etcdprobe.core.common.timing.StallRanking;
 import io.etcdprobe.core.member.ApiServer;
 import io.etcdprobe.core.timeline.Harm;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

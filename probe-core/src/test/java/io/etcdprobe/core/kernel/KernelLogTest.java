@@ -13,7 +13,8 @@ class KernelLogTest {
   @ParameterizedTest
   @CsvSource({"FAILED, true", "DELAYED, true", "STOPPED, false"})
   void fixesTheDeviceBeforeANewMount(KernelMessage.Kind kind, boolean first) {
-    KernelMessage line = new KernelMessage(Instant.EPOCH, kind, "error", 1, "it failed", "Grow it.");
+    KernelMessage line =
+        new KernelMessage(Instant.EPOCH, kind, "error", 1, "it failed", "Grow it.");
     KernelLog log = new KernelLog("m1", List.of(line), null);
     Step mount = Step.of("Mount it again.").as(Step.Action.MOUNT_AGAIN);
 

@@ -77,7 +77,8 @@ public record Detours(List<String> table, Function<String, Optional<String>> dev
 
   /** Returns the most specific route to an address through one of these interfaces. */
   private Optional<Route> route(String address, List<String> through) {
-    int to = Stream.of(address.split("\\.")).mapToInt(Integer::parseInt).reduce(0, (a, b) -> a << 8 | b);
+    int to =
+        Stream.of(address.split("\\.")).mapToInt(Integer::parseInt).reduce(0, (a, b) -> a << 8 | b);
     // The columns are interface, destination, gateway, flags, two counters, metric and mask.
     return table.stream()
         .skip(1)

@@ -1,6 +1,5 @@
 package io.etcdprobe.watch.client.http;
 
-import java.util.Comparator;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.member.Climb;
@@ -28,6 +27,7 @@ import java.net.URI;
 import java.net.UnknownHostException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;

@@ -1,7 +1,7 @@
 package io.etcdprobe.watch.client.http;
 
-import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.common.text.OneLine;
+import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.ReadError.Kind;
 import io.etcdprobe.watch.client.access.ClientUrl;
 import io.etcdprobe.watch.client.access.RouteFault;

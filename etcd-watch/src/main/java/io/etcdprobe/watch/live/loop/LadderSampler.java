@@ -1,12 +1,9 @@
 package io.etcdprobe.watch.live.loop;
 
-import io.etcdprobe.core.member.ReadError.Kind;
-import io.etcdprobe.watch.client.http.Detours;
-import io.etcdprobe.fsync.host.facts.SmallFile;
-import java.nio.file.Path;
 import io.etcdprobe.core.member.Climb;
 import io.etcdprobe.core.member.Climb.Rung;
 import io.etcdprobe.core.member.MemberInfo;
+import io.etcdprobe.core.member.ReadError.Kind;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.fact.Reach;
 import io.etcdprobe.core.watch.sidecar.TcpConnection;
@@ -14,13 +11,16 @@ import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.LadderReading;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import io.etcdprobe.fsync.host.facts.ProcFs;
+import io.etcdprobe.fsync.host.facts.SmallFile;
 import io.etcdprobe.watch.client.access.ClientUrl;
+import io.etcdprobe.watch.client.http.Detours;
 import io.etcdprobe.watch.client.http.Ladder;
 import io.etcdprobe.watch.client.start.StartSettings;
 import io.etcdprobe.watch.timer.SleepClock;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -296,7 +296,8 @@ final class LadderSampler implements AutoCloseable {
             .distinct()
             .toList();
     String text = names.isEmpty() ? null : SmallFile.head(Path.of("/etc/hosts"), MAX_HOSTS_BYTES);
-    List<String> words = text == null ? List.of() : List.of(text.replaceAll("#.*", "").split("\\s+"));
+    List<String> words =
+        text == null ? List.of() : List.of(text.replaceAll("#.*", "").split("\\s+"));
     return names.stream().filter(name -> words.stream().anyMatch(name::equalsIgnoreCase)).toList();
   }
 

@@ -364,8 +364,7 @@ public record ClusterChecklist(WatchReport watch, String machine) {
   private Item quorum() {
     String leader = watch.cluster().leader();
     boolean behindLink =
-        up() < watch.known()
-            && Finding.worst(Topic.NETWORK.select(watch.findings())) != OK;
+        up() < watch.known() && Finding.worst(Topic.NETWORK.select(watch.findings())) != OK;
     String text =
         (sizeUnknown()
                 ? "1 member up (no member list)"

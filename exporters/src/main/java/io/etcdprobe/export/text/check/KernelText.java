@@ -1,7 +1,5 @@
 package io.etcdprobe.export.text.check;
 
-import io.etcdprobe.core.finding.Cause;
-import java.util.Optional;
 import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.check.CheckReport.Item;
 import io.etcdprobe.core.check.KernelQuestion;
@@ -9,11 +7,13 @@ import io.etcdprobe.core.check.Topic;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.kernel.KernelLog;
 import io.etcdprobe.core.kernel.KernelMessage;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +43,9 @@ public record KernelText(CheckReport report, KernelQuestion question, List<Strin
           question.down() || killed
               ? Step.concat(
                   fix,
-                  steps.stream().filter(each -> !readsEtcdLog(each) && !fix.contains(each)).toList())
+                  steps.stream()
+                      .filter(each -> !readsEtcdLog(each) && !fix.contains(each))
+                      .toList())
               : Step.concat(steps, fix);
       headline += ". The kernel logged that " + reason.meaning();
     }

@@ -1,6 +1,5 @@
 package io.etcdprobe.export.text.check;
 
-import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.check.CheckReport.Item;
 import io.etcdprobe.core.check.CheckReport.Lead;
@@ -16,6 +15,7 @@ import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.MemberLog;
 import io.etcdprobe.core.explain.Verdict;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.history.Risk;
 import io.etcdprobe.export.text.explain.CounterText;
@@ -155,7 +155,8 @@ public record PastText(CheckReport present) {
   private static CheckReport withRejectedPeer(CheckReport report, MemberLog log) {
     return Optional.ofNullable(report.watch())
         .flatMap(WatchReport::lead)
-        .filter(lead -> lead.cause() == Cause.MEMBER_DOWN && log.rejects(lead.member(), report.time()))
+        .filter(
+            lead -> lead.cause() == Cause.MEMBER_DOWN && log.rejects(lead.member(), report.time()))
         .filter(lead -> report.headline().startsWith(Headline.title(lead)))
         .map(lead ->
             report.withLead(

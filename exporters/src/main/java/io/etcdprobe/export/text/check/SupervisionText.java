@@ -1,6 +1,5 @@
 package io.etcdprobe.export.text.check;
 
-import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.availability.ClusterAvailability;
 import io.etcdprobe.core.availability.MemberAvailability;
 import io.etcdprobe.core.check.CheckReport;
@@ -31,6 +30,7 @@ import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.FlagError;
 import io.etcdprobe.core.explain.event.KnownError;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.QuorumSteps;

@@ -1,6 +1,5 @@
 package io.etcdprobe.export.text.check;
 
-import io.etcdprobe.core.finding.Measure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.check.CheckReport;
@@ -19,6 +18,7 @@ import io.etcdprobe.core.finding.Doubt;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.MachineReading;
+import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;

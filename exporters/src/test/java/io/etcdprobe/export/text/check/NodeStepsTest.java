@@ -26,7 +26,12 @@ class NodeStepsTest {
   private static final Step LIFT = Step.of("Lift the limit.");
   private static final KernelMessage KILL =
       new KernelMessage(
-          WatchReports.NOW, KernelMessage.Kind.KILLED, "Killed", 1, "it killed etcd", "Add memory.");
+          WatchReports.NOW,
+          KernelMessage.Kind.KILLED,
+          "Killed",
+          1,
+          "it killed etcd",
+          "Add memory.");
 
   private static Finding finding(String member, Cause cause, Step... advice) {
     return new Finding(
@@ -71,6 +76,10 @@ class NodeStepsTest {
     return finding(member, cause)
         .withImpact(
             new Impact(
-                Impact.Effect.MEMBER_DELAYS, millis * 1_000_000, Impact.LocalApiServer.NONE, false, 0));
+                Impact.Effect.MEMBER_DELAYS,
+                millis * 1_000_000,
+                Impact.LocalApiServer.NONE,
+                false,
+                0));
   }
 }

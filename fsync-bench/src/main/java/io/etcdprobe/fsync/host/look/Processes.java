@@ -1,7 +1,5 @@
 package io.etcdprobe.fsync.host.look;
 
-import java.util.HashSet;
-import java.util.Set;
 import io.etcdprobe.core.look.Seen;
 import io.etcdprobe.core.look.Share;
 import io.etcdprobe.fsync.host.facts.ProcFs;
@@ -11,8 +9,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 

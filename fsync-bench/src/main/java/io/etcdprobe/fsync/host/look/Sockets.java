@@ -1,23 +1,23 @@
 package io.etcdprobe.fsync.host.look;
 
-import io.etcdprobe.fsync.host.facts.SmallFile;
 import io.etcdprobe.core.look.LocalPorts;
-import java.util.Comparator;
-import java.util.HashSet;
-import java.util.Set;
-import java.util.Optional;
 import io.etcdprobe.core.look.Seen;
 import io.etcdprobe.core.look.Share;
 import io.etcdprobe.fsync.host.facts.ProcFs;
+import io.etcdprobe.fsync.host.facts.SmallFile;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 

@@ -1,9 +1,8 @@
 package io.etcdprobe.fsync.host.look;
 
-import io.etcdprobe.core.look.LocalPorts;
-import java.util.stream.LongStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.look.LocalPorts;
 import io.etcdprobe.core.look.Seen;
 import io.etcdprobe.core.look.Share;
 import java.io.IOException;
@@ -18,6 +17,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -128,8 +128,8 @@ public record LayerSteps(Function<String, Argument> origin) {
     if (mountPoint == null) {
       return List.of(
           Step.of(
-              "The file system needs a new mount, and a remount is not enough. Unmount it"
-                  + " everywhere and mount it again, or restart the node.")
+                  "The file system needs a new mount, and a remount is not enough. Unmount it"
+                      + " everywhere and mount it again, or restart the node.")
               .as(Step.Action.MOUNT_AGAIN));
     }
     Map<String, Argument> values =
@@ -140,13 +140,12 @@ public record LayerSteps(Function<String, Argument> origin) {
         fault.kind() == LayerFault.Kind.JOURNAL_ABORTED
             ? List.of(
                 Step.run(
-                    "Unmount and check it. If it is busy, restart the node instead",
-                    HostCommand.UNMOUNT_AND_CHECK)
+                        "Unmount and check it. If it is busy, restart the node instead",
+                        HostCommand.UNMOUNT_AND_CHECK)
                     .as(Step.Action.MOUNT_AGAIN),
                 Step.run("Unless that reports damage, mount it again", HostCommand.MOUNT))
             : List.of(
-                Step.run(
-                    "Unmount it. If it is busy, restart the node instead", HostCommand.UNMOUNT)
+                Step.run("Unmount it. If it is busy, restart the node instead", HostCommand.UNMOUNT)
                     .as(Step.Action.MOUNT_AGAIN),
                 Step.run("Mount it again. If that fails, it needs a repair", HostCommand.MOUNT));
     return steps.stream().map(each -> each.fill(values)).toList();

@@ -47,7 +47,8 @@ public record Growth(double secondsLeft, double perSecond, long overNanos) {
           new Window(60, 480));
 
   /** These fit into a check. The longer one is for a program that writes in bursts. */
-  private static final List<Window> BRIEF_WINDOWS = List.of(new Window(6, 900), new Window(18, 900));
+  private static final List<Window> BRIEF_WINDOWS =
+      List.of(new Window(6, 900), new Window(18, 900));
 
   /**
    * Returns the most urgent forecast, or empty without steady growth. A level that only returns to

@@ -1,8 +1,6 @@
 package io.etcdprobe.core.watch.judge;
 
 import io.etcdprobe.core.common.storage.Headroom;
-import io.etcdprobe.core.watch.fact.Supplies;
-import io.etcdprobe.core.watch.sidecar.HostReading;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.member.Buckets;
 import io.etcdprobe.core.member.EtcdMetric;
@@ -13,7 +11,9 @@ import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.fact.HostShortage;
 import io.etcdprobe.core.watch.fact.PathState;
 import io.etcdprobe.core.watch.fact.ServerErrors;
+import io.etcdprobe.core.watch.fact.Supplies;
 import io.etcdprobe.core.watch.fact.WalSyncs;
+import io.etcdprobe.core.watch.sidecar.HostReading;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;

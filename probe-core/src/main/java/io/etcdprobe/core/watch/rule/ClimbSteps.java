@@ -1,8 +1,6 @@
 package io.etcdprobe.core.watch.rule;
 
-import io.etcdprobe.core.watch.window.MemberWindow;
 import io.etcdprobe.core.common.text.Argument.Trusted;
-import java.util.Map;
 import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.WordList;
@@ -10,7 +8,9 @@ import io.etcdprobe.core.member.Climb;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.MemberWindow;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 

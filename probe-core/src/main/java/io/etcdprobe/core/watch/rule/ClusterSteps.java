@@ -1,6 +1,5 @@
 package io.etcdprobe.core.watch.rule;
 
-import io.etcdprobe.core.watch.fact.Reach;
 import io.etcdprobe.core.common.storage.LayerSteps;
 import io.etcdprobe.core.common.storage.TargetWarning;
 import io.etcdprobe.core.common.text.HostCommand;
@@ -9,6 +8,7 @@ import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.fact.PeerReachability;
+import io.etcdprobe.core.watch.fact.Reach;
 import io.etcdprobe.core.watch.sidecar.HostReading;
 import io.etcdprobe.core.watch.sidecar.MemberVolumes;
 import io.etcdprobe.core.watch.sidecar.PeerReading;

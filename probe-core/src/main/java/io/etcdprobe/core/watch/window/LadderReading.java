@@ -1,8 +1,8 @@
 package io.etcdprobe.core.watch.window;
 
-import java.util.Objects;
 import io.etcdprobe.core.member.Climb;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

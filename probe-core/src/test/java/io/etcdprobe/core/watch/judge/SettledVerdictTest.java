@@ -1,6 +1,5 @@
 package io.etcdprobe.core.watch.judge;
 
-import io.etcdprobe.core.watch.sidecar.HostReading;
 import static io.etcdprobe.core.watch.judge.Samples.MS;
 import static io.etcdprobe.core.watch.judge.Samples.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,6 +8,7 @@ import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.sidecar.HostReading;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Membership;
 import io.etcdprobe.core.watch.window.Membership.NeverStarted;

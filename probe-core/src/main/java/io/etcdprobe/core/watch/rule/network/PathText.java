@@ -1,9 +1,5 @@
 package io.etcdprobe.core.watch.rule.network;
 
-import io.etcdprobe.core.watch.fact.PeerReachability;
-import io.etcdprobe.core.watch.window.MemberWindow;
-import java.util.stream.Stream;
-import java.util.Optional;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
@@ -16,16 +12,20 @@ import io.etcdprobe.core.member.Climb;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.PathTraffic;
 import io.etcdprobe.core.watch.fact.PeerPath;
+import io.etcdprobe.core.watch.fact.PeerReachability;
 import io.etcdprobe.core.watch.fact.Reach;
 import io.etcdprobe.core.watch.fact.TimingText;
 import io.etcdprobe.core.watch.rule.ClimbSteps;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.sidecar.TcpConnection;
 import io.etcdprobe.core.watch.window.ClusterWindow;
+import io.etcdprobe.core.watch.window.MemberWindow;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Describes a fault that the kernel shows on a link, with its evidence and steps.

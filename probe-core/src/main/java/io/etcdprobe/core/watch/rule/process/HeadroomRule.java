@@ -98,8 +98,7 @@ public final class HeadroomRule implements Rule {
     List<Reading> all = new ArrayList<>();
     for (ReadResult<T> result : results.reversed()) {
       T answer = result.answer();
-      if (answer != null
-          && (all.isEmpty() || all.getLast().nanos - result.endNanos() >= spacing)) {
+      if (answer != null && (all.isEmpty() || all.getLast().nanos - result.endNanos() >= spacing)) {
         supplies.apply(answer).forEach(room -> all.add(new Reading(result.endNanos(), room)));
       }
     }

@@ -7,14 +7,14 @@ import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.member.Climb;
 import io.etcdprobe.core.member.Climb.Rung;
 import io.etcdprobe.core.member.MemberInfo;
-import io.etcdprobe.core.watch.window.Lookback;
+import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.PeerReachability;
 import io.etcdprobe.core.watch.fact.Reach;
-import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.rule.ClusterSteps;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.LadderReading.Own;
+import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import java.util.List;
 import java.util.Optional;
@@ -27,8 +27,8 @@ record WrongAddresses(MemberInfo member, ClusterWindow cluster) {
   static List<Suspicion> find(ClusterWindow cluster) {
     return cluster.membership().listed().stream()
         .map(each -> new WrongAddresses(each, cluster))
-        .flatMap(each ->
-            each.moved().or(each::advertisesAnother).or(each::advertisesNobody).stream())
+        .flatMap(
+            each -> each.moved().or(each::advertisesAnother).or(each::advertisesNobody).stream())
         .toList();
   }
 
@@ -132,8 +132,8 @@ record WrongAddresses(MemberInfo member, ClusterWindow cluster) {
     boolean common = others().allMatch(each -> each.clientUrls().contains(url));
     return others()
         .filter(each -> each.clientUrls().contains(url))
-        .filter(each ->
-            (isAt(each, host) && !isAt(member, host)) || (!common && respondsAt(each, url)))
+        .filter(
+            each -> (isAt(each, host) && !isAt(member, host)) || (!common && respondsAt(each, url)))
         .findFirst();
   }
 

@@ -1,10 +1,10 @@
 package io.etcdprobe.core.watch.rule.raft;
 
-import io.etcdprobe.core.finding.Severity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Measure;
+import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.member.Climb;
 import io.etcdprobe.core.member.Climb.Rung;
 import io.etcdprobe.core.member.EtcdMetric;
@@ -183,7 +183,8 @@ class ReachVerdictTest {
             new MemberInfo("m3", "m3", List.of("http://m3"), List.of(url), false));
     List<String> none = List.of();
     Own own =
-        new Own("http://m1", none, none, none, none, callers, List.of("10.0.0.13"), List.of(pinned));
+        new Own(
+            "http://m1", none, none, none, none, callers, List.of("10.0.0.13"), List.of(pinned));
     Climb peer = climb(url, "10.0.0.1", Rung.NEIGHBOR, Kind.NO_CONNECTION);
 
     Suspicion found = only(window(listed, leader(keepsUp), silent(), own, peer));
@@ -235,8 +236,14 @@ class ReachVerdictTest {
 
   private static Own own(String advertised, String listener) {
     return new Own(
-        "http://m3", List.of(listener), List.of("2380"), List.of(advertised), List.of(), 0,
-        List.of(), List.of());
+        "http://m3",
+        List.of(listener),
+        List.of("2380"),
+        List.of(advertised),
+        List.of(),
+        0,
+        List.of(),
+        List.of());
   }
 
   private static Climb peer(Rung rung, @Nullable Kind failure) {
