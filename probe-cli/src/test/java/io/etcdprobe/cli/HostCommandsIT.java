@@ -11,6 +11,7 @@ import io.etcdprobe.core.common.text.Argument.Trusted;
 import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.look.Denial;
 import io.etcdprobe.export.text.StepText;
 import io.etcdprobe.logs.catalog.MessageCatalog;
 import io.etcdprobe.testing.EtcdBuild;
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs the commands that advice can contain, as a shell gets them, and writes the reference page
@@ -267,6 +269,43 @@ class HostCommandsIT {
     assertThat(sh("unshare --net --pid --kill-child sh -e script")).contains("etcdserver");
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theStepsForPermissionsLetEtcdsUserIn(boolean owned, @TempDir Path root) throws Exception {
+    Require.root();
+    String prepare = "chmod 700 . && mkdir data && touch key data/db && chmod 600 key data/db";
+    assertThat(shell(root, prepare + (owned ? " && chown -R nobody data && chmod 0 data/db" : "")))
+        .isZero();
+    String use = "setpriv --reuid nobody --regid 65534 --clear-groups sh -c 'cat key >>data/db'";
+    assertThat(shell(root, use)).isNotZero();
+    Denial denial =
+        new Denial(
+            new Trusted("nobody"),
+            new Trusted("65534"),
+            root.toString(),
+            "",
+            List.of(new Trusted(root.toString())),
+            List.of(new Trusted(root + "/key")),
+            new Trusted(root + "/data"),
+            owned);
+
+    for (Step step : denial.resolve(Cause.PERMISSION_DENIED.advice("m1"))) {
+      if (step.action() != Step.Action.START) {
+        assertThat(shell(root, String.join(" ", step.command()).replace("sudo ", ""))).isZero();
+      }
+    }
+
+    assertThat(shell(root, use)).isZero();
+  }
+
+  private static int shell(Path directory, String command) throws Exception {
+    return new ProcessBuilder("sh", "-c", command)
+        .directory(directory.toFile())
+        .redirectError(ProcessBuilder.Redirect.DISCARD)
+        .start()
+        .waitFor();
+  }
+
   @Test
   void noRuleWritesAnotherProgramsCommandInPlace() throws IOException {
     List<String> programs = new ArrayList<>();
@@ -294,6 +333,7 @@ class HostCommandsIT {
       }
     }
     // SupervisorIT runs the steps for systemd. steps.md says how the one for Docker was checked.
+    // The test above runs those for permissions.
     // The echo writes to a cgroup file. The trials on kubeadm run the steps that move a pod.
     assertThat(programs)
         .contains("etcd-probe")
@@ -309,7 +349,11 @@ class HostCommandsIT {
             "kubectl",
             "kubectl",
             "docker",
-            "echo");
+            "echo",
+            "chmod",
+            "chgrp",
+            "setpriv",
+            "chown");
   }
 
   @Test
