@@ -98,7 +98,7 @@ public final class FindingImpactText {
               ? "Clients may be unaffected, but a problem on " + name + " would go unnoticed."
               : "Clients on this network path cannot use " + name + ".";
       case WRONG_ADDRESS ->
-          "The cluster works, but whoever follows the member list does not reach " + name + ".";
+          "The cluster works, but " + name + " cannot be reached at its listed address.";
       case NAME_LOOKUP ->
           "Open connections keep working, but " + name + " cannot rejoin after a restart.";
       case PEER_LINK_DOWN ->
