@@ -241,9 +241,11 @@ final class Check {
         if (request.keys()) {
           probe.explainSpace(interrupt::requested);
         }
-        CheckReport present =
-            new ClusterChecklist(report(probe)).report(tool(), place).withRemark(remark);
-        return past == null ? present : past.lookBack(present, probe);
+        Function<WatchReport, CheckReport> checklist =
+            each -> new ClusterChecklist(each).report(tool(), place).withRemark(remark);
+        return past == null
+            ? checklist.apply(report(probe))
+            : past.lookBack(report(probe), checklist, probe);
       }
     }
     running = null;

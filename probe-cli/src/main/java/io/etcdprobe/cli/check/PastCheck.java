@@ -110,15 +110,23 @@ record PastCheck(
     return new PastCheck(environment, updated, local, podLogs, pods, period, localOnly, scrubbed);
   }
 
-  /** Adds the earlier problems and the members at risk to a result. */
-  CheckReport lookBack(CheckReport present, ClusterProbe probe) throws InterruptedException {
+  /**
+   * Returns the result of our own measurement, with the earlier problems and the members at risk.
+   * The log can correct its findings. It never corrects a sidecar's, whose alert must say the same.
+   *
+   * @param shown the part of the probe's latest report that the result is about
+   */
+  CheckReport lookBack(
+      WatchReport shown, Function<WatchReport, CheckReport> checklist, ClusterProbe probe)
+      throws InterruptedException {
     WatchReport all = probe.latest();
-    return lookBack(
-        present,
-        all,
-        Retrospect.totals(all, probe.pastMetrics()),
-        probe.watch().localMember(),
-        probe.onNode());
+    List<ProcessTotals> totals = Retrospect.totals(all, probe.pastMetrics());
+    String localName = probe.watch().localMember();
+    String member = member(localName, probe.onNode());
+    MemberLog log = readLog(shown.time(), all, localName);
+    return log == null
+        ? judge(checklist.apply(shown), all, totals, null, member)
+        : judge(checklist.apply(log.addTo(shown)), log.addTo(all), totals, log, member);
   }
 
   /**
@@ -134,6 +142,17 @@ record PastCheck(
       String localName,
       boolean onNode)
       throws InterruptedException {
+    MemberLog log = readLog(present.time(), all, localName);
+    return judge(present, all, totals, log, member(localName, onNode));
+  }
+
+  /** In a sidecar's pod, the member is on this node although its process is not visible. */
+  private String member(String localName, boolean onNode) {
+    return podLogs.isEmpty() && (local != null || onNode) ? localName : "";
+  }
+
+  private @Nullable MemberLog readLog(Instant now, WatchReport all, String localName)
+      throws InterruptedException {
     Map<String, String> names = new HashMap<>();
     String localId = "";
     for (MemberReport member : all.members()) {
@@ -144,32 +163,16 @@ record PastCheck(
     }
 
     if (!podLogs.isEmpty()) {
-      return judge(
-          present,
-          all,
-          totals,
-          LocalLog.ofAll(
-              environment.inputs(),
-              podLogs,
-              names,
-              pods == null ? List.of() : pods.pods(),
-              scrubbed),
-          "");
+      return LocalLog.ofAll(
+          environment.inputs(), podLogs, names, pods == null ? List.of() : pods.pods(), scrubbed);
     }
     LogSource source = local == null || !local.running() ? null : environment.machine().log(local);
-    MemberLog log =
-        local == null || source == null
-            ? null
-            : diskHangs(all, localName)
-                ? new MemberLog("", null, "not read, because the disk hangs", "")
-                : new LocalLog(
-                        environment.inputs(), source, localId, names, local.timing(), scrubbed)
-                    .read(
-                        present.time().minus(period.apply(present.time()).length()),
-                        environment.zone(),
-                        LOG_LIMIT);
-    // In a sidecar's pod, the member is on this node although its process is not visible.
-    return judge(present, all, totals, log, local != null || onNode ? localName : "");
+    return local == null || source == null
+        ? null
+        : diskHangs(all, localName)
+            ? new MemberLog("", null, "not read, because the disk hangs", "")
+            : new LocalLog(environment.inputs(), source, localId, names, local.timing(), scrubbed)
+                .read(now.minus(period.apply(now).length()), environment.zone(), LOG_LIMIT);
   }
 
   /**

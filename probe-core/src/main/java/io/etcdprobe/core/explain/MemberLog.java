@@ -1,17 +1,22 @@
 package io.etcdprobe.core.explain;
 
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.LineOrder;
 import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.explain.evidence.MemberCoverage;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.OngoingIncident;
+import io.etcdprobe.core.finding.WatchReport;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -111,6 +116,44 @@ public record MemberLog(
         .filter(each ->
             each.evidence().stream().anyMatch(event -> instant(event.toNanos()).isAfter(from)))
         .findFirst();
+  }
+
+  /**
+   * Returns a report in which a peer is not down if this log has just rejected its certificate.
+   * Such a peer runs, but perhaps at another address, which only its own node can tell.
+   */
+  public WatchReport addTo(WatchReport report) {
+    BiPredicate<String, @Nullable Cause> runs =
+        (peer, cause) -> cause == Cause.MEMBER_DOWN && rejects(peer, report.time());
+    return report.withIncidents(
+        report.incidents().stream()
+            .map(each ->
+                runs.test(each.member(), each.cause())
+                    ? new OngoingIncident(
+                        each.status(), each.member(), Cause.CERTIFICATE, each.since())
+                    : each)
+            .toList(),
+        report.findings().stream()
+            .map(each -> runs.test(each.member(), each.cause()) ? rejected(each) : each)
+            .toList());
+  }
+
+  private static Finding rejected(Finding down) {
+    return new Finding(
+        down.member(),
+        Cause.CERTIFICATE,
+        down.severity(),
+        down.since(),
+        down.text() + ". It still connects, but its certificate is rejected",
+        down.impact(),
+        down.evidence(),
+        List.of(
+            Step.check(
+                "Compare its addresses and its peer certificate with the member list",
+                down.member())),
+        null,
+        null,
+        null);
   }
 
   /** Returns whether the log has just rejected a peer's certificate, which shows that it runs. */

@@ -15,7 +15,6 @@ import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.MemberLog;
 import io.etcdprobe.core.explain.Verdict;
 import io.etcdprobe.core.finding.Cause;
-import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.history.Risk;
 import io.etcdprobe.export.text.explain.CounterText;
@@ -114,7 +113,7 @@ public record PastText(CheckReport present) {
     }
     CheckReport report = present.withRows(rows);
     if (report.lead() == Lead.PRESENT) {
-      return log == null ? report : withRejectedPeer(report, log);
+      return report;
     }
     String unknown = past.present() == Status.OK ? "" : ". " + present.headline();
     if (report.lead() == Lead.RISK) {
@@ -149,27 +148,6 @@ public record PastText(CheckReport present) {
         title + related.map(each -> ". " + each.title()).orElse("") + now,
         main.impact(),
         related.orElse(main).next(local, recorded, member -> wasRead(member, log)));
-  }
-
-  /** Corrects the result for a member that only seems down, because it still connects to us. */
-  private static CheckReport withRejectedPeer(CheckReport report, MemberLog log) {
-    return Optional.ofNullable(report.watch())
-        .flatMap(WatchReport::lead)
-        .filter(
-            lead -> lead.cause() == Cause.MEMBER_DOWN && log.rejects(lead.member(), report.time()))
-        .filter(lead -> report.headline().startsWith(Headline.title(lead)))
-        .map(lead ->
-            report.withLead(
-                lead.member()
-                    + ": certificate rejected, and no response at its listed address"
-                    + report.headline().substring(Headline.title(lead).length()),
-                report.impact(),
-                List.of(
-                    Step.check(
-                        "It runs, because it still connects to this node. Compare its addresses"
-                            + " and its peer certificate with the member list",
-                        lead.member()))))
-        .orElse(report);
   }
 
   private String title(CountedProblem count) {
