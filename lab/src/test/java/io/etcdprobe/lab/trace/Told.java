@@ -122,11 +122,8 @@ record Told(Status status, String member, @Nullable Cause cause, Instant start) 
               "network link went down",
               "no quorum as seen from",
               "the network is back, but TCP waits to retransmit");
-      case NETWORK_LOSS ->
-          List.of(
-              "network link went down",
-              "network link probably full",
-              "new connections are blocked");
+      case NETWORK_LOSS -> List.of("network link went down", "network link probably full");
+      case NOT_REACHABLE -> List.of("new connections are blocked");
       case NETWORK_SLOW -> List.of("network link probably full");
       case NO_LEADER -> List.of("no quorum");
       case UNRESPONSIVE ->

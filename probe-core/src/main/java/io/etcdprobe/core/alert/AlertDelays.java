@@ -634,6 +634,8 @@ final class AlertDelays {
   private Stream<Finding> absences(String member) {
     return report.findings().stream()
         .filter(each -> each.member().equals(member) && ABSENCES.contains(each.cause()))
+        // Its open connections work, so it is not restarting.
+        .filter(each -> !Measure.PEER_UNANSWERED_DIALS.isIn(each.evidence()))
         .filter(each -> measured.stream().anyMatch(each::isSameAs));
   }
 

@@ -3,11 +3,13 @@ package io.etcdprobe.core.explain;
 import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.explain.Incident.Culprit;
+import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.explain.evidence.MemberDirectory;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.core.timeline.Outage;
@@ -300,6 +302,9 @@ final class Trouble {
   /** Returns whether other trouble at the same time is only an effect of this, or a guess at it. */
   boolean accountsFor(Trouble other) {
     boolean sameMember = MemberDirectory.sameNode(member(), other.member());
+    if (blocksConnections() && other.loggedFailedDials(member())) {
+      return true;
+    }
     if (!disrupts(other.time) || !support().atLeast(other.support())) {
       return false;
     }
@@ -321,6 +326,30 @@ final class Trouble {
                   && (sameMember || other.support() == Support.GUESS || support() != Support.LOG)
                   && (sameMember || !other.stated());
     };
+  }
+
+  /** Returns whether new connections to the member fail, although it runs. */
+  private boolean blocksConnections() {
+    return family() == Family.STATE
+        && (cause() == Cause.NOT_REACHABLE
+            || !found(each -> Measure.TABLE_FULL.isIn(each.finding().evidence())).isEmpty());
+  }
+
+  /**
+   * Returns whether a log shows failed connections from or to a member, and no other cause. etcd
+   * opens a new connection to each peer every few seconds, only to test it.
+   */
+  private boolean loggedFailedDials(String member) {
+    List<Event> events =
+        claims.stream().flatMap(each -> each.course().stream()).filter(Event::trouble).toList();
+    Predicate<Event> dial =
+        each ->
+            each.is(EventType.UNREACHABLE)
+                && (each.member().equals(member) || each.peer().equals(member));
+    return !polled()
+        && events.stream().anyMatch(dial)
+        && (!support().above(Support.GUESS)
+            || (cause() == Cause.NETWORK_PARTITION && events.stream().allMatch(dial)));
   }
 
   /**

@@ -203,6 +203,15 @@ class AlertDelaysTest {
   }
 
   @Test
+  void doesNotReportAMemberAsDownWhileItsOpenConnectionsWork() {
+    Evidence dials = new Evidence(Measure.PEER_UNANSWERED_DIALS, 3, "");
+    found("m1", Cause.NOT_REACHABLE, WARNING, 100, 300, dials);
+
+    assertThat(problems()).first().asString().startsWith("degraded m1 ");
+    assertThat(problems()).noneMatch(each -> each.startsWith("member-down"));
+  }
+
+  @Test
   void reportsAPeerAsDownIfNoMemberIsKnownToReachIt() {
     found("m2", Cause.NOT_REACHABLE, Severity.WARNING, 100, 500);
 

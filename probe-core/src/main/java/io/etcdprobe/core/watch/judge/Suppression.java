@@ -112,6 +112,8 @@ public record Suppression(
   boolean applies(Suspicion cause, Suspicion effect, Facts facts) {
     return causes.contains(cause.cause())
         && effects.contains(effect.cause())
+        // Two rules that find the same problem give one finding anyway.
+        && (cause.cause() != effect.cause() || !cause.member().equals(effect.member()))
         && inScope(cause.member(), effect, facts)
         && outweighsKernel(cause, effect)
         && severeEnough(cause, effect)

@@ -96,7 +96,7 @@ public final class SuppressionTable {
           row(with(DISK, CPU_STARVED), Set.of(UNRESPONSIVE))
               .when(CAUSE_IS_MEASURED, EFFECT_IS_INFERRED, NO_WARNING_IS_LOST)
               .because("a measurement shows what etcd is waiting for"),
-          row(Set.of(NETWORK_SLOW, NETWORK_LOSS), LATE_OR_ABSENT)
+          row(Set.of(NETWORK_SLOW, NETWORK_LOSS, NOT_REACHABLE), LATE_OR_ABSENT)
               .on(Suppression.Scope.BEHIND_LINK)
               .when(CAUSE_IS_MEASURED, CAUSE_IS_WARNING, EFFECT_IS_INFERRED)
               .because("a healthy member looks slow or absent through a bad link"),
@@ -158,6 +158,10 @@ public final class SuppressionTable {
           row(Set.of(Cause.WRONG_ADDRESS), Set.of(MEMBER_DOWN, NOT_REACHABLE, NETWORK_PARTITION))
               .when(CAUSE_IS_MEASURED)
               .because("the member runs, but not at the address that was tried"),
+          row(Set.of(Cause.WRONG_ADDRESS), Set.of(Cause.PEER_LINK_DOWN))
+              .on(Suppression.Scope.ANY_MEMBER)
+              .when(CAUSE_IS_MEASURED)
+              .because("the other followers look for the member at its old address"),
           row(Set.of(Cause.NAME_LOOKUP), Set.of(NOT_SERVING))
               .because("a starting member serves no clients until it finds its peers"),
           row(Set.of(MEMBER_DOWN), Set.of(CPU_STARVED, UNRESPONSIVE, NOT_SERVING))
@@ -205,7 +209,10 @@ public final class SuppressionTable {
           row(Set.of(NOT_SERVING), with(CONGESTED, FOLLOWER_LAGGING))
               .lingering()
               .because("a starting member has to catch up"),
-          row(Set.of(NOT_SERVING), Set.of(NOT_REACHABLE, MAINTENANCE))
+          row(Set.of(NOT_SERVING), Set.of(NOT_REACHABLE))
+              .when(EFFECT_IS_INFERRED)
+              .because("a starting member serves no clients"),
+          row(Set.of(NOT_SERVING), Set.of(MAINTENANCE))
               .because("a starting member loads its data before it responds"),
           row(
                   Set.of(DEFRAGMENTATION, MAINTENANCE),

@@ -238,7 +238,7 @@ record PathText(KernelLink link, Blame blame, String from, String to) {
             .map(each -> Step.name(each.port()))
             .toList();
     Suspicion found =
-        suspicion(Cause.NETWORK_LOSS)
+        suspicion(Cause.NOT_REACHABLE)
             .text(
                 ("new connections from %s to %s time out while open ones work, which points to"
                         + " conntrack or a firewall")

@@ -608,7 +608,7 @@ class KernelLinkTest {
     assertThat(found())
         .singleElement()
         .satisfies(full -> {
-          assertThat(full.cause()).isEqualTo(Cause.NETWORK_LOSS);
+          assertThat(full.cause()).isEqualTo(Cause.NOT_REACHABLE);
           assertThat(full.text()).contains("new connections from m1 to m2 time out", "conntrack");
           assertThat(Measure.PEER_UNANSWERED_DIALS.isIn(full.evidence())).isTrue();
         });
@@ -639,7 +639,7 @@ class KernelLinkTest {
 
     assertThat(found())
         .singleElement()
-        .satisfies(loss -> assertThat(loss.cause()).isEqualTo(Cause.NETWORK_LOSS));
+        .satisfies(loss -> assertThat(loss.cause()).isEqualTo(Cause.NOT_REACHABLE));
   }
 
   @Test
