@@ -104,6 +104,9 @@ public final class ClusterProbe implements AutoCloseable {
   /** How long it is watched if a doubt remains after the usual time. */
   private static final Duration LONGEST = Duration.ofSeconds(20);
 
+  /** How long it is watched if the probe has {@linkplain #cutShort hardly run}. */
+  private static final Duration STARVED = Duration.ofSeconds(60);
+
   private static final Set<Cause> SIZE =
       Set.of(Cause.QUOTA, Cause.FRAGMENTATION, Cause.DEFRAGMENTATION);
 
@@ -382,7 +385,7 @@ public final class ClusterProbe implements AutoCloseable {
     return builder.onNode(LocalEndpoint.isLocal(ClientUrl.of(options.endpoints().getFirst())));
   }
 
-  /** Waits until the report is {@linkplain #conclusive conclusive}, which takes 2 to 20 seconds. */
+  /** Waits until the report is {@linkplain #conclusive conclusive}, usually for 2 to 20 seconds. */
   public WatchReport awaitVerdict() throws InterruptedException {
     return awaitVerdict(null, () -> false);
   }
@@ -639,7 +642,23 @@ public final class ClusterProbe implements AutoCloseable {
 
   /** Returns whether the latest report is the first verdict or a later one. */
   public boolean conclusive() {
-    return settled() || watch.age().compareTo(undecided() ? LONGEST : USUAL) >= 0;
+    if (settled()) {
+      return true;
+    }
+    Duration age = watch.age();
+    return age.compareTo(cutShort(age) ? STARVED : undecided() ? LONGEST : USUAL) >= 0;
+  }
+
+  /**
+   * Returns whether the probe has had too little CPU time to ask each member, or to try a closed
+   * port again. No load can fake a refusal, so that gives a result even then.
+   */
+  private boolean cutShort(Duration age) {
+    Evaluation last = watch.evaluation();
+    return last != null
+        && watch.hardlyRan(age)
+        && (last.facts().refusalUnconfirmed()
+            || latest.doubts().stream().anyMatch(doubt -> doubt.kind() == Doubt.Kind.WAITING));
   }
 
   /**

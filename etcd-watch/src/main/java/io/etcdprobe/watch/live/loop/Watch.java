@@ -664,6 +664,17 @@ public final class Watch implements AutoCloseable {
     return Duration.ofNanos(inputs.nanoTime(clock) - startedAt);
   }
 
+  /** Returns whether this process was held up for most of its {@linkplain #age age}. */
+  public boolean hardlyRan(Duration age) {
+    if (lastEvaluation == null) {
+      return false;
+    }
+    // The readings do not show a pause that came after them.
+    long read = lastEvaluation.facts().window().nowNanos();
+    return 2 * (read - startedAt) < age.toNanos()
+        || lastEvaluation.facts().probe().starved(startedAt, read);
+  }
+
   /** Returns the endpoint at which keys should be read, which is preferably that of a follower. */
   public URI follower() {
     return lastReadings == null ? options.endpoints().getFirst() : follower(lastReadings.window());

@@ -95,6 +95,11 @@ public record Facts(
         .toList();
   }
 
+  /** Returns whether a member has only just begun to refuse connections. */
+  public boolean refusalUnconfirmed() {
+    return window.members().stream().anyMatch(each -> Liveness.justRefused(each, window));
+  }
+
   /** Returns whether so many of several voters refuse connections that the rest is no quorum. */
   public boolean majorityRefuses() {
     return quorum.known()

@@ -36,8 +36,20 @@ final class Liveness {
                 || gone(status, member)
                 // If the port is closed, the gRPC client may still be trying to connect. So the
                 // status request may fail with NO_CONNECTION instead.
-                || (status != null && status.kind() == ReadError.Kind.NO_CONNECTION));
+                || (status != null && status.kind() == ReadError.Kind.NO_CONNECTION)
+                // A starved probe can fake a timeout, but not a refusal.
+                || (refuses(member) && timesOut(member.status())));
     return gone && lasting(member, cluster) ? raft : null;
+  }
+
+  /** Returns whether a member refuses connections, but not yet for long enough to be gone. */
+  static boolean justRefused(MemberWindow member, ClusterWindow cluster) {
+    return refuses(member) && !lasting(member, cluster);
+  }
+
+  private static boolean refuses(MemberWindow member) {
+    ReadError raft = error(member.raft());
+    return raft != null && raft.kind() == ReadError.Kind.REFUSED;
   }
 
   /** Returns whether our requests time out before they are sent, because the resolver is silent. */
