@@ -300,10 +300,13 @@ class ReasonRecordingsTest {
     "dns-silent, m1 name-lookup, 192.0.2.2 m2.lab.test",
     "dns-silent-restart, m1 name-lookup, 192.0.2.2 m2.lab.test",
     "address-own, m3 address-mismatch, Use 192.0.2.3 again",
-    "address-peer, m3 member-down, it still connects to this node",
+    "address-peer, m3 certificate, Compare its addresses",
     "certificate-peer, m3 certificate, includes 192.0.2.3",
+    "hosts-own, m3 wrong-address, m3.lab.test to 192.0.2.13 in /etc/hosts",
+    "hosts-peer, m3 wrong-address, m3.lab.test to 192.0.2.13 in /etc/hosts",
+    "starved, m3 member-down, why etcd is down",
     "new-connections-own, m1 not-reachable, nf_conntrack_max",
-    "new-connections-peer, m1 network-loss, conntrack",
+    "new-connections-peer, m1 not-reachable, conntrack",
     "peer-port-dropped, m3 network-partition, Allow TCP port 2380 of m3",
     "one-link-leader, m1 network-partition, between m1 and",
     "unplugged, m3 member-down, Start the node of m3",
@@ -324,7 +327,17 @@ class ReasonRecordingsTest {
                 .map(ReasonRecordingsTest::claim)
                 .collect(Collectors.joining(", ")))
         .isEqualTo(finding);
+    assertThat(result.at("/watch/incidents").valueStream().map(ReasonRecordingsTest::claim))
+        .allMatch(finding::equals);
     assertThat(String.join(" ", result.path("next").findValuesAsText("text"))).contains(fix);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"new-connections-own", "new-connections-peer"})
+  void takesLoggedConnectionErrorsAsPartOfBlockedConnections(String name) throws IOException {
+    JsonNode result = new ObjectMapper().readTree(replay(Path.of("ladder"), name, "json"));
+
+    assertThat(result.at("/earlier/incidents").valueStream()).isEmpty();
   }
 
   /** See the cases in {@code stacks/guest} for the truth. */

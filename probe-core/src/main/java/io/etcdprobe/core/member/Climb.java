@@ -52,6 +52,9 @@ public record Climb(
     SERVING
   }
 
+  /** The most names that are kept of a certificate. */
+  public static final int MAX_NAMES = 8;
+
   public Climb {
     names = List.copyOf(names);
   }
@@ -134,6 +137,22 @@ public record Climb(
   /** Returns whether the host in the URL is an IP address. */
   public boolean numeric() {
     return host().matches("[0-9.]+|\\[.*]");
+  }
+
+  /**
+   * Returns whether a name in a certificate is valid for the host. It compares as Go does, where a
+   * wildcard stands for one label (crypto/x509, VerifyHostname).
+   */
+  public boolean isCoveredBy(String name) {
+    String host = host().replaceFirst("\\.$", "");
+    return numeric()
+        ? name.equalsIgnoreCase(address)
+        : name.equalsIgnoreCase(host) || name.equalsIgnoreCase(host.replaceFirst("^[^.]+", "*"));
+  }
+
+  /** Returns whether an IP address, as Java prints it, is a loopback address. */
+  public static boolean loopback(String address) {
+    return address.startsWith("127.") || address.equals("0:0:0:0:0:0:0:1");
   }
 
   /** Returns the host and port of the URL. */

@@ -17,7 +17,6 @@ import io.etcdprobe.watch.client.parse.SourceException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.DatagramSocket;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
 import java.net.Proxy;
@@ -43,7 +42,6 @@ import org.jspecify.annotations.Nullable;
 public final class Ladder {
 
   private static final int MAX_ADDRESSES = 4;
-  private static final int MAX_NAMES = 8;
 
   private final String text;
   private final ClientUrl url;
@@ -128,8 +126,15 @@ public final class Ladder {
     return identify(id);
   }
 
-  /** Returns the address that the kernel would send from. Connecting a UDP socket sends nothing. */
-  private static String source(InetSocketAddress to) {
+  /**
+   * Returns the address itself if this machine has it, and otherwise the one that the kernel would
+   * send from. Connecting a UDP socket sends nothing.
+   */
+  private String source(InetSocketAddress to) {
+    // The kernel sends to a secondary address from the interface's primary one.
+    if (Detours.device(address).isPresent()) {
+      return address;
+    }
     try (DatagramSocket socket = new DatagramSocket()) {
       socket.connect(to);
       return socket.getLocalAddress().getHostAddress();
@@ -191,8 +196,8 @@ public final class Ladder {
     List<X509Certificate> chain = tls.presented();
     if (!chain.isEmpty() && PeerCertificate.of(credentials.identity().path(chain)).verified()) {
       List<String> all = PeerHandshake.names(chain.getFirst());
-      names = all.stream().limit(MAX_NAMES).map(OneLine::brief).toList();
-      if (all.stream().noneMatch(this::covers)) {
+      names = all.stream().limit(Climb.MAX_NAMES).map(OneLine::brief).toList();
+      if (all.stream().noneMatch(result(Rung.CERTIFICATE, null)::isCoveredBy)) {
         return failed(
             Rung.CERTIFICATE,
             Kind.TLS,
@@ -203,16 +208,6 @@ public final class Ladder {
     }
     // The peers may have a CA of their own, and then nothing above this step can be tested.
     return welcome ? null : passed(Rung.CERTIFICATE);
-  }
-
-  /** Compares as Go does, where a wildcard stands for one label (crypto/x509, VerifyHostname). */
-  private boolean covers(String name) {
-    String host =
-        url.numeric()
-            ? InetAddress.ofLiteral(url.host()).getHostAddress()
-            : url.host().replaceFirst("\\.$", "");
-    return name.equalsIgnoreCase(host)
-        || (!url.numeric() && name.equalsIgnoreCase(host.replaceFirst("^[^.]+", "*")));
   }
 
   private Climb identify(String id) throws InterruptedException {

@@ -180,8 +180,12 @@ final class LadderSampler implements AutoCloseable {
       clock.start(Thread.ofVirtual().name("ladder"), task);
     }
     List<Climb> all = new ArrayList<>();
-    for (FutureTask<Climb> task : tasks) {
-      all.add(task.get());
+    try {
+      for (FutureTask<Climb> task : tasks) {
+        all.add(task.get());
+      }
+    } finally {
+      tasks.forEach(task -> task.cancel(true));
     }
     Set<String> addresses = new HashSet<>();
     listed.stream()

@@ -218,6 +218,7 @@ final class PeerAddresses {
         connections,
         clients,
         counters,
-        counters == null ? null : Bonds.SYSTEM.under(counters.name()));
+        counters == null ? null : Bonds.SYSTEM.under(counters.name()),
+        here && all.stream().noneMatch(tcp -> tcp.open() && own.contains(tcp.localPort())));
   }
 }

@@ -82,8 +82,12 @@ public record Reach(@Nullable Climb client, @Nullable Climb peer, LadderReading.
       PeerReading links = Lookback.last(member.local().connections());
       Stream.ofNullable(links)
           .flatMap(each -> each.connections().stream())
-          .filter(each -> each.tcp().open() && each.tcp().sending().timeouts() >= PathTraffic.STUCK)
+          .filter(each ->
+              each.tcp().sending().timeouts() >= (each.tcp().open() ? PathTraffic.STUCK : 1))
           .forEach(each -> suspects.putIfAbsent(each.peer(), "retransmits"));
+      if (links != null && links.uncalled()) {
+        suspects.putIfAbsent(member.id(), "uncalled");
+      }
     }
     for (MemberInfo member : cluster.membership().listed()) {
       if (PeerReachability.of(member, cluster) == PeerReachability.UNREACHED) {

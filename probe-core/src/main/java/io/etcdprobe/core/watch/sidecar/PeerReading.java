@@ -15,13 +15,16 @@ import org.jspecify.annotations.Nullable;
  *     the same path, and two followers exchange too few packets to measure loss
  * @param device the interface that has the member's peer address; null if unknown
  * @param bond the bond that this interface is, or is built on; null if there is none
+ * @param uncalled whether the member listens, but no connection to its peer port is open from any
+ *     address
  */
 public record PeerReading(
     boolean here,
     List<PeerConnection> connections,
     List<PeerConnection> clients,
     @Nullable InterfaceReading device,
-    @Nullable Bond bond) {
+    @Nullable Bond bond,
+    boolean uncalled) {
 
   /** Creates a reading without a bond. */
   public PeerReading(
@@ -29,7 +32,7 @@ public record PeerReading(
       List<PeerConnection> connections,
       List<PeerConnection> clients,
       @Nullable InterfaceReading device) {
-    this(here, connections, clients, device, null);
+    this(here, connections, clients, device, null, false);
   }
 
   public PeerReading {

@@ -60,6 +60,15 @@ public record LadderReading(List<Climb> climbs, @Nullable Own own) {
           || (climb.address().equals(climb.from()) && listeners.contains("*:" + climb.port()));
     }
 
+    /** Returns the address on which it listens for peers, or the given one for a wildcard. */
+    public String peerAddress(String any) {
+      return peerListeners().stream()
+          .map(each -> each.replaceFirst(":\\d+$", ""))
+          .filter(each -> !each.equals("*") && !Climb.loopback(each))
+          .findFirst()
+          .orElse(any);
+    }
+
     /** Returns the listeners on the peer ports. */
     public List<String> peerListeners() {
       return listeners.stream()

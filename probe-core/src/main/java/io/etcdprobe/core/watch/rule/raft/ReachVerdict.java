@@ -101,6 +101,8 @@ final class ReachVerdict {
         || listed == null
         || listed.connected()
         || listed.failedAt(Rung.NAME)
+        // Many nodes map their own name to a loopback address, which the peers never see.
+        || (!listed.numeric() && Climb.loopback(listed.address()))
         || own.peerListeners().isEmpty()
         || own.listensAt(listed)
         || takesPart()) {
@@ -113,7 +115,10 @@ final class ReachVerdict {
       return Optional.empty();
     }
     String host = Step.name(listed.host());
-    boolean uncertified = !own.names().isEmpty() && !own.names().contains(listed.host());
+    boolean uncertified =
+        !own.names().isEmpty()
+            && own.names().size() < Climb.MAX_NAMES
+            && own.names().stream().noneMatch(listed::isCoveredBy);
     Step back =
         Step.of(
             ("%s %s again in --listen-peer-urls and the advertised URLs of %s (node-ip in k3s and"

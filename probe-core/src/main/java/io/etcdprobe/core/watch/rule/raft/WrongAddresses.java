@@ -12,6 +12,7 @@ import io.etcdprobe.core.watch.fact.PeerReachability;
 import io.etcdprobe.core.watch.fact.Reach;
 import io.etcdprobe.core.watch.rule.ClusterSteps;
 import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.core.watch.sidecar.PeerReading;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.LadderReading.Own;
 import io.etcdprobe.core.watch.window.Lookback;
@@ -27,8 +28,13 @@ record WrongAddresses(MemberInfo member, ClusterWindow cluster) {
   static List<Suspicion> find(ClusterWindow cluster) {
     return cluster.membership().listed().stream()
         .map(each -> new WrongAddresses(each, cluster))
-        .flatMap(
-            each -> each.moved().or(each::advertisesAnother).or(each::advertisesNobody).stream())
+        .flatMap(each ->
+            each
+                .moved()
+                .or(each::movedHere)
+                .or(each::advertisesAnother)
+                .or(each::advertisesNobody)
+                .stream())
         .toList();
   }
 
@@ -54,27 +60,60 @@ record WrongAddresses(MemberInfo member, ClusterWindow cluster) {
         .evidence(Measure.REACHED_BY_PEERS, 1, "/debug/vars");
   }
 
+  /** Returns the failed connection to the peer URL of a member that takes part in the cluster. */
+  private Optional<Climb> deadPeerUrl() {
+    return Reach.peer(member.id(), cluster)
+        .filter(each -> !each.connected() && !each.address().isEmpty() && !each.failedAt(Rung.NAME))
+        // Only one URL is tried, and the peers may use another.
+        .filter(_ -> member.peerUrls().size() == 1 && takesPart());
+  }
+
+  private boolean isLocal(Own own) {
+    return watched().filter(each -> each.endpoint().equals(own.endpoint())).isPresent();
+  }
+
   /**
    * A member that has moved keeps up, because it receives over the connections that it opens. It is
    * the one caller with an unlisted address, if all other members call this node too.
    */
   private Optional<Suspicion> moved() {
     Own own = cluster.membership().node().ladder().own();
-    Climb listed = Reach.peer(member.id(), cluster).orElse(null);
     if (own == null
-        || listed == null
-        || listed.connected()
-        || listed.address().isEmpty()
-        || listed.failedAt(Rung.NAME)
-        // A firewall in front of a host with two addresses would look the same.
-        || (listed.numeric() && !listed.failedAt(Rung.NEIGHBOR))
+        || isLocal(own)
         || own.strangers().size() != 1
-        || own.sendsTo() != others().count()
-        || watched().filter(each -> each.endpoint().equals(own.endpoint())).isPresent()
-        || !takesPart()) {
+        || own.sendsTo() != others().count()) {
       return Optional.empty();
     }
     String caller = own.strangers().getFirst();
+    return deadPeerUrl()
+        // A firewall in front of a host with two addresses would look the same.
+        .filter(listed -> !listed.numeric() || listed.failedAt(Rung.NEIGHBOR))
+        .map(listed -> moved(listed, own, caller, "but it keeps up, and connects from " + caller));
+  }
+
+  /**
+   * Finds the same on the member's own node. Behind NAT, that node lacks the listed address too,
+   * but the peers connect to it.
+   */
+  private Optional<Suspicion> movedHere() {
+    Own own = cluster.membership().node().ladder().own();
+    if (own == null
+        || !isLocal(own)
+        || watched()
+            .map(each -> Lookback.last(each.local().connections()))
+            .filter(PeerReading::uncalled)
+            .isEmpty()) {
+      return Optional.empty();
+    }
+    String problem = "but this node does not have that address, and no peer connects to it";
+    return deadPeerUrl()
+        .filter(listed -> !listed.from().isEmpty() && !listed.address().equals(listed.from()))
+        // A refusal can come from a NAT gateway that has the right address.
+        .filter(listed -> !listed.hostResponds() && !Climb.loopback(listed.address()))
+        .map(listed -> moved(listed, own, own.peerAddress(listed.from()), problem));
+  }
+
+  private Suspicion moved(Climb listed, Own own, String actual, String problem) {
     boolean pinned = own.inHostsFile().contains(listed.host());
     String leads =
         listed.numeric()
@@ -83,7 +122,7 @@ record WrongAddresses(MemberInfo member, ClusterWindow cluster) {
                 .formatted(
                     listed.host(), listed.address(), pinned ? "in /etc/hosts" : "through DNS");
     String host = Step.name(listed.host());
-    String address = Step.name(caller);
+    String address = Step.name(actual);
     Step fix =
         listed.numeric()
             ? ClusterSteps.etcdctl(
@@ -96,19 +135,16 @@ record WrongAddresses(MemberInfo member, ClusterWindow cluster) {
                 .reported(
                     listed
                         .url()
-                        .replace(listed.host(), caller.contains(":") ? "[" + caller + "]" : caller))
+                        .replace(listed.host(), actual.contains(":") ? "[" + actual + "]" : actual))
             : Step.of(
                 pinned
                     ? "Change %s to %s in /etc/hosts, on each member's node and on the clients."
                         .formatted(host, address)
                     : "Change the DNS record of %s to %s.".formatted(host, address));
-    return Optional.of(
-        found()
-            .text(
-                "%s (%s), but it keeps up, and connects from %s"
-                    .formatted(leads, listed.result(), caller))
-            .advice(fix)
-            .asMeasured());
+    return found()
+        .text("%s (%s), %s".formatted(leads, listed.result(), problem))
+        .advice(fix)
+        .asMeasured();
   }
 
   private Optional<Suspicion> advertisesAnother() {
@@ -129,7 +165,9 @@ record WrongAddresses(MemberInfo member, ClusterWindow cluster) {
     if (host.matches("localhost|127\\..*|0\\.0\\.0\\.0|\\[::1?]")) {
       return Optional.empty();
     }
-    boolean common = others().allMatch(each -> each.clientUrls().contains(url));
+    // A member that has not started yet has no client URL.
+    boolean common =
+        others().map(MemberInfo::clientUrls).allMatch(urls -> urls.isEmpty() || urls.contains(url));
     return others()
         .filter(each -> each.clientUrls().contains(url))
         .filter(

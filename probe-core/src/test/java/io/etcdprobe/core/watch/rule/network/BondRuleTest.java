@@ -18,7 +18,9 @@ class BondRuleTest {
   void warnsWhenOneLinkIsLeft(int links, int down, @Nullable Severity expected) {
     Bond bond = new Bond("bond0", links, List.of("eth0", "eth1").subList(0, down));
     Samples member =
-        Samples.leader().healthy(10).peers(new PeerReading(true, List.of(), List.of(), null, bond));
+        Samples.leader()
+            .healthy(10)
+            .peers(new PeerReading(true, List.of(), List.of(), null, bond, false));
 
     assertThat(Samples.judge(Samples.cluster(member)))
         .extracting(each -> each.cause() + " " + each.severity())

@@ -14,6 +14,7 @@ import io.etcdprobe.core.member.ReadError.Kind;
 import io.etcdprobe.core.watch.fact.Reach;
 import io.etcdprobe.core.watch.judge.Samples;
 import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.core.watch.sidecar.PeerReading;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.LadderReading;
 import io.etcdprobe.core.watch.window.LadderReading.Own;
@@ -123,6 +124,77 @@ class ReachVerdictTest {
     assertThat(Steps.flat(found.advice())).startsWith(fix);
   }
 
+  /** Many nodes map their own name to a loopback address, which the peers never see. */
+  @Test
+  void ignoresWhereAMembersOwnNameLeadsIfThatIsLoopback() {
+    String url = "http://etcd3:2380";
+    Samples m3 = Samples.follower("m3").healthy(10).state("StateFollower", "0").healthy(10);
+    ReadError refused = new ReadError(Kind.REFUSED, "failed");
+    Climb climb = new Climb(url, "127.0.0.1", "127.0.0.1", Rung.TCP, refused, List.of());
+
+    assertThat(only(window(m3At(url), leader(false), m3, own(url, M3 + ":2380"), climb)).cause())
+        .isEqualTo(Cause.NETWORK_PARTITION);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "[fd00::3], fd00:0:0:0:0:0:0:3, false",
+    "[fd00::3], fd00:0:0:0:0:0:0:4, true",
+    "etcd3.lab.test, *.lab.test, false",
+    "etcd3.lab.test, ETCD3.lab.test, false",
+    "etcd3.lab.test, *.test, true"
+  })
+  void comparesCertificateNamesAsEtcdDoes(String host, String name, boolean lacks) {
+    Climb climb =
+        new Climb("https://" + host + ":2380", "", "fd00:0:0:0:0:0:0:3", Rung.TCP, null, List.of());
+
+    assertThat(climb.isCoveredBy(name)).isEqualTo(!lacks);
+  }
+
+  /** Behind NAT, the node lacks the address too, and may be unable to connect to it. */
+  @ParameterizedTest
+  @CsvSource({
+    "10.0.0.13, 10.0.0.13, true, etcd3 to 10.0.0.13",
+    "10.0.0.13, *, true, etcd3 to 10.0.0.13",
+    "10.9.0.3, 10.0.0.13, true, etcd3 to 10.0.0.13",
+    "10.0.0.13, 10.0.0.13, false,",
+    "10.0.0.3, 10.0.0.3, true,"
+  })
+  void findsThatThisNodeHasMovedIfNoPeerConnectsToIt(
+      String from, String listener, boolean uncalled, @Nullable String fix) {
+    String url = "http://etcd3:2380";
+    Samples m3 =
+        Samples.follower("m3")
+            .healthy(20)
+            .peers(new PeerReading(true, List.of(), List.of(), null, null, uncalled));
+    Climb climb = climb(url, from, Rung.TCP, Kind.NO_CONNECTION);
+    ClusterWindow window = window(m3At(url), leader(true), m3, own(url, listener + ":2380"), climb);
+
+    assertThat(Reach.suspects(window).containsKey("m3")).isEqualTo(uncalled);
+    if (fix == null) {
+      assertThat(Samples.judge(window)).isEmpty();
+    } else {
+      assertThat(only(window).cause()).isEqualTo(Cause.WRONG_ADDRESS);
+      assertThat(Steps.flat(only(window).advice())).contains(fix);
+    }
+  }
+
+  private static List<MemberInfo> m3At(String... peerUrls) {
+    return List.of(
+        listed(1, "http://m1"),
+        listed(2, "http://m2"),
+        new MemberInfo("m3", "m3", List.of("http://m3"), List.of(peerUrls), false));
+  }
+
+  @Test
+  void acceptsALoadBalancerWhileANewMemberHasNoClientUrl() {
+    List<MemberInfo> listed =
+        List.of(listed(1, "http://m2"), listed(2, "http://m2"), listed(3, "http://m2"), listed(4));
+    Samples m3 = Samples.follower("m3").healthy(20);
+
+    assertThat(WrongAddresses.find(window(listed, leader(true), m3, null))).isEmpty();
+  }
+
   @Test
   void blamesNoMemberForAResolverThatHangs() {
     Samples m3 = Samples.follower("m3").healthy(10).silent(Kind.TIMEOUT, 10);
@@ -176,21 +248,20 @@ class ReachVerdictTest {
   void findsAMemberThatKeepsUpFromAnotherAddress(
       String host, String pinned, int callers, boolean keepsUp, Cause cause, String fix) {
     String url = "http://" + host + ":2380";
-    List<MemberInfo> listed =
-        List.of(
-            listed(1, "http://m1"),
-            listed(2, "http://m2"),
-            new MemberInfo("m3", "m3", List.of("http://m3"), List.of(url), false));
     List<String> none = List.of();
     Own own =
         new Own(
             "http://m1", none, none, none, none, callers, List.of("10.0.0.13"), List.of(pinned));
     Climb peer = climb(url, "10.0.0.1", Rung.NEIGHBOR, Kind.NO_CONNECTION);
 
-    Suspicion found = only(window(listed, leader(keepsUp), silent(), own, peer));
+    Suspicion found = only(window(m3At(url), leader(keepsUp), silent(), own, peer));
 
     assertThat(found.cause()).isEqualTo(cause);
     assertThat(Steps.flat(found.advice())).contains(fix);
+    assertThat(
+            WrongAddresses.find(
+                window(m3At(url, "http://other:2380"), leader(keepsUp), silent(), own, peer)))
+        .isEmpty();
   }
 
   @ParameterizedTest
