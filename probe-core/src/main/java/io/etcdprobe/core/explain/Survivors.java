@@ -4,17 +4,19 @@ import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Measure;
+import io.etcdprobe.core.timeline.Boots;
 import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.core.timeline.MemberPeriod;
 import io.etcdprobe.core.timeline.Restart;
 import io.etcdprobe.core.timeline.Timeline;
 import io.etcdprobe.core.watch.history.RecordedFinding;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
  * Decides a member's "cut off from its peers, or they are down" (decision 0094). If the peers were
- * down for all that time, the finding was only the survivor's view of their outage.
+ * down from its start, the finding was only the survivor's view of their outage.
  */
 final class Survivors {
   private Survivors() {}
@@ -24,7 +26,7 @@ final class Survivors {
     List<Claim> decided = new ArrayList<>(claims);
     for (Harm outage : timeline.harms()) {
       if (outage.is(Harm.Kind.NO_QUORUM)
-          && outage.members().stream().allMatch(each -> wasDown(each, outage, periods))
+          && beganWithExits(outage, periods)
           && decided.removeIf(each -> isViewOf(outage, each))) {
         for (String member : outage.members()) {
           if (decided.stream().noneMatch(each -> blames(each, member, outage))) {
@@ -39,12 +41,17 @@ final class Survivors {
     return decided;
   }
 
-  /** A log can also miss a member because of a broken link. */
-  private static boolean wasDown(String member, Harm outage, List<MemberPeriod> periods) {
-    return periods.stream()
-        .filter(each -> each.member().equals(member))
-        .filter(each -> each.is(MemberPeriod.State.DOWN, MemberPeriod.State.BOOTED))
-        .anyMatch(each -> each.overlaps(outage.from(), outage.to()));
+  /**
+   * Returns whether each missing member was down when an outage began. If m3 was only unreachable
+   * then, and was restarted later, a link was really broken.
+   */
+  private static boolean beganWithExits(Harm outage, List<MemberPeriod> periods) {
+    Instant noticed = outage.from().plus(Timeline.GAP);
+    return Boots.addDownTimes(periods)
+        .filter(each -> each.is(MemberPeriod.State.DOWN) && each.overlaps(outage.from(), noticed))
+        .map(MemberPeriod::member)
+        .toList()
+        .containsAll(outage.members());
   }
 
   /** An open finding stays, because it must belong to an incident. */

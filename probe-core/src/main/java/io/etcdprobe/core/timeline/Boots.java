@@ -15,11 +15,11 @@ import java.util.stream.Stream;
  *
  * <p>A host that was only cut off leaves such signs, because its sidecar and its log go on.
  */
-final class Boots {
+public final class Boots {
   private Boots() {}
 
   /** Returns the periods, and the times in which silent members turned out to be down. */
-  static Stream<MemberPeriod> addDownTimes(List<MemberPeriod> periods) {
+  public static Stream<MemberPeriod> addDownTimes(List<MemberPeriod> periods) {
     List<MemberPeriod> boots = periods.stream().filter(each -> each.is(State.BOOTED)).toList();
     return Stream.concat(
         periods.stream().map(each -> untilBack(each, boots, periods)),

@@ -1139,6 +1139,20 @@ class AssessmentTest {
   }
 
   @Test
+  void keepsTheCutOfAMemberWhosePeerWasRestartedOnlyAtTheEndOfTheOutage() {
+    found("m1", Cause.NETWORK_PARTITION, 102, 168, new Evidence(Measure.QUORUM_UNSEEN, 1, ""));
+    polled("m1", LEADERLESS, 102, 165);
+    polled("m2", DOWN, 100, 163);
+    periods.add(new MemberPeriod("m3", MemberPeriod.State.UNREACHABLE, at(100), at(163), "m1"));
+    polled("m3", DOWN, 161, 163);
+
+    assertThat(assess(400).incidents())
+        .flatExtracting(Incident::suspects)
+        .extracting(Suspect::member, Suspect::cause)
+        .contains(tuple("m1", Cause.NETWORK_PARTITION));
+  }
+
+  @Test
   void keepsTheCutOfAMemberWhosePeersCommittedWritesUntilTheyBooted() {
     silentPeers();
     for (String peer : List.of("m2", "m3")) {
