@@ -113,7 +113,7 @@ public record TableReading(Kind kind, long used, long limit, @Nullable Long refu
     // At boot, the setting exists only if its module is loaded first.
     return kind == Kind.CONNTRACK
         ? List.of(
-            raise.words("&& echo nf_conntrack | sudo tee /etc/modules-load.d/conntrack.conf"),
+            raise.words("&& echo nf_conntrack | sudo tee /etc/modules-load.d/zz-conntrack.conf"),
             Step.of("kube-proxy resets it when it starts, so raise its conntrack.min too."))
         : List.of(raise);
   }
