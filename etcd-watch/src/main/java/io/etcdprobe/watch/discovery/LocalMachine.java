@@ -37,6 +37,7 @@ import io.etcdprobe.fsync.host.supervisor.Systemd;
 import io.etcdprobe.watch.client.access.ClientUrl;
 import io.etcdprobe.watch.client.start.StoredMembers;
 import io.etcdprobe.watch.discovery.EtcdFinder.Found;
+import io.etcdprobe.watch.kernel.CgroupOwner;
 import io.etcdprobe.watch.kernel.KernelLines;
 import io.etcdprobe.watch.kernel.KernelReader;
 import io.etcdprobe.watch.trace.Input;
@@ -279,7 +280,7 @@ public final class LocalMachine {
     Layer top = stack.layers().getFirst();
     KernelLines log =
         KernelReader.SYSTEM.read(
-            Instant.EPOCH, List.of(new StorageStack(stack.fileSystem(), List.of(top))), null);
+            Instant.EPOCH, List.of(new StorageStack(stack.fileSystem(), List.of(top))), null, null);
     return log != null && log.stopped()
         ? StoppedFileSystems.SYSTEM.fault(stack.fileSystem(), top.device())
         : null;
@@ -333,7 +334,8 @@ public final class LocalMachine {
                   ? stacksByPath(
                       data == null ? installation.dataDirectory().text() : data.toString())
                   : machine.stacks(),
-              network == null ? null : network.name());
+              network == null ? null : network.name(),
+              CgroupOwner.of(installation).orElse(null));
         });
   }
 

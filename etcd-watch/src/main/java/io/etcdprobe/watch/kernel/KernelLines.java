@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  *     unknown
  * @param interfaces the interface to the peers, and those that it is built on; empty if unknown
  * @param remote whether etcd's storage is on the network
+ * @param owner what the member runs in ({@link CgroupOwner}); null if unknown
  * @param problem why lines may be missing; null if none are
  */
 public record KernelLines(
@@ -32,6 +33,7 @@ public record KernelLines(
     List<String> devices,
     List<String> interfaces,
     boolean remote,
+    @Nullable String owner,
     @Nullable String problem) {
 
   /** The problem of a log whose newest lines are missing. */
@@ -44,8 +46,10 @@ public record KernelLines(
    * A line that the kernel itself wrote.
    *
    * @param error whether its level is that of an error, or worse
+   * @param cgroup the cgroup of the process that the kernel killed; null if unknown, and for any
+   *     other line
    */
-  public record Line(Instant time, boolean error, String text) {}
+  public record Line(Instant time, boolean error, String text, @Nullable String cgroup) {}
 
   /**
    * Returns a copy without the lines that cannot concern etcd, and with a limited number. A flood
@@ -68,7 +72,8 @@ public record KernelLines(
         missing = "it logged too many errors to keep all";
       }
     }
-    return new KernelLines(List.copyOf(kept.reversed()), devices, interfaces, remote, missing);
+    return new KernelLines(
+        List.copyOf(kept.reversed()), devices, interfaces, remote, owner, missing);
   }
 
   /** Returns whether etcd's file system stopped, and was not mounted again. */
@@ -139,7 +144,7 @@ public record KernelLines(
           .filter(_ -> first.row().kind() != Kind.MOUNTED);
     }
     return matches.stream()
-        .filter(this::isOurs)
+        .filter(match -> isOurs(match, line))
         .findFirst()
         .filter(match -> match.row().kind() != Kind.HARMLESS)
         .map(match ->
@@ -154,12 +159,18 @@ public record KernelLines(
                     : match.row().fix()));
   }
 
-  private boolean isOurs(Match match) {
+  private boolean isOurs(Match match, Line line) {
     return switch (match.type()) {
       case "device" -> devices.contains(match.subject());
       case "interface" -> interfaces.contains(match.subject());
-      case "process" -> PROCESSES.contains(match.subject());
+      case "process" -> PROCESSES.contains(match.subject()) && !ranElsewhere(line);
       default -> true;
     };
+  }
+
+  private boolean ranElsewhere(Line line) {
+    return owner != null
+        && line.cgroup != null
+        && CgroupOwner.of(line.cgroup).filter(each -> !each.equals(owner)).isPresent();
   }
 }

@@ -15,6 +15,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -51,6 +52,10 @@ public record KernelReader(Source source, NanoClock uptime, InstantSource clock,
   private static final Pattern RECORD =
       Pattern.compile("(\\d{1,4}),\\d+,(\\d{1,15}),[^;]*; *([^\n]*)");
 
+  /** Since Linux 5.0, this line comes before that of a kill (dump_oom_summary in mm/oom_kill.c). */
+  private static final Pattern VICTIM =
+      Pattern.compile("oom-kill:.*,task_memcg=(.*),task=.*,pid=(\\d+),uid=\\d+");
+
   /** The priorities from here on have a facility, so a process wrote them. */
   private static final int FIRST_OF_USERS = 8;
 
@@ -66,9 +71,10 @@ public record KernelReader(Source source, NanoClock uptime, InstantSource clock,
    * @param from when the problem began. Lines before {@link KernelLog#LEAD} are left out
    * @param stacks the layers under etcd's data
    * @param network the interface to the peers; null if unknown
+   * @param owner what the member runs in ({@link CgroupOwner}); null if unknown
    */
   public @Nullable KernelLines read(
-      Instant from, List<StorageStack> stacks, @Nullable String network) {
+      Instant from, List<StorageStack> stacks, @Nullable String network, @Nullable String owner) {
     Scan scan = new Scan(from);
     try {
       source.read(scan::take);
@@ -89,6 +95,7 @@ public record KernelReader(Source source, NanoClock uptime, InstantSource clock,
                 .toList(),
             network == null ? List.of() : withLower(network, DEPTH).toList(),
             stacks.stream().anyMatch(each -> each.remote().isPresent()),
+            owner,
             scan.problem)
         .trimmed(KEPT);
   }
@@ -112,6 +119,7 @@ public record KernelReader(Source source, NanoClock uptime, InstantSource clock,
     private final Instant from;
     private long records;
     private @Nullable String problem;
+    private @Nullable MatchResult victim;
 
     Scan(Instant from) {
       this.from = from;
@@ -134,11 +142,16 @@ public record KernelReader(Source source, NanoClock uptime, InstantSource clock,
       int priority = Integer.parseInt(parts.group(1));
       if (priority < FIRST_OF_USERS && !time.plus(KernelLog.LEAD).isBefore(from)) {
         String text = parts.group(3);
+        Matcher summary = VICTIM.matcher(text);
+        victim = summary.matches() ? summary : victim;
         lines.add(
             new Line(
                 time,
                 priority <= KernelTable.ERROR,
-                text.substring(0, Math.min(text.length(), LONGEST_LINE))));
+                text.substring(0, Math.min(text.length(), LONGEST_LINE)),
+                victim != null && text.contains("Killed process " + victim.group(2) + " (")
+                    ? victim.group(1)
+                    : null));
         if (lines.size() > SEARCHED) {
           lines.removeFirst();
           problem = "only the last " + SEARCHED + " lines of its log were searched";

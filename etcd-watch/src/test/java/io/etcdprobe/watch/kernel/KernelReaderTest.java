@@ -2,9 +2,13 @@ package io.etcdprobe.watch.kernel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.common.installation.Installation;
+import io.etcdprobe.core.common.installation.InstallationKind;
+import io.etcdprobe.core.common.installation.Shell;
 import io.etcdprobe.core.common.storage.Layer;
 import io.etcdprobe.core.common.storage.LayerSteps;
 import io.etcdprobe.core.common.storage.StorageStack;
+import io.etcdprobe.core.common.text.Argument.Trusted;
 import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
@@ -36,6 +40,7 @@ class KernelReaderTest {
   @TempDir Path sys;
   private long uptime = 1_000_000_000_000L;
   private Layer.@Nullable Remote remote;
+  private @Nullable String owner;
 
   private static String record(int priority, int secondsAgo, String text) {
     return "%d,7,%d,-;%s\n SUBSYSTEM=x\n"
@@ -59,7 +64,7 @@ class KernelReaderTest {
             List.of(),
             remote);
     return new KernelReader(source, () -> uptime, () -> NOW, sys)
-        .read(NOW, List.of(new StorageStack("ext4", List.of(disk))), "bond0");
+        .read(NOW, List.of(new StorageStack("ext4", List.of(disk))), "bond0", owner);
   }
 
   private KernelLines lines(String... records) {
@@ -108,6 +113,42 @@ class KernelReaderTest {
     assertThat(log.messages().stream().map(KernelMessage::kind))
         .isEqualTo(Stream.ofNullable(kind).toList());
     assertThat(log.problem()).isNull();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      textBlock =
+          """
+          SYSTEMD, true,  /system.slice/etcd.service
+          SYSTEMD, false, /system.slice/etcd-events.service
+          SYSTEMD, false, /user.slice/user-1000.slice/user@1000.service/app.slice/run-1.scope
+          SYSTEMD, false, /kubepods/burstable/pod0a1b2c3d-1111-2222-3333-444455556666/9f8e
+          KUBEADM, true,  /kubepods/burstable/pod0a1b2c3d111122223333444455556666/9f8e
+          KUBEADM, true,  /kubepods.slice/kubepods-pod0a1b2c3d111122223333444455556666.slice/cri-9f8e.scope
+          KUBEADM, false, /kubepods.slice/kubepods-pod0a1b2c3d_1111_2222_3333_444455556666.slice/cri-9f8e.scope
+          KUBEADM, false, /system.slice/etcd.service
+          # A unit that runs a container, a unit without memory accounting, and an unknown installation
+          SYSTEMD, true,  /system.slice/docker-9f8e.scope
+          SYSTEMD, true,  /system.slice
+          OTHER,   true,  /system.slice/supervisor.service
+          """)
+  void tellsTheKillOfAnotherEtcdByItsCgroup(InstallationKind kind, boolean ours, String cgroup) {
+    Trusted unit = new Trusted("etcd");
+    owner =
+        CgroupOwner.of(
+                new Installation(kind, "m1", unit, List.of(), null, unit, "", false, Shell.UNKNOWN))
+            .orElse(null);
+
+    KernelLog log =
+        log(
+            record(
+                6,
+                5,
+                "oom-kill:constraint=CONSTRAINT_MEMCG,nodemask=(null),cpuset=/,mems_allowed=0,"
+                    + "oom_memcg=%1$s,task_memcg=%1$s,task=etcd,pid=8,uid=0".formatted(cgroup)),
+            record(3, 5, "Memory cgroup out of memory: Killed process 8 (etcd) total-vm:1kB"));
+
+    assertThat(log.reason(Cause.MEMBER_DOWN).isPresent()).isEqualTo(ours);
   }
 
   @Test
@@ -188,7 +229,12 @@ class KernelReaderTest {
   void quotesAnErrorOfAnyDeviceWithoutNamingACauseIfEtcdsAreUnknown() {
     KernelLines lines =
         new KernelLines(
-            List.of(new KernelLines.Line(NOW, true, FAILED)), List.of(), List.of(), false, null);
+            List.of(new KernelLines.Line(NOW, true, FAILED, null)),
+            List.of(),
+            List.of(),
+            false,
+            null,
+            null);
 
     assertThat(lines.messages()).extracting(KernelMessage::kind).containsExactly(Kind.UNKNOWN);
   }

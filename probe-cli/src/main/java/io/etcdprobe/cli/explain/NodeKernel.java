@@ -63,7 +63,7 @@ record NodeKernel(LocalMachine machine, Installation installation, @Nullable Pat
     Explanation own = alone.get();
     String text =
         causes.stream()
-            .filter(each -> showsIn(own, running, each))
+            .filter(each -> showsIn(own, running, each.time()))
             .map(each -> "[" + each.time() + "] " + each.text() + "\n")
             .collect(Collectors.joining());
     if (!text.isEmpty()) {
@@ -76,8 +76,7 @@ record NodeKernel(LocalMachine machine, Installation installation, @Nullable Pat
    * time. A running member's log can end earlier because it is quiet. A member that has logged why
    * it ended was not killed afterward.
    */
-  private static boolean showsIn(Explanation own, boolean running, KernelMessage message) {
-    Instant time = message.time();
+  static boolean showsIn(Explanation own, boolean running, Instant time) {
     return !own.members().isEmpty()
         && !LineOrder.is(own.time().fromNanos())
         && time.isAfter(own.time().from())
