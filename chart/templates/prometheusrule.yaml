@@ -11,7 +11,7 @@ spec:
     {{- $scheme := empty .Values.listener.secretName | ternary "http://" "https://" }}
     {{- $job := `job="control-plane-probe"` }}
     {{- $ours := printf "%s, namespace=%q" $job .Release.Namespace }}
-    {{- (.Files.Get "files/alerts.rules.yml" | replace "http://" $scheme | replace $job $ours | fromYaml).groups | toYaml | nindent 4 }}
+    {{- (.Files.Get "files/alerts.rules.yml" | replace "http://" $scheme | replace "-n kube-system" (print "-n " .Release.Namespace) | replace $job $ours | fromYaml).groups | toYaml | nindent 4 }}
     {{- if .Values.prometheusRule.test }}
     {{- (.Files.Get "files/test.rules.yml" | replace $job $ours | fromYaml).groups | toYaml | nindent 4 }}
     {{- end }}

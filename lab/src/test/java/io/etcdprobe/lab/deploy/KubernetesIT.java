@@ -119,6 +119,17 @@ class KubernetesIT {
   }
 
   @Test
+  void alertsReadTheLogsInTheNamespaceOfTheRelease() throws Exception {
+    Tool.Result rules =
+        Helm.template(
+            "prometheusRule.enabled=true",
+            "--api-versions=monitoring.coreos.com/v1/PrometheusRule",
+            "--namespace=probes");
+
+    assertThat(rules.output()).contains("kubectl logs -n probes ");
+  }
+
+  @Test
   void alertsLinkWithTlsIfTheListenerUsesIt() throws Exception {
     assertThat(Helm.render("prometheusRule.enabled=true,listener.secretName=probe"))
         .contains("status_url: https://")
