@@ -35,6 +35,9 @@ final class MessageEvents {
    */
   private static final double HARMFUL_SECONDS = 1;
 
+  /** etcd waits for 5s plus two election timeouts. An earlier end may be an impatient client. */
+  private static final double TIMEOUT_SECONDS = 5;
+
   /**
    * The gRPC methods that write. Reads are left out because etcd logs a separate message for slow
    * reads. Other methods, such as defragmentation, are slow by design.
@@ -56,6 +59,12 @@ final class MessageEvents {
           "tls: internal error",
           "TLS handshake timeout",
           "context deadline exceeded");
+
+  /** Matches the host that a certificate lacks (HostnameError in Go's crypto/x509). */
+  private static final Pattern DIALED =
+      Pattern.compile(
+          "x509: (?:certificate is valid for .*, not|.* but wanted to match|cannot validate"
+              + " certificate for) ([\\w.:-]{1,253})");
 
   /** Matches Go's error for a failed lookup, with the name, any server, and the reason. */
   private static final Pattern LOOKUP =
@@ -279,6 +288,10 @@ final class MessageEvents {
     double took = own.seconds("time spent", null);
     if (took >= HARMFUL_SECONDS && WRITES.stream().anyMatch(own::contains)) {
       line.took(EventType.SLOW_REQUEST, "", took);
+      // Every response has a header, so one of size 0 is an error.
+      if (took >= TIMEOUT_SECONDS && own.word("response size", null).equals("0")) {
+        line.add(EventType.WRITE_TIMED_OUT);
+      }
     }
     if (took >= SLOW_SECONDS
         && line.writer().inTimeRange(line.at())
@@ -331,9 +344,9 @@ final class MessageEvents {
         || unreadable
         || own.contains("x509: ")
         || WITHOUT_TLS.stream().anyMatch(own::contains)) {
-      // The error names the address that was dialed: "certificate is valid for A, B, not ADDRESS".
-      if (own.contains("certificate is valid for ")) {
-        peers.host(peer, own.word(null, ", not "));
+      Matcher dialed = DIALED.matcher(own.error());
+      if (dialed.find()) {
+        peers.host(peer, dialed.group(1));
       }
       line.quoted(EventType.CERTIFICATE_REFUSED, peer, own.error());
       return;

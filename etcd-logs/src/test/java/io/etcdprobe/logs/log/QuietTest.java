@@ -1,5 +1,7 @@
 package io.etcdprobe.logs.log;
 
+import io.etcdprobe.core.explain.Incident;
+import io.etcdprobe.core.timeline.Harm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.explain.Explanation;
@@ -168,6 +170,41 @@ class QuietTest {
             + " files\n";
 
     assertThat(Answer.explained(line).time().summary().from()).isEqualTo("2014-07-02T12:00:00Z");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"7.0004s, 0, FAILED_REQUESTS", "7.0004s, 28, SLOW_REQUESTS", "2.0004s, 0, SLOW_REQUESTS"})
+  void tellsAWriteThatTimedOutFromASlowOne(String took, int responseSize, Harm.Kind harm) {
+    String log =
+        """
+        {"level":"warn","ts":"2026-12-01T06:30:07.3Z","caller":"v3rpc/interceptor.go:197","msg":"request stats","start time":"2026-12-01T06:30:00.3Z","time spent":"%s","remote":"127.0.0.1:58422","response type":"/etcdserverpb.KV/Put","request count":1,"request size":6,"response count":0,"response size":%d,"request content":"key:\\"a\\" value_size:1 "}
+        {"level":"warn","ts":"2026-12-01T06:30:09.2Z","caller":"wal/wal.go:805","msg":"slow fdatasync","took":"8.9s","expected-duration":"1s"}
+        """
+            .formatted(took, responseSize);
+
+    assertThat(Answer.explained(log).incidents())
+        .extracting(Incident::harm)
+        .extracting(Harm::kind)
+        .containsExactly(harm);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "certificate is valid for localhost, node1, not 192.0.2.2",
+        "certificate is not valid for any names, but wanted to match 192.0.2.2",
+        "cannot validate certificate for 192.0.2.2 because it doesn't contain any IP SANs"
+      })
+  void namesAPeerAfterTheHostThatItsCertificateLacks(String error) {
+    String log =
+        """
+        {"level":"warn","ts":"2026-12-01T06:30:00.1Z","caller":"rafthttp/probing_status.go:1","msg":"prober detected unhealthy status","remote-peer-id":"aaaa7b312462fd7b","error":"x509: %s"}
+        """
+            .formatted(error);
+
+    assertThat(Answer.explained(log + log.replace(":00.1Z", ":05.1Z")).incidents())
+        .extracting(Incident::member)
+        .containsExactly("192.0.2.2");
   }
 
   @Test

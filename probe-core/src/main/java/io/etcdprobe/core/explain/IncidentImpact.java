@@ -44,7 +44,7 @@ final class IncidentImpact {
     IncidentImpact text = new IncidentImpact(incident);
     Optional<String> api = text.failedRequests().or(text::slowApiRequests).or(text::etcdErrors);
     Stream<Optional<String>> ofEtcd =
-        api.isPresent() ? Stream.empty() : Stream.of(text.quota(), text.slowEtcdRequests());
+        api.isPresent() ? Stream.empty() : Stream.of(text.quota(), text.timedOutWrites().or(text::slowEtcdRequests));
     return Stream.concat(Stream.of(text.staleClients(), api, text.leases(), text.outage()), ofEtcd)
         .flatMap(Optional::stream)
         .limit(MAX_SENTENCES)
@@ -186,6 +186,12 @@ final class IncidentImpact {
     return events(EventType.QUOTA_REACHED).isEmpty()
         ? Optional.empty()
         : Optional.of("etcd rejected writes because its database was full.");
+  }
+
+  private Optional<String> timedOutWrites() {
+    return Optional.of(count(events(EventType.WRITE_TIMED_OUT)))
+        .filter(count -> count > 0)
+        .map(count -> "At least " + plural(count, "write") + " timed out.");
   }
 
   private Optional<String> slowEtcdRequests() {

@@ -26,6 +26,8 @@ public enum EventType implements Keyed {
   THROTTLED(Weight.HINT, "hit its CPU limit"),
   /** A request took longer than 100ms. */
   SLOW_REQUEST(Weight.FREQUENT, "had {n} slow request{s}{took}"),
+  /** A write ended with an error after etcd's timeout. It is also a slow request. */
+  WRITE_TIMED_OUT(Weight.HINT, "had {n} write{s} time out"),
   /** The member was slow to apply a change to its database. */
   SLOW_APPLY(Weight.FREQUENT, "applied {n} change{s} too slowly{took}"),
   /** A trace shows that a request spent most of its time waiting for Raft, and then went on. */
@@ -307,7 +309,7 @@ public enum EventType implements Keyed {
           FAILED_START,
           NO_FIRST_QUORUM ->
           Harm.Kind.MEMBER_OUT;
-      case API_REQUEST_FAILED, API_ETCD_ERROR, CLIENT_ERROR, REQUEST_WITHOUT_LEADER ->
+      case API_REQUEST_FAILED, API_ETCD_ERROR, CLIENT_ERROR, REQUEST_WITHOUT_LEADER, WRITE_TIMED_OUT ->
           Harm.Kind.FAILED_REQUESTS;
       case SLOW_REQUEST, API_REQUEST_SLOW, SLOW_APPLY, SLOW_READ_INDEX, SLOW_FDATASYNC, RAFT_WAIT ->
           Harm.Kind.SLOW_REQUESTS;
