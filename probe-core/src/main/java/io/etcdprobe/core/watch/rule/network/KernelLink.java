@@ -35,7 +35,10 @@ record KernelLink(MemberWindow local, PathState state, Facts facts) implements L
   /** Chance and a different mix of traffic make the same loss look up to this many times lower. */
   private static final int SIMILAR_LOSS = 10;
 
-  /** A link is clear of a loss that would have cost it this many packets. */
+  /**
+   * A link that lost nothing is clear of a loss that would have cost it this many packets. If it lost
+   * one, the loss must have cost it two more. By the Poisson distribution, both are wrong in 2%.
+   */
   private static final int EXPECTED_LOSSES = 4;
 
   /** Returns the links, lossy ones first, because heavy loss can look like any other fault. */
@@ -100,7 +103,7 @@ record KernelLink(MemberWindow local, PathState state, Facts facts) implements L
     if (own.lost() > 1 && own.share() >= share / SIMILAR_LOSS) {
       return Match.SAME;
     }
-    return own.sent() * share >= EXPECTED_LOSSES ? Match.CLEAR : Match.UNKNOWN;
+    return own.sent() * share >= EXPECTED_LOSSES + 2 * own.lost() ? Match.CLEAR : Match.UNKNOWN;
   }
 
   private Match compareDelay(long nanos) {
