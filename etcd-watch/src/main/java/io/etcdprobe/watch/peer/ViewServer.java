@@ -147,7 +147,7 @@ public final class ViewServer implements PeerEndpoint {
     return admitted.contains(signature) ? null : text(UNAUTHORIZED, CHALLENGE + challenge);
   }
 
-  /** Binds a request to its receiver, so that whoever intercepts TLS cannot pass it on. */
+  /** Binds a request to its receiver, so that an attacker who intercepts TLS cannot pass it on. */
   static String requestContext(String memberId, String listenerKey) {
     return "request " + memberId + " " + listenerKey;
   }

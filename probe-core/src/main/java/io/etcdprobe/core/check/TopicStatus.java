@@ -31,6 +31,12 @@ public record TopicStatus(WatchReport watch) {
     return !measured ? null : topic == Topic.QUORUM ? quorum() : Status.OK;
   }
 
+  /** Returns whether a row is about each member's machine, and a member could not be measured. */
+  public boolean partial(Topic topic) {
+    return (topic == Topic.DISK || topic == Topic.CPU)
+        && watch.respondingCount() != watch.members().size();
+  }
+
   /** Returns why the measurements of a row prove nothing. A known problem explains most doubts. */
   public Optional<Doubt.Kind> doubt(Topic topic) {
     boolean open = watch.status() == Status.UNKNOWN;

@@ -1,5 +1,6 @@
 package io.etcdprobe.export.text.check;
 
+import io.etcdprobe.core.check.TopicStatus;
 import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.check.CheckReport.Item;
 import io.etcdprobe.core.check.PastReport;
@@ -86,7 +87,10 @@ public final class CheckText {
     List<String> merged = new ArrayList<>();
     for (Item item : report.items()) {
       if (item.status() == Status.OK && !layout.listsOk()) {
-        merged.add(item.topic().title() + (item.topic() == Topic.EARLIER ? young(report) : ""));
+        // A bare "OK Disk" would seem to include the member that is down because of its disk.
+        if (report.watch() == null || !new TopicStatus(report.watch()).partial(item.topic())) {
+          merged.add(item.topic().title() + (item.topic() == Topic.EARLIER ? young(report) : ""));
+        }
         continue;
       }
       String topic = "  " + TextWidth.padded(item.topic().title(), topicColumns);

@@ -313,8 +313,7 @@ public record ClusterChecklist(WatchReport watch, String machine) {
 
   /** Says so if a row about each member's machine covers only some of the members. */
   private Item withScope(Item item) {
-    boolean perMember = item.topic() == Topic.DISK || item.topic() == Topic.CPU;
-    if (!perMember || item.status() == null || watch.respondingCount() == watch.members().size()) {
+    if (item.status() == null || !new TopicStatus(watch).partial(item.topic())) {
       return item;
     }
     String names = WordList.of(responding().map(MemberReport::name).toList());
@@ -367,7 +366,7 @@ public record ClusterChecklist(WatchReport watch, String machine) {
         up() < watch.known() && Finding.worst(Topic.NETWORK.select(watch.findings())) != OK;
     String text =
         (sizeUnknown()
-                ? "1 member up (no member list)"
+                ? "1 member responds, but it has not listed the others"
                 : up()
                     + " of "
                     + Plural.of(watch.known(), "member")

@@ -92,7 +92,7 @@ class CheckTextTest {
         RecordBuilder.from(WatchReports.healthy().of("m1")).with("cluster", unknown).build();
 
     assertThat(render(cluster(one), SCREEN))
-        .contains("1 member up (no member list)")
+        .contains("it has not listed the others")
         .doesNotContain("1 member.", "has no peers");
   }
 
