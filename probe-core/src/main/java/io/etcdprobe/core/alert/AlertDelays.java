@@ -107,7 +107,7 @@ final class AlertDelays {
   /** When an outage last paged. All delays count from then, so that it sends one notification. */
   private Instant pagedAt = Instant.MIN;
 
-  /** The first report's time. Nothing says whether a member was away during earlier failures. */
+  /** The first report's time. Earlier failures don't count, because their member may have been restarting. */
   private Instant started = Instant.MAX;
 
   /** When all members were first out since the last commit. */
@@ -368,7 +368,7 @@ final class AlertDelays {
     return problems;
   }
 
-  /** Returns the notes that are no incident while the cluster can bear them, but must not last. */
+  /** Returns the notes that need a ticket if they last, such as a member that never gets ready. */
   private List<Problem> lastingNotes() {
     List<Problem> problems = new ArrayList<>();
     for (Finding note : report.findings()) {
@@ -475,7 +475,7 @@ final class AlertDelays {
         .orElse(lead);
   }
 
-  /** Returns whether a member was slow in an incident, and not away or just hit by another's. */
+  /** Returns whether an incident's member was slow by itself, and not restarting or delayed by another member. */
   private boolean isSlowness(Incident incident) {
     List<Finding> findings = findings(incident);
     if (incident.findings().isEmpty()
@@ -507,7 +507,7 @@ final class AlertDelays {
     return max(first, min(excusedUntil(member), end(incident)));
   }
 
-  /** A member that is down gets no ticket for five minutes, so it must not hide a short outage. */
+  /** Returns the member for an incident's alert. A lost quorum that has ended belongs to the cluster, because a member that was just down gets no ticket, and the outage would go unreported. */
   private String memberOf(Incident incident) {
     boolean shared = findings(incident).stream().limit(1).anyMatch(this::isShared);
     return shared || (incident.noQuorum().isPresent() && !incident.ongoing() && !isDelay(incident))
@@ -637,7 +637,7 @@ final class AlertDelays {
         .filter(each -> measured.stream().anyMatch(each::isSameAs));
   }
 
-  /** Returns whether a member has replicated for too long without serving us to be in a restart. */
+  /** Returns whether a member keeps up with the leader, but its client port stays blocked. It is then not restarting. */
   private boolean portBlocked(String member) {
     return warnings()
         .filter(each -> each.member().equals(member) && each.cause() == Cause.NOT_REACHABLE)

@@ -65,7 +65,7 @@ public record Retrospect(
   /** The part of a period that a history must cover to show that nothing happened in it. */
   private static final double MOSTLY = 0.9;
 
-  /** The findings of a check describe an incident that is younger than this well enough. */
+  /** A younger incident needs no row of its own, because the check's findings describe it. */
   private static final Duration YOUNG = Duration.ofSeconds(30);
 
   /** Leaves out the notes among the present findings, except that a member is starting. */
@@ -177,12 +177,12 @@ public record Retrospect(
         .judged(now(), blind);
   }
 
-  /** If the check itself has found nothing, what the history has as ongoing has only just ended. */
+  /** Returns whether an incident still goes on. The history can be some seconds old, so it has ended if the check itself has found nothing. */
   private boolean goesOn(Incident incident) {
     return incident.ongoing() && Finding.worst(present) != Status.OK;
   }
 
-  /** Returns whether a member caused it, or had harm that nobody is known to have caused. */
+  /** Returns whether one of the members caused an incident, or was harmed by one without a cause. */
   private static boolean concerns(Incident incident, Predicate<String> members) {
     Harm harm = incident.cause() == null ? incident.harm() : null;
     return members.test(incident.member())
@@ -220,7 +220,7 @@ public record Retrospect(
             && present.stream()
                 .flatMap(now -> now.harm().stream())
                 .noneMatch(now -> now.atLeast(harm.kind()));
-    // The history does not keep the past of a problem with the setup.
+    // The history does not record when a problem with the setup began, so its age is unknown.
     boolean old =
         incident.time().nanos() >= YOUNG.toNanos()
             && incident.open().stream().allMatch(now -> now.cause().isEvent());
@@ -322,7 +322,7 @@ public record Retrospect(
                 .isPresent());
   }
 
-  /** Returns whether a source with dates would show a counted problem if it needed action. */
+  /** Returns whether the log or the history would show a counted problem if it were recent. For example, the counters have three elections, but the log of the last hour has none, so they are old. */
   private boolean wouldBeDated(CountedProblem problem, boolean ownLog) {
     if (problem.kind().blamesMember() && mostlyWatched()) {
       return true;
@@ -345,8 +345,7 @@ public record Retrospect(
   }
 
   /**
-   * Returns whether no warning shows a risk's stall already. m1 also seems to stall when m2 is cut
-   * off and sees it go silent, which is no risk of m1.
+   * Returns whether a risk adds something to the result. It does not if a warning already shows its stall. Nor does it if m1 only seemed to stall, because the node that measured it was cut off.
    */
   private boolean isNew(Risk risk, List<Incident> all, List<Incident> warnings) {
     Risk.NearMiss near = risk.nearMiss();

@@ -154,9 +154,7 @@ public record Assessment(
   }
 
   /**
-   * Returns an incident in its final phase. People ask about a long outage for longer than about
-   * other incidents. But if an equally severe incident has followed it, they probably ask about
-   * that one, until the next has just ended.
+   * Returns an incident with its phase corrected for the later ones. A long outage stays "just ended" for many minutes. If an equally severe incident follows in that time, it takes over that phase, because the user probably asks about the latest one.
    */
   private static Incident aged(Incident incident, List<Incident> all) {
     if (all.stream().anyMatch(later -> supersedes(later, incident))) {
@@ -210,7 +208,7 @@ public record Assessment(
             ongoing.stream()
                 .map(each -> Verdict.rated(shown(each).findFirst().orElseThrow(), each)),
             ongoing.stream().flatMap(Assessment::shown),
-            // A delay that no incident shows has been overruled by a better witness.
+            // Leave out a delay that belongs to no incident, because a better witness overruled it.
             report.findings().stream()
                 .filter(each ->
                     each.severity() == Severity.INFO
@@ -231,8 +229,7 @@ public record Assessment(
   }
 
   /**
-   * Lets only the present report say how many members are left. A peer's finding is from its worst
-   * moment. No finding speaks of a further failure while another one reports an outage.
+   * Returns the findings with the present number of members in their impact, because a peer's finding is from its worst moment. During an outage, it removes "one more failure stops all writes".
    */
   private static List<Finding> withPresentCount(List<Finding> findings, WatchReport report) {
     boolean outage = Headline.worstOutage(report.withFindings(findings)).isPresent();
@@ -301,8 +298,7 @@ public record Assessment(
   }
 
   /**
-   * Returns whether a finding is a short delay that harmed nobody, and began just after other harm.
-   * An average such as etcd's round trip time shows a fault only then.
+   * Returns whether a finding is a short, harmless delay that began just after other harm. For example, etcd's average round trip time rises only after a cut has ended.
    */
   private static boolean isAftermath(Claim claim, List<Claim> claims, Timeline timeline) {
     RecordedFinding found = claim.finding();

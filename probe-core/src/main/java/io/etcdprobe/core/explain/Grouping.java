@@ -51,7 +51,7 @@ final class Grouping {
     }
     List<Trouble> polled = troubles.stream().filter(Trouble::polled).toList();
     for (Trouble weak : troubles.stream().sorted(Trouble.WEAKEST_FIRST).toList()) {
-      // Each log has already been divided with all its lines in view.
+      // Two troubles from logs are not merged, because the log scorer has already compared them.
       List<Trouble> better =
           (weak.polled() ? troubles : polled)
               .stream()
@@ -101,7 +101,7 @@ final class Grouping {
                     each -> Math.abs((double) each.time().fromNanos() - time.fromNanos())));
   }
 
-  /** Adds each episode to the trouble that accounts for it. An outage needs none. */
+  /** Adds each episode of harm to the trouble that explains it. An outage that none explains becomes an incident of its own. */
   void add(List<Harm> harms) {
     for (Harm harm :
         harms.stream()
@@ -151,7 +151,7 @@ final class Grouping {
     }
   }
 
-  /** Adds failures that have outlasted their first cause to the next one, or else to none. */
+  /** Adds failures that outlast their first cause to the next cause, or else to a new incident. */
   private void addRest(Harm rest, Trouble first) {
     TimeRange time = TimeRange.of(rest.from(), rest.to());
     Stream<Trouble> possible =
@@ -174,8 +174,7 @@ final class Grouping {
   }
 
   /**
-   * Adds a possible outage, which is an incident unless a worse one, or the cut that causes the
-   * doubt, has that time.
+   * Adds a possible outage. It joins a critical incident at that time, or the cut that hides the quorum from us. Otherwise it is an incident of its own.
    */
   void add(Outage doubt) {
     TimeRange time = TimeRange.of(doubt.from(), doubt.to());

@@ -279,7 +279,7 @@ public record Incident(
     return culprit().map(Culprit::cause).orElse(null);
   }
 
-  /** Returns the phase by which it is ordered. Only harm makes the last minutes count more. */
+  /** Returns the phase by which it is ordered. An incident without harm gets no priority for having just ended. */
   private Phase recency() {
     return phase == Phase.JUST_ENDED && (harms.isEmpty() || !decided())
         ? Phase.RECENT
@@ -577,7 +577,7 @@ public record Incident(
         .text(longestPossibleOutage().orElse(null));
   }
 
-  /** Returns the times at which the trouble showed. Only slowness has gaps within the incident. */
+  /** Returns the times in which the incident had an effect. Slow requests in a log count one by one, and any other incident counts as a whole. */
   public Stream<TimeRange> signs() {
     List<TimeRange> harmful =
         course.stream()

@@ -63,7 +63,7 @@ record MergedClaims(List<Claim> claims, List<Harm> harms, TimeRange extent, End 
   /** Trouble that ended within this time is probably why the user asks. */
   private static final Duration JUST_NOW = Duration.ofMinutes(2);
 
-  /** People ask about an outage for this many times its length, in addition. */
+  /** An outage stays "just ended" longer, by this many times its length. */
   private static final int AFTERMATH = 10;
 
   Incident incident(@Nullable Restart restart, @Nullable Outage doubt, List<String> alreadyOut) {
@@ -177,7 +177,7 @@ record MergedClaims(List<Claim> claims, List<Harm> harms, TimeRange extent, End 
                 (each.is(Harm.Kind.LEADER_LOST) && each.length().isZero())
                     || harms.stream().noneMatch(other -> other.is(each.kind())));
     return Stream.concat(harms.stream(), claimed)
-        // The positions of lines without timestamps give no length.
+        // A log without timestamps gives the order of the harm, but not its length.
         .map(each ->
             LineOrder.is(extent.fromNanos())
                 ? new Harm(each.kind(), each.members(), each.to(), each.to(), each.ended())
@@ -189,7 +189,7 @@ record MergedClaims(List<Claim> claims, List<Harm> harms, TimeRange extent, End 
         .toList();
   }
 
-  /** A sidecar has better times than a log, unless it saw only a part. */
+  /** Returns the incident's time range. A sidecar's times are preferred, unless the log shows that the trouble began or ended over a minute outside of them. */
   private TimeRange time() {
     Stream<TimeRange> outages =
         harms.stream()
@@ -239,7 +239,7 @@ record MergedClaims(List<Claim> claims, List<Harm> harms, TimeRange extent, End 
     return recorded != null && recorded.finding().severity() != Severity.INFO;
   }
 
-  /** Returns the time of a finding, which ends with its harm unless it has a stall of its own. */
+  /** Returns a finding's time without the seconds for which it stayed open after the last harm. A finding about a stall already ends with that stall. */
   private TimeRange withoutLinger(Claim claim) {
     Claim.Polled polled = Objects.requireNonNull(claim.polled());
     RecordedFinding recorded = Objects.requireNonNull(polled.finding());

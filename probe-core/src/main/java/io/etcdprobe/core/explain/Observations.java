@@ -93,7 +93,7 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
         .orElseThrow();
   }
 
-  /** Returns a copy whose logs have no election without a cause, because all were transfers. */
+  /** Returns a copy without the logged elections that have no cause. Call it when the counters show that all elections were requested transfers. */
   public Observations withOnlyTransfers() {
     return new Observations(
         periods,
@@ -119,7 +119,7 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
       Finding is =
           unrecorded.stream()
               .filter(each -> was != null && each.isSameAs(was))
-              // A recorded note has none of the facts of a warning.
+              // A note that has become a warning gets a new claim, with the warning's evidence.
               .filter(each -> each.severity() == Severity.INFO || claim.lasts())
               .findFirst()
               .orElse(null);
@@ -222,7 +222,7 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
         && Duration.between(one.time(), other.time()).abs().compareTo(POLLED) < 0;
   }
 
-  /** A finding outlasts an outage, and goes on between two of them, so only the periods count. */
+  /** Returns the harm that a finding proves for its whole length. For example, "writes stalled" stays open for a minute around two stalls of 4s. So it counts only as slow requests, and the periods give the two outages. */
   private static Harm.Kind counted(Harm.Kind kind) {
     return kind.outage() && kind != Harm.Kind.WRITES_REFUSED ? Harm.Kind.SLOW_REQUESTS : kind;
   }
@@ -261,7 +261,7 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
         List.of(warning),
         0,
         List.of(),
-        // The elections behind a count of them have their own claims.
+        // "Frequent elections" gets no length here, because each election has its own claim.
         finding.harm().stream()
             .filter(_ -> finding.cause().isEvent())
             .map(kind ->

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Decides a member's "cut off from its peers, or they are down" (decision 0094). If the peers were
+ * Decides afterward whether a member was cut off, or its peers were down (decision 0094). If the peers were
  * down from its start, the finding was only the survivor's view of their outage.
  */
 final class Survivors {

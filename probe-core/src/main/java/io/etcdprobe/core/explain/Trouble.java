@@ -26,10 +26,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The claims and the harm of one incident, while they are collected. */
+/** Collects the claims and the harm of one incident, and chooses its member and its cause. */
 final class Trouble {
 
-  /** Orders troubles by how well their cause is founded. */
+  /** Orders troubles by the evidence for their cause, the weakest first. */
   static final Comparator<Trouble> WEAKEST_FIRST = Ranked.by(Trouble::support);
 
   /** The same trouble recurs if it comes back within this time. */
@@ -52,7 +52,7 @@ final class Trouble {
     STATE
   }
 
-  /** How well a claim's cause is founded, from the weakest to the best. */
+  /** The strength of the evidence for a claim's cause, from the weakest to the strongest. */
   private enum Support implements Ranked<Support> {
     NONE(0),
     GUESS(1),
@@ -209,7 +209,7 @@ final class Trouble {
     return best != null && best.polled() != null;
   }
 
-  /** Returns whether this has an election in which the member of other trouble lost the lead. */
+  /** Returns whether this has an election that replaced the other trouble's member as the leader. */
   boolean deposed(Trouble other) {
     return claims.stream()
         .filter(each -> each.polled() != null)
@@ -256,7 +256,8 @@ final class Trouble {
     }
     boolean loops = next.course().stream().anyMatch(each -> each.is(EventType.DIED));
     long recurs = loops ? Restart.BACKOFF.toNanos() : RECURS_NANOS;
-    // A symptom early in long trouble must not tie another fault to that trouble's end.
+    // Only recent claims are compared. Otherwise a symptom from an hour ago, at the start of this
+    // trouble, would match a new fault that begins after its end.
     return gap <= Grouping.NEAR_NANOS
         || claims.stream()
             .filter(each -> each.time().gapNanos(next.time()) <= recurs && !isMinorBesideLink(each))
@@ -284,7 +285,7 @@ final class Trouble {
         .orElse(next);
   }
 
-  /** A log shows any stall as a slow fsync, so a measured reason may be the same trouble. */
+  /** Returns whether a measured reason can be behind a logged disk stall. For example, m1 hits its CPU limit, and its log shows that wait as a slow fsync. */
   private static boolean measures(Claim measured, Claim logged) {
     return support(measured) == Support.MEASURED
         && logged.polled() == null
@@ -416,7 +417,7 @@ final class Trouble {
     return time.fromNanos() - when.fromNanos() <= Grouping.NEAR_NANOS;
   }
 
-  /** Returns whether requests were failing because of this when more of them began to fail. */
+  /** Returns whether this already made requests fail when another episode of failures began. */
   boolean failsAlike(Harm harm) {
     return family() == Family.DELAY
         && harm.is(Harm.Kind.FAILED_REQUESTS)
@@ -533,8 +534,7 @@ final class Trouble {
   }
 
   /**
-   * A member that was a little slow and then exited was missing because it exited. So was one that
-   * seemed slow or cut off only later, while it started again.
+   * Returns whether a delay is less important than an exit of the same member. For example, m2 is slightly slow and then crashes, or it seems cut off while it starts again. The exit is the cause.
    */
   private boolean isMinorBesideExit(Claim claim) {
     RecordedFinding found = claim.finding();
@@ -603,7 +603,7 @@ final class Trouble {
             .isPresent();
   }
 
-  /** The end of a cut, an exit or an alarm is seen directly, so no symptom can hide that. */
+  /** Returns whether a cause can go on unseen behind its symptoms. A cut, an exit or an alarm cannot, because its end is seen directly. */
   private static boolean slowsDown(@Nullable Cause cause) {
     return cause != null && cause.delays() && cause != Cause.NETWORK_PARTITION;
   }
@@ -613,7 +613,7 @@ final class Trouble {
     return isRefuted(claim) || found.onlySymptom();
   }
 
-  /** Returns the members without which each outage began. A lost quorum lists them by itself. */
+  /** Returns the members that were already missing when this incident's outage began. For example, m3 is down when m1's disk hangs. The list is empty for a lost quorum, whose harm names them. */
   private List<String> alreadyOut(List<Trouble> all) {
     List<Harm> outages = harms.stream().filter(each -> each.kind().outage()).toList();
     if (outages.isEmpty()

@@ -61,7 +61,7 @@ public final class Verdict {
     return note ? Status.OK : Status.WARNING;
   }
 
-  /** A member that started after the others may have crashed, or its restart was planned. */
+  /** Returns a count's status. A late start is unknown, because it may have been planned. */
   static Status of(CountedProblem count) {
     return !count.recent()
         ? Status.OK

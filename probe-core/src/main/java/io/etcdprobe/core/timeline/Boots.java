@@ -51,14 +51,14 @@ public final class Boots {
     if (silence == null) {
       return Optional.empty();
     }
-    // What begins later is from after the boot.
+    // Signs of life that begin after this time are from the new boot.
     Instant up = Collections.min(List.of(silence.to(), boot.from())).minus(Timeline.GAP);
     Instant from =
         all.stream()
             .filter(each -> each.from().isBefore(up) && showsLife(each, boot.member()))
             .map(MemberPeriod::to)
             .reduce(silence.from(), BinaryOperator.maxBy(Instant::compareTo));
-    // While the others have a leader, the time matters to no quorum.
+    // The down time is needed only to prove a lost quorum, so add it only if a member had no leader.
     boolean missed =
         from.isBefore(up)
             && all.stream()

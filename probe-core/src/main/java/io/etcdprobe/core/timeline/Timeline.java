@@ -72,7 +72,7 @@ public record Timeline(
       List<Harm> during =
           waits.stream().filter(each -> outage.overlaps(each.from(), each.to())).toList();
       Harm lost = noQuorum(outage, during, all, sweep);
-      // The writes can wait through a moment in which a member seems to be back.
+      // If m2 seems to be back for a moment, but writes keep waiting, it is still one outage.
       boolean continues = !harms.isEmpty() && !harms.getLast().to().isBefore(lost.from());
       harms.add(continues ? joined(harms.removeLast(), lost) : lost);
       waits.removeAll(during);
@@ -113,7 +113,7 @@ public record Timeline(
         .outages().stream().anyMatch(each -> each.proven() && each.overlaps(time, time));
   }
 
-  /** Returns the harm that needs no count of the voters. */
+  /** Returns the harm on single members, such as slow requests through m1. */
   private static List<Harm> ofMembers(List<MemberPeriod> all) {
     List<Harm> harms = new ArrayList<>();
     for (MemberPeriod period : MemberPeriod.joined(all, GAP)) {
@@ -204,7 +204,7 @@ public record Timeline(
                 all.stream()
                     .noneMatch(
                         each -> each.is(State.DOWN) && !each.ended() && each.to().equals(to)));
-    // Times that the sources give for one moment are no length.
+    // An outage of under 2s gets no length, because the sources' times differ by that much.
     return new Harm(
         Kind.NO_QUORUM, outage.missing(), from.plus(MOMENT).isBefore(to) ? from : to, to, ended);
   }
