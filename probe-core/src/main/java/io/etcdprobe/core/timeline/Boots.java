@@ -15,11 +15,11 @@ import java.util.stream.Stream;
  *
  * <p>A host that was only cut off leaves such signs, because its sidecar and its log go on.
  */
-final class Boots {
+public final class Boots {
   private Boots() {}
 
   /** Returns the periods, and the times in which silent members turned out to be down. */
-  static Stream<MemberPeriod> addDownTimes(List<MemberPeriod> periods) {
+  public static Stream<MemberPeriod> addDownTimes(List<MemberPeriod> periods) {
     List<MemberPeriod> boots = periods.stream().filter(each -> each.is(State.BOOTED)).toList();
     return Stream.concat(
         periods.stream().map(each -> untilBack(each, boots, periods)),
@@ -51,14 +51,14 @@ final class Boots {
     if (silence == null) {
       return Optional.empty();
     }
-    // What begins later is from after the boot.
+    // Signs of life that begin after this time are from the new boot.
     Instant up = Collections.min(List.of(silence.to(), boot.from())).minus(Timeline.GAP);
     Instant from =
         all.stream()
             .filter(each -> each.from().isBefore(up) && showsLife(each, boot.member()))
             .map(MemberPeriod::to)
             .reduce(silence.from(), BinaryOperator.maxBy(Instant::compareTo));
-    // While the others have a leader, the time matters to no quorum.
+    // The down time is needed only to prove a lost quorum, so add it only if a member had no leader.
     boolean missed =
         from.isBefore(up)
             && all.stream()
