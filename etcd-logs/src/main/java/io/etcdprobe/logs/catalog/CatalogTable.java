@@ -1,5 +1,6 @@
 package io.etcdprobe.logs.catalog;
 
+import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.KnownError;
@@ -30,7 +31,7 @@ record CatalogTable(
   private static final int LONGEST_BEGINNING = 16;
   private static final Set<String> KEYS =
       Set.of(
-          "cause", "writer", "read", "fix", "run", "etcdctl", "kubectl", "action", "source",
+          "cause", "writer", "read", "fix", "run", "host", "etcdctl", "kubectl", "action", "source",
           "example", "fields", "foreign", "states");
 
   /**
@@ -69,7 +70,7 @@ record CatalogTable(
       switch (key) {
         case "example" -> examples.add(value);
         case "fix" -> fix.add(Step.of(value));
-        case "run", "etcdctl", "kubectl", "action" -> {
+        case "run", "host", "etcdctl", "kubectl", "action" -> {
           if (fix.isEmpty() || !fix.getLast().command().isEmpty()) {
             throw new IllegalArgumentException(key + " must follow a fix");
           }
@@ -176,8 +177,17 @@ record CatalogTable(
       case "etcdctl" -> Step.etcdctl(text, value);
       case "kubectl" -> Step.of(text).script(key).script(value);
       case "action" -> Step.of(text + ".").as(constant(Step.Action.class, value)).on("%");
+      case "host" -> host(text, constant(HostCommand.class, value)).on("%");
       default -> Step.of(text).script(value).on("%");
     };
+  }
+
+  /** The last sentence introduces the command, and any others make sense without it. */
+  private static Step host(String text, HostCommand command) {
+    int end = text.lastIndexOf(". ");
+    return end < 0
+        ? Step.run(text, command)
+        : Step.of(text.substring(0, end + 1)).then(Step.run(text.substring(end + 2), command));
   }
 
   private static String beginning(String example) {

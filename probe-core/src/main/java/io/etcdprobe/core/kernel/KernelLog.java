@@ -1,5 +1,6 @@
 package io.etcdprobe.core.kernel;
 
+import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.Where.Role;
 import io.etcdprobe.core.finding.Cause;
@@ -76,7 +77,7 @@ public record KernelLog(String member, List<KernelMessage> messages, @Nullable S
   }
 
   private static boolean readsLog(Step step) {
-    return step.command().contains("dmesg");
+    return step.origin() == HostCommand.KERNEL_ERRORS || step.origin() == HostCommand.OOM_KILLS;
   }
 
   /**

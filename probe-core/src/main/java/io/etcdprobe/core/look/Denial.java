@@ -1,6 +1,7 @@
 package io.etcdprobe.core.look;
 
 import io.etcdprobe.core.common.text.Argument;
+import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +38,9 @@ public record Denial(
   /** Returns the steps with the fix in place of the general advice, if they have that. */
   public List<Step> resolve(List<Step> steps) {
     if (steps.stream()
-        .noneMatch(each -> each.command().contains("chown") || each.command().contains("namei"))) {
+        .noneMatch(each ->
+            each.origin() == HostCommand.CHANGE_DATA_OWNER
+                || each.origin() == HostCommand.FILE_ACCESS)) {
       return steps;
     }
     return Step.concat(

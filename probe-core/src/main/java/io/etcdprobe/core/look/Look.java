@@ -2,7 +2,6 @@ package io.etcdprobe.core.look;
 
 import io.etcdprobe.core.common.json.Keyed;
 import io.etcdprobe.core.common.latency.ValueText;
-import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Plural;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.WordList;
@@ -10,28 +9,27 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.DoubleFunction;
-import java.util.stream.Stream;
 
 /** The steps that only look, and that check can do itself as root (docs/development/steps.md). */
 public enum Look implements Keyed {
   /** The bytes in the directories of etcd's volume, without etcd's own files. */
-  SPACE(HostCommand.FREE_SPACE),
+  SPACE,
   /** The number of files there. */
-  INODES(HostCommand.FREE_INODES),
+  INODES,
   /** The CPUs that each process uses. */
-  CPU(HostCommand.CPU_USERS),
+  CPU,
   /** The bytes of each process that the kernel cannot reclaim. */
-  MEMORY(HostCommand.MEMORY_USERS),
+  MEMORY,
   /** The connections of each client. */
-  CONNECTIONS(HostCommand.CONNECTIONS),
+  CONNECTIONS,
   /** The bytes that each client has not read. */
-  SEND_QUEUES(HostCommand.SEND_QUEUES),
+  SEND_QUEUES,
   /** The process that listens on the port that etcd could not open. Its amount is that port. */
-  LISTENER(HostCommand.LISTENERS),
+  LISTENER,
   /** The processes named etcd. */
-  ETCD_PROCESSES(HostCommand.ETCD_PROCESSES),
+  ETCD_PROCESSES,
   /** The errors of the interface to the peers since the boot. */
-  INTERFACE(HostCommand.INTERFACE_ERRORS);
+  INTERFACE;
 
   /** Deleting less than this frees no room for a WAL segment. */
   private static final double WORTH_BYTES = 64e6;
@@ -39,24 +37,21 @@ public enum Look implements Keyed {
   /** A client that keeps up can have this much on its way. */
   private static final double USUAL_QUEUE_BYTES = 64 << 10;
 
-  private final HostCommand command;
-
-  Look(HostCommand command) {
-    this.command = command;
-  }
-
   /** Returns the look that a step asks the user for, if it has one. */
   public static Optional<Look> of(Step step) {
-    List<String> words = withoutSudo(step);
-    return Stream.of(values())
-        .filter(each -> withoutSudo(Step.run("", each.command)).equals(words))
-        .findFirst()
-        // The known errors run df on the data directory.
-        .or(() -> Optional.of(SPACE).filter(_ -> words.indexOf("df") == 0));
-  }
-
-  private static List<String> withoutSudo(Step step) {
-    return step.command().stream().dropWhile("sudo"::equals).toList();
+    return Optional.ofNullable(
+        switch (step.origin()) {
+          case FREE_SPACE, FREE_SPACE_AND_INODES -> SPACE;
+          case FREE_INODES -> INODES;
+          case CPU_USERS -> CPU;
+          case MEMORY_USERS -> MEMORY;
+          case CONNECTIONS -> CONNECTIONS;
+          case SEND_QUEUES -> SEND_QUEUES;
+          case LISTENERS -> LISTENER;
+          case ETCD_PROCESSES -> ETCD_PROCESSES;
+          case INTERFACE_ERRORS -> INTERFACE;
+          case null, default -> null;
+        });
   }
 
   /** Returns the steps that take the place of one with this look. It stays if nothing was found. */

@@ -2,8 +2,10 @@ package io.etcdprobe.core.look;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +34,23 @@ class LookTest {
     assertThat(look.resolve(step, Seen.of(Stream.of(new Share("culprit", 0, 1e9)))))
         .singleElement()
         .matches(each -> each.command().isEmpty() && each.text().contains("culprit"));
+  }
+
+  @Test
+  void findsTheLookOfAStepFromASidecar() {
+    Step received = new Step("Free space", List.of("df", "-h", "/a", ";", "df", "-i", "/a"));
+
+    assertThat(Look.of(received)).contains(Look.SPACE);
+    assertThat(Look.of(new Step("Other", List.of("df", "/a")))).isEmpty();
+  }
+
+  @Test
+  void looksOnANodeThatLacksTheProgram() {
+    Installation bare = Installation.UNKNOWN.withPrograms(_ -> false);
+
+    assertThat(bare.fit(List.of(FREE_SPACE.here())))
+        .singleElement()
+        .matches(each -> each.command().isEmpty() && Look.of(each).isPresent());
   }
 
   @Test

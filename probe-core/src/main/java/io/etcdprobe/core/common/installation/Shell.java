@@ -133,7 +133,7 @@ public record Shell(
     boolean here = step.node() == null;
     List<Call> calls = Call.parse(step.command());
     if (here && !calls.stream().allMatch(this::canRun)) {
-      return linked.withoutCommand();
+      return linked.withoutProgram();
     }
     boolean sudo = user != User.ROOT && (!here || has.test(Call.SUDO));
     return Optional.of(

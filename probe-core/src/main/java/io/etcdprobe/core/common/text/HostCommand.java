@@ -1,16 +1,23 @@
 package io.etcdprobe.core.common.text;
 
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The commands of other programs that advice can contain, apart from those that depend on the
- * installation and those in {@code messages.txt}. A test runs each one. A word in capitals is for
- * the user to fill in, and some commands get a last argument from the rule.
+ * installation and some in {@code messages.txt}. A test runs each one. A word in capitals is for
+ * the user to fill in, and some commands get a last argument from the rule. Code finds the step of
+ * a command by its {@link Step#origin}.
  */
 public enum HostCommand {
   KERNEL_ERRORS("sudo dmesg --level err,warn | tail"),
   OOM_KILLS("sudo dmesg | grep -i oom"),
   FREE_SPACE("df -h"),
   FREE_INODES("df -i"),
+  FREE_SPACE_AND_INODES("sudo df -h DATA_DIR; sudo df -i DATA_DIR"),
   FILE_ACCESS("namei -l FILE"),
+  CHANGE_DATA_OWNER("sudo chown -R USER: DATA_DIR"),
   FAIL_RAID_DISK("sudo mdadm /dev/ARRAY --fail"),
   LIMIT_RAID_SYNC("echo SPEED | sudo tee /sys/block/ARRAY/md/sync_speed_max"),
   LOGICAL_VOLUMES("sudo lvs"),
@@ -57,14 +64,38 @@ public enum HostCommand {
 
   V2_STORE("sudo etcdutl check v2store --data-dir DATA_DIR");
 
-  private final String line;
+  private static final List<HostCommand> ALL = List.of(values());
+
+  @SuppressWarnings("ImmutableEnumChecker") // The list is unmodifiable.
+  private final List<String> words;
 
   HostCommand(String line) {
-    this.line = line;
+    words = Step.split(line).toList();
   }
 
-  /** Returns the command, written as for {@link Step#words}. */
-  public String line() {
-    return line;
+  List<String> words() {
+    return words;
+  }
+
+  /** Returns the entry with these words, apart from sudo and filled-in words, or else null. */
+  static @Nullable HostCommand of(List<String> command) {
+    List<String> given = withoutSudo(command);
+    return given.isEmpty()
+        ? null
+        : ALL.stream().filter(each -> each.matches(given)).findFirst().orElse(null);
+  }
+
+  private boolean matches(List<String> given) {
+    if (!words.contains(given.getFirst())) {
+      return false;
+    }
+    List<String> own = withoutSudo(words);
+    return own.size() == given.size()
+        && IntStream.range(0, own.size())
+            .allMatch(i -> own.get(i).equals(given.get(i)) || own.get(i).matches("[A-Z_]{3,}:?"));
+  }
+
+  private static List<String> withoutSudo(List<String> command) {
+    return command.stream().filter(word -> !word.equals("sudo")).toList();
   }
 }

@@ -35,6 +35,8 @@ import org.jspecify.annotations.Nullable;
  * @param fallback the step to show if the command cannot run. Its text is empty to leave the step
  *     out. It is null if the text makes sense alone
  * @param unfilled whether the text asks the user to fill in placeholders of the command
+ * @param origin the entry that the command came from; null if there is none. Recordings and the
+ *     reports of sidecars lack it, so there it is looked up by the command
  */
 public record Step(
     String text,
@@ -42,7 +44,8 @@ public record Step(
     @Nullable Action action,
     @Nullable Where node,
     @JsonIgnore @Nullable Step fallback,
-    @JsonIgnore @JsonSetter(nulls = Nulls.SET) boolean unfilled)
+    @JsonIgnore @JsonSetter(nulls = Nulls.SET) boolean unfilled,
+    @JsonIgnore @Nullable HostCommand origin)
     implements Advice {
 
   /** What a step does. Code selects and adapts steps by this, and not by their text. */
@@ -102,11 +105,12 @@ public record Step(
 
   public Step {
     command = List.copyOf(command);
+    origin = origin == null ? HostCommand.of(command) : origin;
   }
 
   /** Creates a step that runs where etcd-probe ran. */
   public Step(String text, List<String> command) {
-    this(text, command, null, null, null, false);
+    this(text, command, null, null, null, false, null);
   }
 
   /** Creates a step without a command, from full sentences. */
@@ -121,7 +125,7 @@ public record Step(
 
   /** Creates a step that runs another program. */
   public static Step run(String text, HostCommand command) {
-    return of(text).script(command.line());
+    return new Step(text, command.words(), null, null, null, false, command);
   }
 
   /** Creates a step that runs {@code check} on a node. It is left out if that is what just ran. */
@@ -163,7 +167,7 @@ public record Step(
    * @param flags each {@code --name=value} to set it, or {@code --name} to remove it
    */
   public static Step changeFlags(String text, @Nullable String node, List<String> flags) {
-    return new Step(text, flags, Action.CHANGE_FLAGS, null, null, false).on(node);
+    return new Step(text, flags, Action.CHANGE_FLAGS, null, null, false, null).on(node);
   }
 
   /** Creates a step that starts a member. The text is a full sentence. */
@@ -210,12 +214,12 @@ public record Step(
 
   /** Returns a copy with another {@link #action}. */
   public Step as(@Nullable Action other) {
-    return new Step(text, command, other, node, fallback, unfilled);
+    return new Step(text, command, other, node, fallback, unfilled, origin);
   }
 
   /** Returns a copy with another {@link #node}. */
   public Step on(@Nullable Where other) {
-    return new Step(text, command, action, other, fallback, unfilled);
+    return new Step(text, command, action, other, fallback, unfilled, origin);
   }
 
   /** Returns a copy that runs on a member's node, or where etcd-probe ran if the name is null. */
@@ -225,7 +229,7 @@ public record Step(
 
   /** Returns a copy that runs where etcd-probe ran. */
   public Step here() {
-    return new Step(text, command, action, null, fallback, unfilled);
+    return new Step(text, command, action, null, fallback, unfilled, origin);
   }
 
   /** Returns whether the step names this member as its node. */
@@ -235,13 +239,14 @@ public record Step(
 
   /** Returns a copy with another text. */
   public Step withText(String other) {
-    return new Step(other, command, action, node, fallback, unfilled);
+    return new Step(other, command, action, node, fallback, unfilled, origin);
   }
 
   /** Returns a copy with a value in place of a placeholder in its texts. */
   public Step fillText(String placeholder, String value) {
     Step alone = fallback == null ? null : fallback.fillText(placeholder, value);
-    return new Step(text.replace(placeholder, value), command, action, node, alone, unfilled);
+    return new Step(
+        text.replace(placeholder, value), command, action, node, alone, unfilled, origin);
   }
 
   /** Returns a copy that is left out if its command cannot run. */
@@ -251,7 +256,7 @@ public record Step(
 
   /** Returns a copy with another {@link #fallback}. */
   public Step orElse(Step other) {
-    return new Step(text, command, action, node, other, unfilled);
+    return new Step(text, command, action, node, other, unfilled, origin);
   }
 
   /** Returns this step's sentences, followed by a step that is left out if it cannot run. */
@@ -262,7 +267,8 @@ public record Step(
         optional.action,
         optional.node,
         of(text),
-        optional.unfilled);
+        optional.unfilled,
+        optional.origin);
   }
 
   /** Returns what is left of this step if its command cannot run. */
@@ -274,9 +280,21 @@ public record Step(
     return other.text.isEmpty() ? Optional.empty() : Optional.of(other);
   }
 
+  /**
+   * Works like {@link #withoutCommand}, if this machine only lacks the program. The step keeps its
+   * origin, because check may not need that program to look.
+   */
+  public Optional<Step> withoutProgram() {
+    return withoutCommand()
+        .map(alone ->
+            origin == null
+                ? alone
+                : new Step(alone.text, List.of(), alone.action, alone.node, alone, false, origin));
+  }
+
   /** Returns a copy with another command. */
   public Step withCommand(List<String> other) {
-    return new Step(text, other, action, node, fallback, unfilled);
+    return new Step(text, other, action, node, fallback, unfilled, origin);
   }
 
   /**
@@ -296,7 +314,7 @@ public record Step(
     return append(split(line));
   }
 
-  private static Stream<String> split(String line) {
+  static Stream<String> split(String line) {
     return WORD.matcher(line)
         .results()
         .map(word -> Objects.requireNonNullElse(word.group(1), word.group()));
@@ -352,7 +370,7 @@ public record Step(
 
   private Step without(Untrusted value) {
     String note = " (fill in the words in capitals, because " + value.reason() + ")";
-    return unfilled ? this : new Step(text + note, command, action, node, fallback, true);
+    return unfilled ? this : new Step(text + note, command, action, node, fallback, true, origin);
   }
 
   /**
