@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,7 +45,12 @@ class ExpiredCertificatesIT {
       extendedKeyUsage = serverAuth,clientAuth
       """;
 
-  @TempDir Path pki;
+  private Path pki;
+
+  @BeforeEach
+  void createKubeadmsDirectory(@TempDir Path root) throws IOException {
+    pki = Files.createDirectories(root.resolve("kubernetes/pki"));
+  }
 
   @Concurrent
   @Test

@@ -24,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -149,14 +150,18 @@ public final class CertificateRule implements Rule {
             .anyMatch(authority -> authority.expired(now))) {
       steps.add(RENEW_CA);
     }
-    // kubeadm issues a node's certificates together, so those that we cannot see are due too.
+    // Anyone can choose kubeadm's names, so only the installation decides on its commands.
+    List<Due> named = leaves.stream().filter(CertificateRule::likeKubeadm).toList();
+    if (!named.isEmpty()) {
+      String words =
+          named.stream()
+              .map(it -> replaceFile(it.chain))
+              .distinct()
+              .collect(Collectors.joining(" "));
+      steps.add(Step.renewCertificates(words, null).on(node(named.getFirst().chain)));
+    }
     leaves.stream()
-        .filter(CertificateRule::ofKubeadm)
-        .findFirst()
-        .ifPresent(
-            it -> steps.addAll(Installation.renewal(InstallationKind.KUBEADM, node(it.chain))));
-    leaves.stream()
-        .filter(it -> !ofKubeadm(it))
+        .filter(it -> !likeKubeadm(it))
         .flatMap(it -> replace(it.chain).stream())
         .distinct()
         .forEach(steps::add);
@@ -177,26 +182,25 @@ public final class CertificateRule implements Rule {
               : InstallationKind.K3S,
           node(chain));
     }
-    if (source.startsWith("https://")) {
-      return List.of(
-          Step.of(
-              "Replace the certificate file on " + chain.member() + ", which needs no restart."));
-    }
-    return List.of(
-        Step.of(
-            "Replace "
-                + OneLine.of(source)
-                + (chain.use() == Use.API_SERVER
-                    ? ", and restart the API server."
-                    : ", which needs no restart.")));
+    return List.of(Step.of(replaceFile(chain)));
+  }
+
+  private static String replaceFile(CertificateChain chain) {
+    return "Replace "
+        + (chain.source().startsWith("https://")
+            ? "the certificate file on " + chain.member()
+            : OneLine.of(chain.source()))
+        + (chain.use() == Use.API_SERVER
+            ? ", and restart the API server."
+            : ", which needs no restart.");
   }
 
   /**
-   * Returns whether kubeadm issued a certificate. The CA name alone does not identify kubeadm,
-   * because other installers use the same CA name. But those installers use neither kubeadm's
-   * directory nor the member's name as the subject.
+   * Returns whether kubeadm may have issued a certificate. The CA name alone does not identify
+   * kubeadm, because other installers use the same CA name. But those installers use neither
+   * kubeadm's directory nor the member's name as the subject.
    */
-  private static boolean ofKubeadm(Due due) {
+  private static boolean likeKubeadm(Due due) {
     String subject = due.certificate.subject();
     return due.certificate.issuer().equals(KUBEADM_CA)
         && switch (due.chain.use()) {

@@ -4,7 +4,10 @@ import static io.etcdprobe.core.watch.judge.Samples.cluster;
 import static io.etcdprobe.core.watch.judge.Samples.leader;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.common.installation.Installation;
+import io.etcdprobe.core.common.installation.Shell;
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.Certificate;
 import io.etcdprobe.core.member.CertificateChain;
@@ -29,6 +32,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class CertificateRuleTest {
+
+  private static final Installation KUBEADM = Installation.throughKubectl("", "", Shell.UNKNOWN);
 
   private static final ClusterWindow HEALTHY = cluster(leader().healthy(5));
 
@@ -118,7 +123,7 @@ class CertificateRuleTest {
     assertThat(found.text())
         .startsWith(
             "its server certificate and the API server's client certificate expired 3 days ago");
-    assertThat(Steps.flat(found.advice()))
+    assertThat(Steps.flat(KUBEADM.fit(found.advice())))
         .contains(
             "renew etcd-server",
             "renew etcd-peer",
@@ -157,6 +162,11 @@ class CertificateRuleTest {
       Use use, String member, String subject, String issuer, String advice) {
     Certificate due = certificate(subject, issuer, "P365D", "P3D");
 
-    assertThat(Steps.flat(found(chain(use, member, due)).getFirst().advice())).contains(advice);
+    List<Step> steps = found(chain(use, member, due)).getFirst().advice();
+
+    assertThat(Steps.flat(KUBEADM.fit(steps))).contains(advice);
+    assertThat(Steps.flat(Installation.UNKNOWN.fit(steps)))
+        .contains("Replace")
+        .doesNotContain("kubeadm");
   }
 }
