@@ -95,7 +95,8 @@ public final class DiskRun implements AutoCloseable {
           options.directory()
               + " has not responded for "
               + INSPECT_TIMEOUT.toSeconds()
-              + "s, so its disk or file server is hung. Check dmesg.");
+              + "s, so its disk or file server is hung. Restore the connection to it, or use"
+              + " another directory.");
     }
     return run;
   }

@@ -159,7 +159,7 @@ public final class Workspace implements AutoCloseable {
           new TargetInspector().isReadOnlyAfterError(open.stablePath())
               ? path
                   + " is on a file system that the kernel has made read-only after a disk error."
-                  + " Check dmesg, and run fsck before you remount it."
+                  + " Unmount it, and run fsck before you mount it again."
               : path
                   + " is on a read-only file system. Remount it read-write, or use another"
                   + " directory.";
@@ -167,7 +167,7 @@ public final class Workspace implements AutoCloseable {
           path
               + " is not writable: "
               + failed.text()
-              + ". Check dmesg, the file system and the disk.";
+              + ". Unmount the file system and run fsck. If that fails, replace the disk.";
       case ENOSPC -> path + " " + NoSpace.left(volume(open)) + ", or use another directory.";
       case EDQUOT ->
           "the disk quota in " + path + " is exhausted. Free some space, or use another directory.";

@@ -230,7 +230,7 @@ class InjectedFaultsIT {
   void reportsDamagedFileSystem() throws Exception {
     FaultsIT.oneLine(
         strace("mkdirat:error=EUCLEAN").await(),
-        directory + " is not writable: the file system is damaged. Check dmesg");
+        directory + " is not writable: the file system is damaged. Unmount");
   }
 
   /**

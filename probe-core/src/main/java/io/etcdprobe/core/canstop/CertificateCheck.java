@@ -70,7 +70,7 @@ final class CertificateCheck {
         ? Optional.of(
             StopReason.no(
                 subject + " is not valid before " + certificate.notBefore(),
-                Step.run("Check the clock", HostCommand.TIME_STATUS).on(Role.EACH_MEMBER)))
+                Step.run("Synchronize the clocks", HostCommand.TIME_SYNC).on(Role.EACH_MEMBER)))
         : Optional.empty();
   }
 }

@@ -10,7 +10,6 @@ import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.common.storage.LayerSteps;
 import io.etcdprobe.core.common.storage.StorageStack;
 import io.etcdprobe.core.common.storage.TargetWarning;
-import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.timing.ClientDeadlines;
 import io.etcdprobe.core.common.timing.ElectionTiming;
@@ -198,9 +197,9 @@ public final class DiskAdvice {
     if (stalled && longestStall().filter(stall -> stall.origin() == StallOrigin.HOST).isPresent()) {
       return Optional.of(
           List.of(
-              Step.run(
-                  "Check the host for CPU steal, overload and swapping",
-                  HostCommand.STEAL_AND_SWAP)));
+              Step.of(
+                  "Give this machine dedicated CPUs and enough memory, or move etcd to a less busy"
+                      + " host.")));
     }
     return advice(TargetWarning.CPU_LIMIT)
         .filter(limit -> main.status() == Status.UNKNOWN)

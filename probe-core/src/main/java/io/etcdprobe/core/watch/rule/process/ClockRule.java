@@ -146,7 +146,7 @@ public final class ClockRule implements Rule {
         .evidence("clock_step_seconds", nanos / 1e9, "clock_gettime")
         .advice(
             Step.run(
-                "Check the time synchronization on the machine that runs etcd-probe",
-                HostCommand.TIME_STATUS));
+                "Unless a time service has just corrected that clock, turn one on",
+                HostCommand.TIME_SYNC));
   }
 }

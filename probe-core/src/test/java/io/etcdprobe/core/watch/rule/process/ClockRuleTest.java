@@ -98,8 +98,8 @@ class ClockRuleTest {
           assertThat(one.text()).isEqualTo("the clock of etcd-probe's machine jumped back by 2s");
           assertThat(Steps.flat(one.advice()))
               .isEqualTo(
-                  "Check the time synchronization on the machine that runs etcd-probe:"
-                      + " `timedatectl`");
+                  "Unless a time service has just corrected that clock, turn one on:"
+                      + " `sudo timedatectl set-ntp true`");
         });
   }
 }
