@@ -62,7 +62,7 @@ class HostCommandsIT {
           "timedatectl",
           "timedatectl(1)",
           "zfs",
-          "zfs-get(8)",
+          "zfs-set(8)",
           "kubectl",
           "kubectl's reference");
 
@@ -75,8 +75,7 @@ class HostCommandsIT {
 
   /** The commands that find nothing on a healthy machine, or never end. */
   private static final Map<HostCommand, Integer> OTHER_STATUS =
-      Map.of(
-          HostCommand.OOM_KILLS, 1, HostCommand.LINK_CHANGES, 124, HostCommand.STEAL_AND_SWAP, 124);
+      Map.of(HostCommand.OOM_KILLS, 1, HostCommand.LINK_CHANGES, 124);
 
   /** Matches a step whose command is written in place, and captures its program. */
   private static final Pattern INLINE =
@@ -189,9 +188,15 @@ class HostCommandsIT {
                       .formatted(command)
                       .replace("SUBNET", "192.0.2.0/28")
                       .replace("INTERFACE", "lo");
+              case REMOUNT_WRITABLE ->
+                  "unshare -m sh -ec 'mount -r %s %s; %s; touch %2$s/file'"
+                      .formatted(
+                          disk.device(),
+                          mount,
+                          command.replace(stopped.toString(), mount.toString()));
               case MOUNT -> "unshare -m " + command;
               case MTU_PROBING, CLEAR_CACHED_MTU, CLOSE_PEER_CONNECTIONS -> "unshare -n " + command;
-              case LINK_CHANGES, STEAL_AND_SWAP -> "timeout 1 " + command;
+              case LINK_CHANGES -> "timeout 1 " + command;
               case null, default -> command;
             };
         int other = known == null ? 0 : OTHER_STATUS.getOrDefault(known, 0);

@@ -356,7 +356,7 @@ final class Samples {
   private static Style style(boolean sudo) {
     Shell.User user = sudo ? Shell.User.SUDO : Shell.User.ORDINARY;
     Shell shell = new Shell(user, _ -> true, Shell.PROGRAM, Shell.RUNBOOK, List.of(), Map.of());
-    return new Style(false, true, 80, false, Installation.without(shell));
+    return new Style(false, true, 80).fittedTo(Installation.without(shell));
   }
 
   private static String at(NavigableMap<Duration, String> screens, int seconds) {

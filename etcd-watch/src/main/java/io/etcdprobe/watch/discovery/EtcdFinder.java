@@ -2,6 +2,7 @@ package io.etcdprobe.watch.discovery;
 
 import io.etcdprobe.core.common.installation.InstallationKind;
 import io.etcdprobe.core.common.text.OneLine;
+import io.etcdprobe.core.look.CertificateFault;
 import io.etcdprobe.core.member.CertificateChain;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.watch.window.NodeReading;
@@ -380,6 +381,24 @@ public final class EtcdFinder {
     return new MemberCertificates(settings, file -> text(process, file)).chains();
   }
 
+  /**
+   * Returns what is wrong with a member's own certificates, or null if they cannot be read.
+   *
+   * @param running the member if it runs, or else null
+   * @param root has the settings of a member that does not run
+   */
+  @Nullable List<CertificateFault> certificateFaults(
+      @Nullable LocalEtcd running, RootSettings root) {
+    if (running == null) {
+      return new MemberCertificates(root.settings(), this::text).faults();
+    }
+    EtcdProcess process = LocalMembers.serving(running.endpoint());
+    StartSettings settings = process == null ? null : LocalMembers.settings(process);
+    return process == null || settings == null
+        ? null
+        : new MemberCertificates(settings, process::text).faults();
+  }
+
   /** Falls back to the node's files, because etcd's pod does not mount those of the API server. */
   private @Nullable String text(EtcdProcess process, String file) {
     String text = process.text(file);
@@ -670,6 +689,8 @@ public final class EtcdFinder {
             Objects.requireNonNullElse(settings.value("cert-file"), ""));
     return Layout.ALL.stream()
         .filter(layout -> layout.signature().matcher(traits).find())
+        // An external etcd often keeps its certificates in kubeadm's directory.
+        .filter(layout -> layout.kind() != InstallationKind.KUBEADM || process.unit() == null)
         .findFirst()
         .orElse(Layout.OTHER);
   }
@@ -754,10 +775,15 @@ public final class EtcdFinder {
   }
 
   private boolean isInstalled(Layout layout) {
-    // A static pod may keep its certificates elsewhere, or have none.
-    return Files.exists(path(layout.marker()))
-        || (layout.equals(Layout.OTHER) && !new RootSettings(this, "etcd").unitText().isEmpty())
-        || (layout.kind() == InstallationKind.KUBEADM && Files.exists(path(settingsFile(layout))));
+    boolean marked = Files.exists(path(layout.marker()));
+    // A static pod may keep its certificates elsewhere, and a unit may keep its own there.
+    return layout.kind() == InstallationKind.KUBEADM
+        ? Files.exists(path(settingsFile(layout))) || (marked && !hasUnit())
+        : marked || (layout.equals(Layout.OTHER) && hasUnit());
+  }
+
+  private boolean hasUnit() {
+    return !new RootSettings(this, "etcd").unitText().isEmpty();
   }
 
   /** Returns the file with a layout's settings. A stopped static pod's manifest may be moved. */

@@ -15,6 +15,7 @@ import io.etcdprobe.core.finding.InterfaceReading;
 import io.etcdprobe.core.finding.MachineReading;
 import io.etcdprobe.core.finding.PeersReport;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.look.CertificateFault;
 import io.etcdprobe.core.look.Denial;
 import io.etcdprobe.core.look.Look;
 import io.etcdprobe.core.look.Seen;
@@ -106,6 +107,9 @@ public final class LocalMachine {
   private static final Input<Denial> DENIAL =
       Input.of("permissions", Denial.class).as(Input.Role.OPTIONAL);
 
+  private static final Input<List<CertificateFault>> CERTIFICATE_FAULTS =
+      Input.of("certificate faults", new TypeReference<List<CertificateFault>>() {})
+          .as(Input.Role.OPTIONAL);
   private static final Duration LOOK_LIMIT = Duration.ofSeconds(4);
 
   private final EtcdFinder finder;
@@ -360,6 +364,21 @@ public final class LocalMachine {
         : inputs.readOrNull(
             DENIAL,
             () -> TimeLimit.<Denial>read(LOOK_LIMIT, () -> permissions.explain(error), null));
+  }
+
+  /** Returns what is wrong with the member's own certificates, or null if they cannot be read. */
+  public @Nullable List<CertificateFault> certificateFaults(
+      Installation installation, @Nullable LocalEtcd local) throws InterruptedException {
+    LocalEtcd running = local != null && local.running() ? local : null;
+    RootSettings root = new RootSettings(finder, installation.service().text());
+    // Docker's paths are those of the container.
+    return running == null && installation.kind() == InstallationKind.DOCKER
+        ? null
+        : inputs.readOrNull(
+            CERTIFICATE_FAULTS,
+            () ->
+                TimeLimit.<List<CertificateFault>>read(
+                    LOOK_LIMIT, () -> finder.certificateFaults(running, root), null));
   }
 
   private static List<StorageStack> stacksByPath(String directory) {

@@ -1,6 +1,11 @@
 package io.etcdprobe.watch.discovery;
 
+import io.etcdprobe.core.common.pem.PemException;
+import io.etcdprobe.core.common.pem.PemKey;
 import io.etcdprobe.core.common.text.OneLine;
+import io.etcdprobe.core.common.text.WordList;
+import io.etcdprobe.core.look.CertificateFault;
+import io.etcdprobe.core.look.CertificateFault.Kind;
 import io.etcdprobe.core.member.CertificateChain;
 import io.etcdprobe.core.member.CertificateChain.Use;
 import io.etcdprobe.watch.client.access.CertificatePaths;
@@ -18,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +36,9 @@ final class MemberCertificates {
 
   /** The extended key usage for TLS clients (RFC 5280, 4.2.1.12). */
   private static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
+
+  private static final String SERVER_AUTH = "1.3.6.1.5.5.7.3.1";
+  private static final String ANY_USAGE = "2.5.29.37.0";
 
   /** The longest certificate chain that Java's TLS accepts. */
   private static final int MAX_CHAIN = 10;
@@ -157,6 +166,62 @@ final class MemberCertificates {
     }
   }
 
+  /** Returns what is wrong with the member's own certificates, or null if none can be read. */
+  @Nullable List<CertificateFault> faults() {
+    String file = settings.value("peer-cert-file");
+    List<X509Certificate> peer = read(file);
+    List<CertificateFault> faults = new ArrayList<>();
+    Stream.of("", "client-", "peer-", "peer-client-").forEach(prefix -> checkKey(prefix, faults));
+    if (serverFile != null
+        && settings.value("client-cert-file") == null
+        && lacks(server, CLIENT_AUTH)) {
+      faults.add(new CertificateFault(Kind.GATEWAY_USAGE, serverFile, "", "clientAuth"));
+    }
+    if (file == null || peer.isEmpty()) {
+      return faults.isEmpty() ? null : faults;
+    }
+    String ca = settings.value("peer-trusted-ca-file");
+    List<X509Certificate> trusted = read(ca);
+    if (ca != null
+        && !trusted.isEmpty()
+        && !trusted.contains(peer.getFirst())
+        && !isSigned(peer, trusted)) {
+      String issuer = CertificatePaths.of(peer.subList(0, 1), List.of()).getFirst().issuer();
+      faults.add(new CertificateFault(Kind.ISSUER, file, issuer, ca));
+    }
+    List<String> names = names(peer);
+    for (ClientUrl url : settings.urls("initial-advertise-peer-urls")) {
+      if (url.secure() && !covers(names, url)) {
+        faults.add(
+            new CertificateFault(
+                Kind.NAME, file, names.isEmpty() ? "" : WordList.of(names), url.host()));
+      }
+    }
+    if (lacks(peer, SERVER_AUTH)) {
+      faults.add(new CertificateFault(Kind.USAGE, file, "", "serverAuth"));
+    } else if (settings.value("peer-client-cert-file") == null && lacks(peer, CLIENT_AUTH)) {
+      faults.add(new CertificateFault(Kind.USAGE, file, "", "clientAuth"));
+    }
+    return faults;
+  }
+
+  private void checkKey(String prefix, List<CertificateFault> faults) {
+    String file = settings.value(prefix + "cert-file");
+    String key = settings.value(prefix + "key-file");
+    List<X509Certificate> chain = read(file);
+    String text = key == null ? null : files.apply(key);
+    if (file != null && key != null && text != null && !chain.isEmpty()) {
+      try {
+        PemKey.read(text, chain.getFirst().getPublicKey());
+      } catch (PemException unusable) {
+        // Go has more algorithms than we can compare.
+        if (Set.of("RSA", "EC").contains(chain.getFirst().getPublicKey().getAlgorithm())) {
+          faults.add(new CertificateFault(Kind.KEY, file, "", key));
+        }
+      }
+    }
+  }
+
   private static String directory(String file) {
     return file.substring(0, file.lastIndexOf('/') + 1);
   }
@@ -170,15 +235,30 @@ final class MemberCertificates {
    * checked.
    */
   boolean covers(ClientUrl url) {
-    String host = url.numeric() ? InetAddress.ofLiteral(url.host()).getHostAddress() : url.host();
-    return !url.secure() || names().isEmpty() || names().contains(host);
+    return !url.secure() || names().isEmpty() || names().contains(host(url));
+  }
+
+  /** Compares as Go does, where a wildcard stands for the first label of a name. */
+  private static boolean covers(List<String> names, ClientUrl url) {
+    String host = host(url);
+    String wildcard = host.replaceFirst("^[^.]*", "*");
+    return names.stream()
+        .anyMatch(name -> name.equalsIgnoreCase(host) || name.equalsIgnoreCase(wildcard));
+  }
+
+  private static String host(ClientUrl url) {
+    return url.numeric() ? InetAddress.ofLiteral(url.host()).getHostAddress() : url.host();
   }
 
   /** Returns the host names and addresses in the server certificate. */
   List<String> names() {
+    return names(server);
+  }
+
+  private static List<String> names(List<X509Certificate> chain) {
     try {
       Collection<List<?>> names =
-          server.isEmpty() ? null : server.getFirst().getSubjectAlternativeNames();
+          chain.isEmpty() ? null : chain.getFirst().getSubjectAlternativeNames();
       return names == null
           ? List.of()
           : names.stream()
@@ -191,14 +271,15 @@ final class MemberCertificates {
   }
 
   private static boolean isClient(List<X509Certificate> chain, List<X509Certificate> trusted) {
-    if (!isSigned(chain, trusted)) {
-      return false;
-    }
+    return isSigned(chain, trusted) && !lacks(chain, CLIENT_AUTH);
+  }
+
+  private static boolean lacks(List<X509Certificate> chain, String usage) {
     try {
-      List<String> usages = chain.getFirst().getExtendedKeyUsage();
-      return usages == null || usages.contains(CLIENT_AUTH);
+      List<String> usages = chain.isEmpty() ? null : chain.getFirst().getExtendedKeyUsage();
+      return usages != null && !usages.contains(usage) && !usages.contains(ANY_USAGE);
     } catch (CertificateException malformed) {
-      return false;
+      return true;
     }
   }
 

@@ -5,12 +5,17 @@ import io.etcdprobe.core.common.text.Argument.Trusted;
 import io.etcdprobe.core.common.text.Argument.Untrusted;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.fsync.host.ForeignFiles;
+import io.etcdprobe.watch.client.start.StartSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -29,6 +34,9 @@ record RootSettings(EtcdFinder finder, String unit) {
       setting("(?:cert|key|ca|config)-file", "ETCD_\\w*(?:CERT|KEY|CA|CONFIG)_FILE");
   private static final String RKE2_MANIFEST = "/var/lib/rancher/rke2/agent/pod-manifests/etcd.yaml";
   private static final Pattern DATA_DIR = setting("data-dir", "ETCD_DATA_DIR");
+
+  private static final Pattern OPTION =
+      Pattern.compile("(?:--([a-z-]+)[= ]+|ETCD_([A-Z_]+)=)[\"']?([^\\s\"'-][^\\s\"']*)");
 
   private static Pattern setting(String flag, String variable) {
     return Pattern.compile(
@@ -94,6 +102,22 @@ record RootSettings(EtcdFinder finder, String unit) {
                         .map(Map.Entry::getValue),
                     Stream.of(layout.settingsFile()).filter(file -> file.endsWith("/config"))));
     return Stream.concat(usual, values(ANY_FILE, texts())).map(finder::path).distinct().toList();
+  }
+
+  /** Returns the options in root's files, for a member that has no process to read them from. */
+  StartSettings settings() {
+    Map<String, String> values = new HashMap<>();
+    for (String text : texts()) {
+      values.putAll(Objects.requireNonNullElse(LocalMembers.keys(text), Map.of()));
+      for (MatchResult each :
+          OPTION.matcher(text.replaceAll("(?m)^\\s*#.*", "")).results().toList()) {
+        String name = Objects.requireNonNullElse(each.group(1), each.group(2));
+        values.put(name.toLowerCase(Locale.ROOT).replace('_', '-'), each.group(3));
+      }
+    }
+    // systemd expands its specifiers and variables, and we do not.
+    values.values().removeIf(value -> value.contains("%") || value.contains("$"));
+    return StartSettings.ofFile(values);
   }
 
   /** Returns one of the {@link #files} or a directory above etcd's files, with its origin. */

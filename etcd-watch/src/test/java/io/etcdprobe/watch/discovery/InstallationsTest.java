@@ -37,6 +37,21 @@ class InstallationsTest {
     assertThat(steps.getFirst().command()).contains("sed", "/etc/etcd.vars");
   }
 
+  @Test
+  void aUnitWithCertificatesInKubeadmsDirectoryIsNotKubeadm(@TempDir Path root) throws IOException {
+    Files.createDirectories(root.resolve("var/lib/etcd/member"));
+    Files.createDirectories(root.resolve("etc/kubernetes/pki/etcd"));
+    Path units = Files.createDirectories(root.resolve("etc/systemd/system"));
+    Files.writeString(units.resolve("etcd.service"), "[Service]\n");
+    EtcdFinder finder = new EtcdFinder(root);
+
+    assertThat(
+            new Installations(finder, Shell.UNKNOWN)
+                .of(requireNonNull(finder.ofNode()).etcd())
+                .kind())
+        .isEqualTo(InstallationKind.SYSTEMD);
+  }
+
   @ParameterizedTest
   @CsvSource({"manifests/etcd.yaml, systemctl", "etcd.yaml, mv"})
   void recognizesAStoppedStaticPodWithoutCertificates(String file, String start, @TempDir Path root)

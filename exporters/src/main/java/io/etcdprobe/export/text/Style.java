@@ -2,7 +2,10 @@ package io.etcdprobe.export.text;
 
 import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Severity;
+import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
  * The colors, character set and width of text output.
@@ -12,13 +15,19 @@ import io.etcdprobe.core.finding.Severity;
  * @param width the page width in columns, 40 or more
  * @param verbose whether to also print statistics, sources and methods ({@code -v})
  * @param installation what the steps on the page are fitted to
+ * @param looks does those next steps of an explanation that only look at this node
  */
 public record Style(
-    boolean colour, boolean unicode, int width, boolean verbose, Installation installation) {
+    boolean colour,
+    boolean unicode,
+    int width,
+    boolean verbose,
+    Installation installation,
+    UnaryOperator<List<Step>> looks) {
 
   /** Creates a style for a reader about whose machine nothing is known. */
   public Style(boolean colour, boolean unicode, int width, boolean verbose) {
-    this(colour, unicode, width, verbose, Installation.UNKNOWN);
+    this(colour, unicode, width, verbose, Installation.UNKNOWN, UnaryOperator.identity());
   }
 
   /** Creates a style for the default, non-verbose output. */
@@ -39,7 +48,12 @@ public record Style(
 
   /** Returns a copy whose steps are fitted to an installation. */
   public Style fittedTo(Installation other) {
-    return new Style(colour, unicode, width, verbose, other);
+    return new Style(colour, unicode, width, verbose, other, looks);
+  }
+
+  /** Returns a copy with other {@link #looks}. */
+  public Style lookingWith(UnaryOperator<List<Step>> other) {
+    return new Style(colour, unicode, width, verbose, installation, other);
   }
 
   public String heading(String text) {

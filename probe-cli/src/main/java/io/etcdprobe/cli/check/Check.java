@@ -2,6 +2,7 @@ package io.etcdprobe.cli.check;
 
 import io.etcdprobe.cli.common.Environment;
 import io.etcdprobe.cli.common.Interrupt;
+import io.etcdprobe.cli.common.NodeLooks;
 import io.etcdprobe.cli.common.StopSignals;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.common.Version;
@@ -14,8 +15,10 @@ import io.etcdprobe.cli.settings.Target;
 import io.etcdprobe.cli.watch.ClusterArguments;
 import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.check.KernelQuestion;
+import io.etcdprobe.core.check.PastReport;
 import io.etcdprobe.core.check.Retrospect;
 import io.etcdprobe.core.check.Supervision;
+import io.etcdprobe.core.check.Topic;
 import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.limit.Status;
@@ -29,6 +32,7 @@ import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.ProcessExit;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.look.CertificateFault;
 import io.etcdprobe.core.look.Denial;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.pod.PodFindings;
@@ -63,6 +67,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Gives the result of {@code check} for one {@link Target}. */
@@ -168,9 +173,36 @@ final class Check {
 
   /** Does the steps that only look, if this node has a member. */
   private CheckReport withLooks(CheckReport report, Target target) throws InterruptedException {
-    return request.monitors() || report.next().isEmpty() || (target.local() == null && exit == null)
-        ? report
-        : new NodeLooks(report, machine, installation(target), target.local()).resolve();
+    if (request.monitors() || report.next().isEmpty() || (target.local() == null && exit == null)) {
+      return report;
+    }
+    Installation installation = installation(target);
+    List<String> errors =
+        report.items().stream()
+            .filter(each -> each.topic() == Topic.LOG)
+            .map(each -> each.text())
+            .toList();
+    List<CertificateFault> faults =
+        overlooksCertificate(report)
+            ? machine.certificateFaults(installation, target.local())
+            : null;
+    return report.withNext(
+        Step.concat(
+            faults == null ? List.of() : CertificateFault.fixes(faults),
+            new NodeLooks(machine, installation, target.local(), errors, report.watch())
+                .resolve(report.next())));
+  }
+
+  /** Returns whether the log has rejected a certificate, while the steps are for something else. */
+  private static boolean overlooksCertificate(CheckReport report) {
+    PastReport past = report.earlier();
+    WatchReport watch = report.watch();
+    return past != null
+        && Stream.concat(past.ongoing().stream(), past.warnings().stream())
+            .anyMatch(each -> each.cause() == Cause.CERTIFICATE)
+        && report.next().stream().noneMatch(CertificateFault::concern)
+        && (watch == null
+            || watch.findings().stream().noneMatch(each -> each.cause() == Cause.CERTIFICATE));
   }
 
   /** Reads the kernel's log if this node has a member, and the result has a problem. */

@@ -26,11 +26,7 @@ public final class Display extends UsesEnvironment {
     Style screen = Screen.style(noColor);
     Layout layout =
         environment().inputs().read(LAYOUT, () -> new Layout(screen.width(), screen.unicode()));
-    return new Style(
-        screen.colour(),
-        layout.unicode(),
-        layout.width(),
-        verbose,
-        Installation.without(environment().shell()));
+    return new Style(screen.colour(), layout.unicode(), layout.width(), verbose)
+        .fittedTo(Installation.without(environment().shell()));
   }
 }

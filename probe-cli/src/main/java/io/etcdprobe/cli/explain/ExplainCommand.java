@@ -4,6 +4,7 @@ import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.common.Display;
 import io.etcdprobe.cli.common.ExitStatus;
 import io.etcdprobe.cli.common.FormatOption;
+import io.etcdprobe.cli.common.NodeLooks;
 import io.etcdprobe.cli.common.ProbeCommand;
 import io.etcdprobe.cli.common.ResultOutput;
 import io.etcdprobe.cli.common.TimeArgument;
@@ -15,6 +16,7 @@ import io.etcdprobe.cli.settings.TimingOptions;
 import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.explain.Explanation;
+import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.pod.PodReadings;
 import io.etcdprobe.export.json.DocumentType;
@@ -30,6 +32,7 @@ import io.etcdprobe.logs.log.UnsupportedInputException;
 import io.etcdprobe.watch.client.access.AccessException;
 import io.etcdprobe.watch.client.parse.SourceException;
 import io.etcdprobe.watch.discovery.EtcdFinder;
+import io.etcdprobe.watch.discovery.LocalEtcd;
 import io.etcdprobe.watch.discovery.LocalMachine;
 import io.etcdprobe.watch.discovery.LogSource;
 import io.etcdprobe.watch.kubernetes.Pods;
@@ -150,7 +153,7 @@ public final class ExplainCommand extends ProbeCommand implements KubernetesOpti
       Explanation explanation = explain(given);
       file.write(explanation);
       format.print(
-          out -> ExplainText.render(explanation, style(), ofZone, out),
+          out -> ExplainText.render(explanation, style(explanation), ofZone, out),
           out -> DocumentType.EXPLAIN.write(explanation, out));
       return ExitStatus.of(explanation.verdict());
     } catch (SourceException | AccessException | UnsupportedInputException refused) {
@@ -190,7 +193,7 @@ public final class ExplainCommand extends ProbeCommand implements KubernetesOpti
   }
 
   /** Returns a style whose steps fit this node's member, if its log is the one that was read. */
-  private Style style() {
+  private Style style(Explanation explanation) {
     Style style = display.style();
     if (kubernetes != null) {
       return style.fittedTo(
@@ -201,10 +204,21 @@ public final class ExplainCommand extends ProbeCommand implements KubernetesOpti
     }
     LocalMachine machine = environment().machine();
     EtcdFinder.Found found = machine.ofNode();
-    return style.fittedTo(
-        found == null
+    LocalEtcd local = found == null ? null : found.etcd();
+    Installation installation =
+        local == null
             ? machine.installationWithoutData(environment().shell())
-            : machine.installation(found.etcd(), environment().shell()));
+            : machine.installation(local, environment().shell());
+    List<String> errors =
+        explanation.incidents().reversed().stream()
+            .flatMap(each -> each.culprit().stream())
+            .flatMap(each -> each.evidence().stream())
+            .map(Event::quote)
+            .toList();
+    NodeLooks looks = new NodeLooks(machine, installation, local, errors, null);
+    return style
+        .fittedTo(installation)
+        .lookingWith(kernel == null ? style.looks() : looks::resolve);
   }
 
   private void readPods(Pods pods, EvidenceReader reader)

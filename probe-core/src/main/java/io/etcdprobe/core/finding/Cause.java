@@ -375,9 +375,9 @@ public enum Cause implements Keyed {
   CERTIFICATE(
       "certificate rejected",
       Step.run(
-          "Check the names, addresses, dates and issuer of each certificate",
-          HostCommand.CERTIFICATE_DETAILS),
-      Step.of("Compare the clocks too.")),
+          "Compare the clocks, and check the names, addresses, dates and issuer of each"
+              + " certificate",
+          HostCommand.CERTIFICATE_DETAILS)),
   /** The member's user may not use one of its files or directories. */
   PERMISSION_DENIED(
       "permission denied",

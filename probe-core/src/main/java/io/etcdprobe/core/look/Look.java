@@ -2,6 +2,7 @@ package io.etcdprobe.core.look;
 
 import io.etcdprobe.core.common.json.Keyed;
 import io.etcdprobe.core.common.latency.ValueText;
+import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Plural;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.WordList;
@@ -29,7 +30,11 @@ public enum Look implements Keyed {
   /** The processes named etcd. */
   ETCD_PROCESSES,
   /** The errors of the interface to the peers since the boot. */
-  INTERFACE;
+  INTERFACE,
+  /** The node's addresses, each with the amount 1. */
+  ADDRESSES,
+  /** The mount point of the data directory. Its amount is 1 if it is read-only. */
+  MOUNT;
 
   /** Deleting less than this frees no room for a WAL segment. */
   private static final double WORTH_BYTES = 64e6;
@@ -50,6 +55,8 @@ public enum Look implements Keyed {
           case LISTENERS -> LISTENER;
           case ETCD_PROCESSES -> ETCD_PROCESSES;
           case INTERFACE_ERRORS -> INTERFACE;
+          case ADDRESSES -> ADDRESSES;
+          case MOUNT_OPTIONS -> MOUNT;
           case null, default -> null;
         });
   }
@@ -66,6 +73,14 @@ public enum Look implements Keyed {
       return List.of(step);
     }
     Share first = seen.largest().getFirst();
+    if (this == MOUNT && first.amount() > 0) {
+      return List.of(
+          Step.run(
+              name(first)
+                  + " is mounted read-only. Unless a disk error caused that, correct /etc/fstab,"
+                  + " and remount it",
+              HostCommand.REMOUNT_WRITABLE));
+    }
     String text =
         switch (this) {
           case CPU ->
@@ -104,6 +119,17 @@ public enum Look implements Keyed {
                       first.amount() > 0
                           ? Plural.of(Math.round(first.amount()), "error")
                           : "no errors");
+          case ADDRESSES ->
+              "It has %s%s."
+                  .formatted(
+                      seen.total() > seen.largest().size()
+                          ? Math.round(seen.total()) + " others, such as "
+                          : "",
+                      WordList.of(seen.largest().stream().map(Look::name).toList()));
+          case MOUNT ->
+              name(first)
+                  + " is writable now. If etcd fails again, add its data directory to"
+                  + " ReadWritePaths in its unit, or remove readOnly from its pod's mount.";
           case SPACE, INODES -> throw new IllegalStateException("a volume has its own text");
         };
     return List.of(Step.of((this == ETCD_PROCESSES ? said(step, "") + " " + text : text).strip()));

@@ -115,7 +115,7 @@ final class ScreenLayout {
    * of the first one is shortened. A command is never cut.
    */
   void next(List<Step> general) {
-    List<Step> steps = page.style().installation().fit(general);
+    List<Step> steps = page.style().looks().apply(page.style().installation().fit(general));
     if (steps.isEmpty()) {
       return;
     }

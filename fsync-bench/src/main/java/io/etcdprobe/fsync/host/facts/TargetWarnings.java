@@ -226,7 +226,7 @@ final class TargetWarnings {
             "not-durable",
             "fsync is so fast that it may not be durable",
             target.fileSystem().equals("zfs")
-                ? Step.run("Check that sync is not disabled", HostCommand.ZFS_SYNC)
+                ? Step.run("Make sure that the dataset does not ignore fsync", HostCommand.ZFS_SYNC)
                 : Step.of(
                     "Check that the drive has power-loss protection, or that the hypervisor's disk"
                         + " cache honors flushes.")));
