@@ -1,5 +1,7 @@
 package io.etcdprobe.cli.explain;
 
+import java.util.HashSet;
+import java.util.Set;
 import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.common.Display;
 import io.etcdprobe.cli.common.ExitStatus;
@@ -209,6 +211,9 @@ public final class ExplainCommand extends ProbeCommand implements KubernetesOpti
         local == null
             ? machine.installationWithoutData(environment().shell())
             : machine.installation(local, environment().shell());
+    if (kernel != null) {
+      installation = installation.named(kernel.member(explanation));
+    }
     List<String> errors =
         explanation.incidents().reversed().stream()
             .flatMap(each -> each.culprit().stream())
@@ -232,7 +237,11 @@ public final class ExplainCommand extends ProbeCommand implements KubernetesOpti
               ? "no pod has started, so there is no log. Run check."
               : problems.getFirst());
     }
-    problems.forEach(problem -> environment().err().println("etcd-probe: " + problem));
+    // A missing permission is the same reason for every pod.
+    Set<String> reasons = new HashSet<>();
+    problems.stream()
+        .filter(problem -> reasons.add(problem.substring(problem.indexOf(": ") + 1)))
+        .forEach(problem -> environment().err().println("etcd-probe: " + problem));
     PodReadings readings = pods.readings();
     reader.add(readings.starts());
     readings.pods().forEach(pod -> reader.name(pod.member(), pod.peerUrl()));

@@ -95,6 +95,16 @@ record NodeKernel(LocalMachine machine, Installation installation, @Nullable Pat
         .anyMatch(cause -> cause.endsProcess() && !MAY_BE_KILLED.contains(cause));
   }
 
+  /**
+   * Returns what an explanation of this node's log calls its member. The end of a log may lack the
+   * name, and so may the settings of a stopped member.
+   */
+  String member(Explanation explanation) {
+    return explanation.members().size() == 1
+        ? explanation.members().getFirst().member()
+        : installation.member();
+  }
+
   /** Returns the explanation with the lines around its worst incident. */
   Explanation addTo(Explanation explanation) {
     Incident worst = explanation.incidents().stream().min(Incident.ORDER).orElse(null);
@@ -103,16 +113,11 @@ record NodeKernel(LocalMachine machine, Installation installation, @Nullable Pat
     }
     Instant from = worst.time().from();
     KernelLines lines = machine.kernelLog(from, null, data, installation);
-    // The end of a log may not have the member's name.
-    String member =
-        explanation.members().size() == 1
-            ? explanation.members().getFirst().member()
-            : installation.member();
     return lines == null
         ? explanation
         : explanation.with(
             lines
-                .around(member, from, worst.time().to())
+                .around(member(explanation), from, worst.time().to())
                 .only(each ->
                     each.kind() != KernelMessage.Kind.KILLED || !each.time().isBefore(from)));
   }

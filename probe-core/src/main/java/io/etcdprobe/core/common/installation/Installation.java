@@ -105,6 +105,12 @@ public record Installation(
         kind, member, service, log, flags, dataDirectory, etcdctl, measured, shell, all);
   }
 
+  /** Returns a copy whose member has another name. */
+  public Installation named(String name) {
+    return new Installation(
+        kind, name, service, log, flags, dataDirectory, etcdctl, measured, shell, traits);
+  }
+
   /** Returns a copy whose shell has another test for installed programs. */
   public Installation withPrograms(Predicate<String> has) {
     return with(shell.withPrograms(has));
