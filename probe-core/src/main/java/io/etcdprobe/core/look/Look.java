@@ -158,8 +158,10 @@ public enum Look implements Keyed {
     boolean all = seen.extent() == Seen.Extent.ALL;
     if (!seen.largest().isEmpty() && (this == INODES || seen.total() >= WORTH_BYTES)) {
       Share first = seen.largest().getFirst();
+      // The largest directory can be /usr, the images of containerd, or the WAL of PostgreSQL.
       facts.add(
-          "Delete or move old files in %s, which holds %s%s. Keep etcd's member directory."
+          ("%s holds %s%s. Free space there with the program that owns those files, or enlarge"
+                  + " the volume. Keep etcd's member directory.")
               .formatted(name(first), all ? "" : "at least ", amount(first.amount())));
     } else if (facts.isEmpty()) {
       facts.add(
