@@ -417,6 +417,8 @@ final class ReachVerdict {
                 .text("it cannot open new connections to " + describe(lost))
                 .evidence("peers_unresolved", lost.size(), "getaddrinfo")
                 .advice(fix(lost))
+                // A resolver asks again after 5s, so one lost packet is no warning.
+                .after(Thresholds.SUSTAINED_NANOS)
                 .asMeasured());
   }
 
