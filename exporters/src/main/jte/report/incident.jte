@@ -35,7 +35,7 @@
   @for(var client : incident.clients())
     <p>The client <bdi>${client.text()}</bdi>.</p>
   @endfor
-  @if(!incident.course().isEmpty())
+  @if(!incident.events().isEmpty())
     <table class="figures">
       <caption>What happened, in UTC@if(card.omittedEvents() > 0); ${card.omittedEvents()} more are not shown@endif</caption>
       <tbody>

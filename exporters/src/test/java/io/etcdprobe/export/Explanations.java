@@ -285,11 +285,11 @@ public final class Explanations {
       int elections,
       List<Suspect> suspects,
       List<MissingInput> missing,
-      List<Event> course,
+      List<Event> events,
       int leftOut,
       List<ClientRequests> clients) {
     Claim claim =
-        new Claim(time, kind, elections, suspects, missing, null, course, leftOut)
+        new Claim(time, kind, elections, suspects, missing, null, events, leftOut)
             .withClients(clients);
     return Assessment.of(new Observations(List.of(), List.of(claim), 3), null)
         .incidents()

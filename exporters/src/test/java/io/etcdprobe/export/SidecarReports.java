@@ -11,10 +11,10 @@ import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Contributor;
-import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Impact;
+import io.etcdprobe.core.finding.LoadSource;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.PeersReport;
 import io.etcdprobe.core.finding.Severity;
@@ -142,7 +142,7 @@ public final class SidecarReports {
                 List.of(Step.of("look at " + names[0])),
                 new StallPeriod(WatchReports.NOW.minusSeconds(4), WatchReports.NOW),
                 null,
-                Culprit.of(
+                LoadSource.of(
                     List.of(
                         new Contributor(
                             Contributor.Use.DISK_WRITES,

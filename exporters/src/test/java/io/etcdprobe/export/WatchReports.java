@@ -12,10 +12,10 @@ import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Contributor;
-import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Impact;
+import io.etcdprobe.core.finding.LoadSource;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Protection;
 import io.etcdprobe.core.finding.ProtectionEvent;
@@ -169,7 +169,7 @@ public final class WatchReports {
                   new WaitDetail(evil, evil, evil),
                   0,
                   Map.of(WaitReason.DISK, Long.MAX_VALUE)),
-              Culprit.of(
+              LoadSource.of(
                   List.of(
                       new Contributor(
                           Contributor.Use.values()[

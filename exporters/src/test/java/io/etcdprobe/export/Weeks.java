@@ -2,9 +2,9 @@ package io.etcdprobe.export;
 
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Contributor;
-import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.LoadSource;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.watch.history.Fsyncs;
 import io.etcdprobe.core.watch.history.History;
@@ -84,7 +84,7 @@ public final class Weeks {
             "fsync took up to " + seconds + "s",
             List.of(new Evidence("longest_fsync_seconds", seconds, "")),
             List.of())
-        .withCulprit(Culprit.of(List.of(backup)));
+        .withCulprit(LoadSource.of(List.of(backup)));
   }
 
   /** Returns an incident. If it is critical, m2 becomes the leader. */

@@ -2,8 +2,8 @@ package io.etcdprobe.testing;
 
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.finding.Contributor;
-import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.LoadSource;
 import java.time.Instant;
 import java.util.stream.Collectors;
 
@@ -14,7 +14,7 @@ public final class Culprits {
 
   /** Returns the fields of the finding's culprit on one line; empty if it has none. */
   public static String flat(Finding finding) {
-    Culprit culprit = finding.culprit();
+    LoadSource culprit = finding.culprit();
     if (culprit == null) {
       return "";
     }

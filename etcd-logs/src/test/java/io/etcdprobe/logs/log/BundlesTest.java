@@ -152,7 +152,7 @@ class BundlesTest {
 
   private static List<Event> events(Explanation explanation, EventType type) {
     return explanation.incidents().stream()
-        .flatMap(incident -> incident.course().stream())
+        .flatMap(incident -> incident.events().stream())
         .filter(event -> event.is(type))
         .toList();
   }

@@ -43,7 +43,7 @@ class ClientsTest {
         .containsExactly(
             "[fd00::9] had 1 slow request at m1 (30 MB including responses)",
             "10.0.0.7 had 6 slow requests at m1 (550 B including responses)");
-    assertThat(incident.course()).isEqualTo(incident(SLOW).course());
+    assertThat(incident.events()).isEqualTo(incident(SLOW).events());
   }
 
   @Test

@@ -89,7 +89,7 @@ class ControlPlaneTest {
         .isEqualTo(
             "At least 52 API requests failed or timed out (etcdserver: request timed out)."
                 + " kube-controller-manager and kube-scheduler lost their leases.");
-    assertThat(incident.course()).filteredOn(event -> event.is(EventType.LEASE_LOST)).hasSize(2);
+    assertThat(incident.events()).filteredOn(event -> event.is(EventType.LEASE_LOST)).hasSize(2);
     assertThat(incident.elections()).isZero();
     assertThat(incident.status()).isEqualTo(Status.CRITICAL);
   }

@@ -109,7 +109,7 @@ class DeadPeerTest {
 
     assertThat(explanation.incidents()).hasSize(1);
     Incident incident = explanation.incidents().getFirst();
-    assertThat(incident.course())
+    assertThat(incident.events())
         .extracting(trace -> trace.type())
         .doesNotContain(EventType.SLOW_ROUND_TRIP);
     assertThat(incident.culprit())
@@ -129,7 +129,7 @@ class DeadPeerTest {
       assertThat(explained(false, page).incidents())
           .as(page)
           .anySatisfy(incident ->
-              assertThat(incident.course())
+              assertThat(incident.events())
                   .extracting(trace -> trace.type())
                   .contains(EventType.SLOW_ROUND_TRIP));
     }

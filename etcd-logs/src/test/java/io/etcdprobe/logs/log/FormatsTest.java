@@ -66,7 +66,7 @@ class FormatsTest {
   static List<String> events(Explanation explanation) {
     return explanation.incidents().stream()
         .flatMap(incident ->
-            incident.course().stream()
+            incident.events().stream()
                 .map(event -> event.type() + " " + event.count() + " " + event.atLeastSeconds()))
         .sorted()
         .toList();
@@ -178,7 +178,7 @@ class FormatsTest {
         .containsExactlyInAnyOrder("etcd-m1", "etcd-m2", "etcd-m3");
     assertThat(suspects(exported)).isEqualTo(suspects(plain)).isNotEmpty();
     assertThat(events(exported)).isEqualTo(events(plain));
-    assertThat(exported.incidents().getFirst().course())
+    assertThat(exported.incidents().getFirst().events())
         .filteredOn(event -> event.type() == EventType.SLOW_FDATASYNC)
         .extracting(Event::member)
         .containsExactly("etcd-m3");

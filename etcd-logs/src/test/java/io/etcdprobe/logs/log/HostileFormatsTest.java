@@ -57,7 +57,7 @@ class HostileFormatsTest {
    */
   private static List<String> names(Explanation explanation) {
     return explanation.incidents().stream()
-        .map(Incident::course)
+        .map(Incident::events)
         .flatMap(List::stream)
         .map(Event::member)
         .filter(member -> !member.matches("this member|the member in the-file|[0-9a-f]{8}"))

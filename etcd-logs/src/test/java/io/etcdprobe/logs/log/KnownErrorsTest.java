@@ -133,7 +133,7 @@ class KnownErrorsTest {
         "2026-12-01 06:30:00.123456 C | etcdmain: open /%s/db: input/output error\n"
             .formatted("long/".repeat(100));
 
-    Event exit = Answer.explained(line).incidents().getFirst().course().getFirst();
+    Event exit = Answer.explained(line).incidents().getFirst().events().getFirst();
 
     assertThat(exit.quote())
         .startsWith("open /long")

@@ -76,7 +76,7 @@ class LeaderTransferLogsTest {
     assertThat(incident.elections()).isZero();
     assertThat(incident.culprit().orElseThrow().member()).isEqualTo(slow);
     assertThat(incident.culprit().orElseThrow().cause()).isEqualTo(Cause.DISK_STALL);
-    assertThat(incident.course())
+    assertThat(incident.events())
         .filteredOn(event -> event.is(EventType.LEADER_MOVED))
         .extracting(event -> event.member() + " " + event.text())
         .containsExactly(slow + " moved the leadership to " + next + " on request");

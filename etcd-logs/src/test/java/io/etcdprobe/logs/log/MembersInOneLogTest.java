@@ -215,7 +215,7 @@ class MembersInOneLogTest {
     assertThat(explanation.incidents())
         .allSatisfy(incident -> {
           assertThat(incident.culprit()).isEmpty();
-          assertThat(incident.course())
+          assertThat(incident.events())
               .filteredOn(event -> event.type() == EventType.SLOW_FDATASYNC)
               .isNotEmpty()
               .allSatisfy(event -> assertThat(event.member()).isEqualTo(MemberCoverage.UNKNOWN));

@@ -1,12 +1,12 @@
 package io.etcdprobe.logs.log;
 
-import io.etcdprobe.core.explain.Incident;
-import io.etcdprobe.core.timeline.Harm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Explanation.Conclusion;
+import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.ShortDelays;
+import io.etcdprobe.core.timeline.Harm;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -173,7 +173,11 @@ class QuietTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"7.0004s, 0, FAILED_REQUESTS", "7.0004s, 28, SLOW_REQUESTS", "2.0004s, 0, SLOW_REQUESTS"})
+  @CsvSource({
+    "7.0004s, 0, FAILED_REQUESTS",
+    "7.0004s, 28, SLOW_REQUESTS",
+    "2.0004s, 0, SLOW_REQUESTS"
+  })
   void tellsAWriteThatTimedOutFromASlowOne(String took, int responseSize, Harm.Kind harm) {
     String log =
         """
@@ -215,7 +219,7 @@ class QuietTest {
         {"level":"warn","ts":"2026-12-01T06:30:01.1Z","caller":"embed/config_logging.go:1","msg":"rejected connection","remote-addr":"192.0.2.2:4000","error":"tls: 192.0.2.2 does not match any of DNSNames"}
         """;
 
-    assertThat(Answer.explained(log).incidents().getFirst().course())
+    assertThat(Answer.explained(log).incidents().getFirst().events())
         .map(event -> event.peer())
         .containsOnly("192.0.2.2");
   }

@@ -134,7 +134,7 @@ class StoreFormatsTest {
         .containsExactlyInAnyOrder("etcd-m1", "etcd-m2", "etcd-m3");
     assertThat(FormatsTest.events(exported)).isEqualTo(FormatsTest.events(plain)).isNotEmpty();
     assertThat(FormatsTest.suspects(exported)).isEqualTo(FormatsTest.suspects(plain)).isNotEmpty();
-    assertThat(exported.incidents().getFirst().course())
+    assertThat(exported.incidents().getFirst().events())
         .filteredOn(event -> event.type() == EventType.SLOW_FDATASYNC)
         .extracting(Event::member)
         .containsExactly("etcd-m3");

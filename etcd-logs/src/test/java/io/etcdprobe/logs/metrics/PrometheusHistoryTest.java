@@ -299,7 +299,7 @@ class PrometheusHistoryTest {
         ScriptedPrometheus part =
             new ScriptedPrometheus(gap)
                 .withExtraFields("\"warnings\":[\"No StoreAPIs matched\"],")) {
-      assertThat(explained(whole, "").incidents().getFirst().course())
+      assertThat(explained(whole, "").incidents().getFirst().events())
           .anySatisfy(event -> assertThat(event.type()).isEqualTo(EventType.UNANSWERED));
       Explanation explanation = explained(part, "");
       assertThat(explanation.incidents()).isEmpty();
@@ -344,7 +344,7 @@ class PrometheusHistoryTest {
     }
 
     assertThat(explained(series).incidents())
-        .flatExtracting(Incident::course)
+        .flatExtracting(Incident::events)
         .anySatisfy(event -> {
           assertThat(event.type()).isEqualTo(EventType.STARTED);
           assertThat(event.member()).isEqualTo("etcd-cp1");
@@ -435,7 +435,7 @@ class PrometheusHistoryTest {
 
     Incident incident = explained(all).incidents().getFirst();
 
-    assertThat(incident.course())
+    assertThat(incident.events())
         .filteredOn(event -> event.type() == EventType.UNREACHABLE)
         .isNotEmpty()
         .allSatisfy(event -> assertThat(event.about()).isEqualTo("etcd-cp3"));

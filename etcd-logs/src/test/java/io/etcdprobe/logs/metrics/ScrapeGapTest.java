@@ -101,7 +101,7 @@ class ScrapeGapTest {
               (member, second) -> member.equals("b") && second >= 600 && second < 600 + length);
 
       assertThat(explanation.incidents()).as("%ds", length).hasSize(1);
-      assertThat(explanation.incidents().getFirst().course())
+      assertThat(explanation.incidents().getFirst().events())
           .anySatisfy(trace -> {
             assertThat(trace.type()).isEqualTo(EventType.UNANSWERED);
             assertThat(trace.member()).startsWith("b");

@@ -5,8 +5,8 @@ import io.etcdprobe.core.attribution.host.Resource;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.WaitDetail;
 import io.etcdprobe.core.common.stall.WaitReason;
-import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.LoadSource;
 import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.StallPeriod;
@@ -121,7 +121,7 @@ public final class NodeEvidence {
     if (Measure.FILL_BYTES_PER_SECOND.isIn(finding.evidence())) {
       return finding.contributors().isEmpty();
     }
-    Culprit culprit = finding.culprit();
+    LoadSource culprit = finding.culprit();
     return RebuiltSteps.stallsNow(finding, report)
         && (finding.reason() == null || Resource.of(finding) != null)
         && (culprit == null || !culprit.rulesOutLoad());

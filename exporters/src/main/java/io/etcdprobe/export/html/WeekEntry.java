@@ -126,7 +126,7 @@ public record WeekEntry(String id, Incident incident, @Nullable Path trace, Inst
 
   /** Returns a sentence about each leader change, without a final period. */
   public List<String> leaderChanges() {
-    return incident.course().stream()
+    return incident.events().stream()
         .filter(event -> event.is(EventType.LEADER_MOVED, EventType.BECAME_LEADER))
         .map(event ->
             (event.is(EventType.LEADER_MOVED)

@@ -80,12 +80,12 @@ public record IncidentCard(Explanation result, Incident incident) {
 
   /** Returns the events for the incident's timeline. */
   public List<Event> events() {
-    return IncidentSummary.course(incident.course(), SHOWN_EVENTS);
+    return IncidentSummary.events(incident.events(), SHOWN_EVENTS);
   }
 
   /** Counts the events that the timeline omits. */
   public int omittedEvents() {
-    return incident.course().size() - events().size() + incident.leftOut();
+    return incident.events().size() - events().size() + incident.leftOut();
   }
 
   /** Formats an event's time in UTC. */

@@ -6,9 +6,9 @@ import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.finding.Contributor;
-import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
+import io.etcdprobe.core.finding.LoadSource;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -42,7 +42,7 @@ public final class CulpritText {
     StallReason reason = finding.reason();
     String owner = reason == null ? "" : new WaitText(reason).limitOwner();
     String text = finding.text() + (owner.isEmpty() ? "" : ". " + owner);
-    Culprit culprit = finding.culprit();
+    LoadSource culprit = finding.culprit();
     if (culprit == null) {
       return text;
     }
@@ -83,7 +83,7 @@ public final class CulpritText {
     return finding.contributors().isEmpty() ? "" : did(finding.contributors().getFirst(), true);
   }
 
-  private static String found(Finding finding, Culprit culprit) {
+  private static String found(Finding finding, LoadSource culprit) {
     Resource resource = Resource.of(finding);
     boolean disk = resource == Resource.DISK;
     String used = disk ? "disk I/O" : resource == Resource.MEMORY ? "memory" : "CPU";

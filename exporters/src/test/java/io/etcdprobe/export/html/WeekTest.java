@@ -7,8 +7,8 @@ import io.etcdprobe.core.check.Retrospect;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.LookbackPeriod;
 import io.etcdprobe.core.finding.Cause;
-import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.LoadSource;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.timeline.MemberPeriod;
 import io.etcdprobe.core.watch.history.History;
@@ -171,7 +171,7 @@ class WeekTest {
 
   private static Finding loaded(Finding finding, double perSecond) {
     return finding.withCulprit(
-        Culprit.of(
+        LoadSource.of(
             List.of(RecordBuilder.from(WeekBuilder.BACKUP).with("perSecond", perSecond).build())));
   }
 

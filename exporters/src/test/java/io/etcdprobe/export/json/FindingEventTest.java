@@ -6,9 +6,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Contributor;
-import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.FindingEvent;
+import io.etcdprobe.core.finding.LoadSource;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.export.WatchReports;
@@ -44,7 +44,7 @@ class FindingEventTest {
             Contributor.Use.DISK_WRITES, "backup", 7, null, null, null, 31e6, 0.94, null, null);
     WatchReport known =
         unknown.withFindings(
-            List.of(unknown.findings().getFirst().withCulprit(Culprit.of(List.of(backup)))));
+            List.of(unknown.findings().getFirst().withCulprit(LoadSource.of(List.of(backup)))));
 
     assertThat(kinds(unknown)).containsExactly("began warning");
     JsonNode attributed = written(known).getFirst();
@@ -54,7 +54,7 @@ class FindingEventTest {
     assertThat(kinds(known)).isEmpty();
 
     Contributor next = RecordBuilder.from(backup).with("process", "restore").build();
-    Finding renamed = unknown.findings().getFirst().withCulprit(Culprit.of(List.of(next)));
+    Finding renamed = unknown.findings().getFirst().withCulprit(LoadSource.of(List.of(next)));
     assertThat(kinds(unknown.withFindings(List.of(renamed)))).containsExactly("attributed warning");
     assertThat(kinds(unknown)).as("a finding that no longer names a process").isEmpty();
   }

@@ -10,9 +10,9 @@ import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Contributor;
-import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.LoadSource;
 import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Severity;
@@ -192,8 +192,8 @@ class ProblemTextTest {
             new Contributor(use, null, null, null, name, name, 1, null, null, null))
         .flatMap(each ->
             Stream.of(
-                Culprit.of(List.of(each)),
-                new Culprit(Culprit.Kind.AS_BEFORE, List.of(), each, 0, false)))
+                LoadSource.of(List.of(each)),
+                new LoadSource(LoadSource.Kind.AS_BEFORE, List.of(), each, 0, false)))
         .map(each -> text(Problem.Kind.DEGRADED, "m2", null, stall.withCulprit(each)))
         .map(each -> each.headline() + "\n" + each.impact())
         .collect(Collectors.joining("\n"));

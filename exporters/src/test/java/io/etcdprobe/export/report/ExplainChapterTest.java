@@ -51,7 +51,7 @@ class ExplainChapterTest {
         elections,
         List.of(suspects),
         model.missing(),
-        model.course(),
+        model.events(),
         model.leftOut(),
         List.of());
   }

@@ -7,8 +7,8 @@ import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Contributor;
-import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.LoadSource;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.export.Golden;
@@ -38,7 +38,7 @@ class CulpritTextTest {
         "m1", cause, Severity.CRITICAL, WatchReports.NOW, text, List.of(), cause.advice("m1"));
   }
 
-  private static String detail(Cause cause, Culprit culprit) {
+  private static String detail(Cause cause, LoadSource culprit) {
     return CulpritText.detail(finding(cause, "slow").withCulprit(culprit));
   }
 
@@ -55,7 +55,7 @@ class CulpritTextTest {
     Finding named =
         blamed(
             stall.withAdvice(Step.concat(List.of(move), stall.advice())),
-            Culprit.of(List.of(tar(Contributor.Use.DISK_WRITES, 31e6))));
+            LoadSource.of(List.of(tar(Contributor.Use.DISK_WRITES, 31e6))));
     WatchReport report =
         WatchReports.report("m1", WatchReports.healthy().members(), List.of(named));
     Style screen = new Style(false, true, 80);
@@ -88,7 +88,7 @@ class CulpritTextTest {
     "CONTAINER_REMOVAL, 31e6, the deletion of pod jobs/nightly-1"
   })
   void describesEachKindOfLoad(Contributor.Use use, double amount, String start) {
-    assertThat(detail(Cause.DISK_SLOW, Culprit.of(List.of(tar(use, amount)))))
+    assertThat(detail(Cause.DISK_SLOW, LoadSource.of(List.of(tar(use, amount)))))
         .startsWith("slow. Meanwhile " + start)
         .endsWith(", 94% of the total, from 02:00:01 to 02:00:06 UTC");
   }
@@ -102,14 +102,15 @@ class CulpritTextTest {
     "NOT_VISIBLE, hidden by a container or a lack of privileges",
     "UNKNOWN, deleted files). Some processes"
   })
-  void explainsWhyNoProcessIsNamed(Culprit.Kind kind, String reason) {
-    Culprit culprit =
-        new Culprit(kind, List.of(), tar(Contributor.Use.DISK_WRITES, 31e6), 10_000_000_000L, true);
+  void explainsWhyNoProcessIsNamed(LoadSource.Kind kind, String reason) {
+    LoadSource culprit =
+        new LoadSource(
+            kind, List.of(), tar(Contributor.Use.DISK_WRITES, 31e6), 10_000_000_000L, true);
     assertThat(detail(Cause.DISK_SLOW, culprit))
         .containsSubsequence("slow. The disk discarded 10 GB", reason, "were not examined");
   }
 
-  private static Finding blamed(Finding finding, Culprit culprit) {
+  private static Finding blamed(Finding finding, LoadSource culprit) {
     return new LoadCulprits(
             finding.member(),
             List.of(new LoadCulprits.Result(finding.cause(), culprit, true, null, 0)))
@@ -121,9 +122,9 @@ class CulpritTextTest {
   @Test
   void doesNotAdviseLookingForAProcessThatWasRuledOut() {
     Finding stall = finding(Cause.DISK_STALL, "slow");
-    Culprit none =
-        RecordBuilder.from(Culprit.of(List.of(tar(Contributor.Use.DISK_WRITES, 1e6))))
-            .with("kind", Culprit.Kind.AS_BEFORE)
+    LoadSource none =
+        RecordBuilder.from(LoadSource.of(List.of(tar(Contributor.Use.DISK_WRITES, 1e6))))
+            .with("kind", LoadSource.Kind.AS_BEFORE)
             .with("contributors", List.of())
             .build();
 

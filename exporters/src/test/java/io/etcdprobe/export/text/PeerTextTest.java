@@ -11,9 +11,9 @@ import io.etcdprobe.core.explain.Assessment;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Contributor;
-import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.LoadSource;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.history.History;
@@ -58,7 +58,7 @@ class PeerTextTest {
         List.of(new Step(HOSTILE, List.of("touch", "mark"))),
         null,
         new StallReason(kind, detail, 10, Map.of(kind, 9L)),
-        withCulprit ? Culprit.of(List.of(load)) : null);
+        withCulprit ? LoadSource.of(List.of(load)) : null);
   }
 
   private static Assessment assess(Finding finding) {

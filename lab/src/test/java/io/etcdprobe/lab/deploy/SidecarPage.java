@@ -15,8 +15,8 @@ import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.CertificateExpiry;
 import io.etcdprobe.core.finding.Contributor;
-import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.LoadSource;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.PeersReport;
 import io.etcdprobe.core.finding.Protection;
@@ -102,7 +102,7 @@ final class SidecarPage implements AutoCloseable {
             List.of(Step.of("move the leader")),
             null,
             null,
-            Culprit.of(
+            LoadSource.of(
                 List.of(
                     new Contributor(
                         Contributor.Use.DISK_WRITES,

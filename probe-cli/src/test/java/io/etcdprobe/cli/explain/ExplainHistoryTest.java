@@ -8,9 +8,9 @@ import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Contributor;
-import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.LoadSource;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.HistoryInterval;
@@ -66,7 +66,7 @@ class ExplainHistoryTest {
             null);
     incident(
         CLUSTER,
-        stall(Cause.DISK_STALL, WaitReason.BUSY_DEVICE).withCulprit(Culprit.of(List.of(backup))),
+        stall(Cause.DISK_STALL, WaitReason.BUSY_DEVICE).withCulprit(LoadSource.of(List.of(backup))),
         new LeaderChange(at("03:15:03"), "m1", "m2", false));
     Files.createFile(directory.resolve("lock"));
     Files.write(directory.resolve("incident-" + ID + ".trace.gz"), new byte[] {0x1f, (byte) 0x8b});

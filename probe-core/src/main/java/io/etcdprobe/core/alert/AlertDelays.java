@@ -55,7 +55,7 @@ final class AlertDelays {
   private static final Duration LASTING = Duration.ofSeconds(40);
 
   /** A member is slow for this long after its start, and effects outlast their cause by as much. */
-  private static final Duration SETTLING = Duration.ofSeconds(30);
+  private static final Duration RECOVERY = Duration.ofSeconds(30);
 
   /** No node reboots in less time. */
   private static final Duration REBOOT = Duration.ofSeconds(10);
@@ -107,7 +107,10 @@ final class AlertDelays {
   /** When an outage last paged. All delays count from then, so that it sends one notification. */
   private Instant pagedAt = Instant.MIN;
 
-  /** The first report's time. Earlier failures don't count, because their member may have been restarting. */
+  /**
+   * The first report's time. Earlier failures don't count, because their member may have been
+   * restarting.
+   */
   private Instant started = Instant.MAX;
 
   /** When all members were first out since the last commit. */
@@ -159,7 +162,7 @@ final class AlertDelays {
         .filter(each ->
             !unavailable
                 || each.id().kind() != Kind.MEMBER_DOWN
-                || each.length().compareTo(outage.plus(SETTLING)) >= 0)
+                || each.length().compareTo(outage.plus(RECOVERY)) >= 0)
         .forEach(each -> first.putIfAbsent(each.id(), each));
     return List.copyOf(first.values());
   }
@@ -475,7 +478,10 @@ final class AlertDelays {
         .orElse(lead);
   }
 
-  /** Returns whether an incident's member was slow by itself, and not restarting or delayed by another member. */
+  /**
+   * Returns whether an incident's member was slow by itself, and not restarting or delayed by
+   * another member.
+   */
   private boolean isSlowness(Incident incident) {
     List<Finding> findings = findings(incident);
     if (incident.findings().isEmpty()
@@ -485,7 +491,7 @@ final class AlertDelays {
     }
     String member = memberOf(incident);
     Instant excused = excusedUntil(member);
-    return (!excused.plus(SETTLING).isAfter(end(incident))
+    return (!excused.plus(RECOVERY).isAfter(end(incident))
             || excused.isAfter(end(incident).plus(MINUTE)))
         && !incident.crashOrRestart()
         && !isEffect(incident)
@@ -507,7 +513,11 @@ final class AlertDelays {
     return max(first, min(excusedUntil(member), end(incident)));
   }
 
-  /** Returns the member for an incident's alert. A lost quorum that has ended belongs to the cluster, because a member that was just down gets no ticket, and the outage would go unreported. */
+  /**
+   * Returns the member for an incident's alert. A lost quorum that has ended belongs to the
+   * cluster, because a member that was just down gets no ticket, and the outage would go
+   * unreported.
+   */
   private String memberOf(Incident incident) {
     boolean shared = findings(incident).stream().limit(1).anyMatch(this::isShared);
     return shared || (incident.noQuorum().isPresent() && !incident.ongoing() && !isDelay(incident))
@@ -572,7 +582,7 @@ final class AlertDelays {
       return others.anyMatch(each ->
           min(end(each), each.time().from().plus(Incident.CHRONIC))
               .plus(QUARTER_HOUR)
-              .plus(SETTLING)
+              .plus(RECOVERY)
               .isAfter(to));
     }
     boolean ofCluster = incident.member().equals(Finding.CLUSTER);
@@ -582,7 +592,7 @@ final class AlertDelays {
         && others
             .filter(each -> ofCluster || !mayBeEffect(each))
             .anyMatch(each ->
-                end(each).plus(SETTLING).isAfter(to)
+                end(each).plus(RECOVERY).isAfter(to)
                     && each.time().from().isBefore(from.plus(LASTING))
                     && each.time().from().plus(Incident.CHRONIC).isAfter(from));
   }
@@ -639,7 +649,10 @@ final class AlertDelays {
         .filter(each -> measured.stream().anyMatch(each::isSameAs));
   }
 
-  /** Returns whether a member keeps up with the leader, but its client port stays blocked. It is then not restarting. */
+  /**
+   * Returns whether a member keeps up with the leader, but its client port stays blocked. It is
+   * then not restarting.
+   */
   private boolean portBlocked(String member) {
     return warnings()
         .filter(each -> each.member().equals(member) && each.cause() == Cause.NOT_REACHABLE)

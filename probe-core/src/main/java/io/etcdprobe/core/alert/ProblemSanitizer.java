@@ -2,8 +2,8 @@ package io.etcdprobe.core.alert;
 
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Contributor;
-import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.LoadSource;
 import io.etcdprobe.core.finding.WatchReport;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -55,7 +55,7 @@ public final class ProblemSanitizer {
   }
 
   private static Finding limit(Finding finding) {
-    Culprit culprit = finding.culprit();
+    LoadSource culprit = finding.culprit();
     return new Finding(
         finding.member(),
         finding.cause(),
@@ -72,9 +72,9 @@ public final class ProblemSanitizer {
         culprit == null ? null : limit(culprit));
   }
 
-  private static Culprit limit(Culprit culprit) {
+  private static LoadSource limit(LoadSource culprit) {
     Contributor steady = culprit.steady();
-    return new Culprit(
+    return new LoadSource(
         culprit.kind(),
         culprit.contributors().stream().map(ProblemSanitizer::limit).toList(),
         steady == null ? null : limit(steady),

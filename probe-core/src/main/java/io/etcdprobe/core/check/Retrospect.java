@@ -177,12 +177,17 @@ public record Retrospect(
         .judged(now(), blind);
   }
 
-  /** Returns whether an incident still goes on. The history can be some seconds old, so it has ended if the check itself has found nothing. */
+  /**
+   * Returns whether an incident still goes on. The history can be some seconds old, so it has ended
+   * if the check itself has found nothing.
+   */
   private boolean goesOn(Incident incident) {
     return incident.ongoing() && Finding.worst(present) != Status.OK;
   }
 
-  /** Returns whether one of the members caused an incident, or was harmed by one without a cause. */
+  /**
+   * Returns whether one of the members caused an incident, or was harmed by one without a cause.
+   */
   private static boolean concerns(Incident incident, Predicate<String> members) {
     Harm harm = incident.cause() == null ? incident.harm() : null;
     return members.test(incident.member())
@@ -322,7 +327,11 @@ public record Retrospect(
                 .isPresent());
   }
 
-  /** Returns whether the log or the history would show a counted problem if it were recent. For example, the counters have three elections, but the log of the last hour has none, so they are old. */
+  /**
+   * Returns whether the log or the history would show a counted problem if it were recent. For
+   * example, the counters have three elections, but the log of the last hour has none, so they are
+   * old.
+   */
   private boolean wouldBeDated(CountedProblem problem, boolean ownLog) {
     if (problem.kind().blamesMember() && mostlyWatched()) {
       return true;
@@ -345,7 +354,8 @@ public record Retrospect(
   }
 
   /**
-   * Returns whether a risk adds something to the result. It does not if a warning already shows its stall. Nor does it if m1 only seemed to stall, because the node that measured it was cut off.
+   * Returns whether a risk adds something to the result. It does not if a warning already shows its
+   * stall. Nor does it if m1 only seemed to stall, because the node that measured it was cut off.
    */
   private boolean isNew(Risk risk, List<Incident> all, List<Incident> warnings) {
     Risk.NearMiss near = risk.nearMiss();

@@ -63,7 +63,7 @@ public record Assessment(
   private static final Duration AFTEREFFECTS = Duration.ofMinutes(1);
 
   /** A member that has started can be slow, and findings about it can last, for this long. */
-  private static final Duration SETTLING = Duration.ofSeconds(30);
+  private static final Duration RECOVERY = Duration.ofSeconds(30);
 
   /** etcd's average round trip stays high for this long after a fault. */
   private static final Duration AVERAGED = Duration.ofSeconds(60);
@@ -154,7 +154,9 @@ public record Assessment(
   }
 
   /**
-   * Returns an incident with its phase corrected for the later ones. A long outage stays "just ended" for many minutes. If an equally severe incident follows in that time, it takes over that phase, because the user probably asks about the latest one.
+   * Returns an incident with its phase corrected for the later ones. A long outage stays "just
+   * ended" for many minutes. If an equally severe incident follows in that time, it takes over that
+   * phase, because the user probably asks about the latest one.
    */
   private static Incident aged(Incident incident, List<Incident> all) {
     if (all.stream().anyMatch(later -> supersedes(later, incident))) {
@@ -229,7 +231,9 @@ public record Assessment(
   }
 
   /**
-   * Returns the findings with the present number of members in their impact, because a peer's finding is from its worst moment. During an outage, it removes "one more failure stops all writes".
+   * Returns the findings with the present number of members in their impact, because a peer's
+   * finding is from its worst moment. During an outage, it removes "one more failure stops all
+   * writes".
    */
   private static List<Finding> withPresentCount(List<Finding> findings, WatchReport report) {
     boolean outage = Headline.worstOutage(report.withFindings(findings)).isPresent();
@@ -298,7 +302,8 @@ public record Assessment(
   }
 
   /**
-   * Returns whether a finding is a short, harmless delay that began just after other harm. For example, etcd's average round trip time rises only after a cut has ended.
+   * Returns whether a finding is a short, harmless delay that began just after other harm. For
+   * example, etcd's average round trip time rises only after a cut has ended.
    */
   private static boolean isAftermath(Claim claim, List<Claim> claims, Timeline timeline) {
     RecordedFinding found = claim.finding();
@@ -312,7 +317,7 @@ public record Assessment(
     List<Harm> near =
         timeline.harms().stream().filter(each -> each.overlaps(since, found.to())).toList();
     return found.finding().severity() != Severity.CRITICAL
-        && found.to().isBefore(found.from().plus(SETTLING))
+        && found.to().isBefore(found.from().plus(RECOVERY))
         && near.stream().anyMatch(each -> each.length().compareTo(Timeline.GAP) > 0)
         && near.stream().noneMatch(each -> each.to().isAfter(soon))
         && hadTrouble(claims, timeline, since, earlier);
@@ -326,7 +331,7 @@ public record Assessment(
         && !claim.lasts()
         && timeline.harms().stream()
             .filter(each -> each.is(Harm.Kind.NO_QUORUM) && each.from().isBefore(found.from()))
-            .anyMatch(each -> each.to().plus(SETTLING).isAfter(found.to()));
+            .anyMatch(each -> each.to().plus(RECOVERY).isAfter(found.to()));
   }
 
   /** Returns whether a restart or a warning began before one time and ended after another. */
@@ -367,7 +372,7 @@ public record Assessment(
    */
   private static boolean onlyMisses(Claim claim, String member) {
     return claim.culprit().filter(each -> each.cause().endsProcess()).isEmpty()
-        && claim.course().stream()
+        && claim.events().stream()
             .filter(Event::trouble)
             .allMatch(each ->
                 each.is(EventType.STREAM_LOST, EventType.PEER_INACTIVE, EventType.UNREACHABLE)
@@ -381,7 +386,7 @@ public record Assessment(
   }
 
   private static boolean sawIt(Claim claim, Restart restart) {
-    Event event = claim.course().getFirst();
+    Event event = claim.events().getFirst();
     RecordedFinding found = claim.finding();
     // A disk or a CPU that holds the new process up is a problem of its own.
     boolean own = found != null && found.explains() && found.finding().cause().stalls();
@@ -403,6 +408,6 @@ public record Assessment(
   private static boolean isDuring(Instant from, Instant to, Restart restart) {
     return !from.isBefore(restart.from().minus(Timeline.GAP))
         && !from.isAfter(restart.to().plus(Timeline.GAP.multipliedBy(2)))
-        && !to.isAfter(restart.to().plus(SETTLING));
+        && !to.isAfter(restart.to().plus(RECOVERY));
   }
 }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param suspects the members that may have caused it, most likely first
  * @param missing additional input that would make the cause more certain
  * @param lostLeader the leader that another member lost; null if no log names one
- * @param course the events in time order
+ * @param events the events in time order
  * @param leftOut the number of events that were too many to list
  * @param clients the clients that sent a significant share of the slow requests
  * @param reported the harm that a report of etcd-probe states, apart from what the events show
@@ -35,7 +35,7 @@ public record Claim(
     List<Suspect> suspects,
     List<MissingInput> missing,
     @Nullable String lostLeader,
-    List<Event> course,
+    List<Event> events,
     int leftOut,
     List<ClientRequests> clients,
     List<Harm> reported,
@@ -71,7 +71,7 @@ public record Claim(
       List<Suspect> suspects,
       List<MissingInput> missing,
       @Nullable String lostLeader,
-      List<Event> course,
+      List<Event> events,
       int leftOut) {
     this(
         time,
@@ -80,7 +80,7 @@ public record Claim(
         suspects,
         missing,
         lostLeader,
-        course,
+        events,
         leftOut,
         List.of(),
         List.of(),
@@ -88,7 +88,7 @@ public record Claim(
   }
 
   /** Returns a copy with other events. */
-  public Claim withCourse(List<Event> events) {
+  public Claim withEvents(List<Event> events) {
     return new Claim(
         time,
         kind,
@@ -112,7 +112,7 @@ public record Claim(
         others,
         List.of(),
         lostLeader,
-        course,
+        events,
         leftOut,
         clients,
         reported,
@@ -128,7 +128,7 @@ public record Claim(
         suspects,
         missing,
         lostLeader,
-        course,
+        events,
         leftOut,
         named,
         reported,
@@ -140,7 +140,7 @@ public record Claim(
    * shows like any other. It is empty if nothing else was a problem.
    */
   Optional<Claim> withoutElections() {
-    List<Event> rest = course.stream().filter(event -> !event.type().ofLeadership()).toList();
+    List<Event> rest = events.stream().filter(event -> !event.type().ofLeadership()).toList();
     return rest.stream()
         .filter(event ->
             event.is(
@@ -200,7 +200,7 @@ public record Claim(
             suspects,
             missing,
             lostLeader,
-            course,
+            events,
             leftOut,
             clients,
             reported,
@@ -214,6 +214,6 @@ public record Claim(
 
   /** Returns what clients lost according to this source alone. */
   Stream<Harm> harms() {
-    return Stream.concat(reported.stream(), IncidentImpact.harm(course));
+    return Stream.concat(reported.stream(), IncidentImpact.harm(events));
   }
 }

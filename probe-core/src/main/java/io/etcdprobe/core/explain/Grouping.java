@@ -58,7 +58,7 @@ final class Grouping {
                   .filter(other -> other.time().gapNanos(weak.time()) <= NEAR_NANOS)
                   .filter(other -> !other.equals(weak) && !other.empty() && other.accountsFor(weak))
                   .toList();
-      closest(weak.time(), better.stream().filter(weak::deposed))
+      closest(weak.time(), better.stream().filter(weak::replacedLeaderOf))
           .or(() -> closest(weak.time(), better.stream()))
           .ifPresent(best -> merge(best, weak));
     }
@@ -101,7 +101,10 @@ final class Grouping {
                     each -> Math.abs((double) each.time().fromNanos() - time.fromNanos())));
   }
 
-  /** Adds each episode of harm to the trouble that explains it. An outage that none explains becomes an incident of its own. */
+  /**
+   * Adds each episode of harm to the trouble that explains it. An outage that none explains becomes
+   * an incident of its own.
+   */
   void add(List<Harm> harms) {
     for (Harm harm :
         harms.stream()
@@ -174,7 +177,8 @@ final class Grouping {
   }
 
   /**
-   * Adds a possible outage. It joins a critical incident at that time, or the cut that hides the quorum from us. Otherwise it is an incident of its own.
+   * Adds a possible outage. It joins a critical incident at that time, or the cut that hides the
+   * quorum from us. Otherwise it is an incident of its own.
    */
   void add(Outage doubt) {
     TimeRange time = TimeRange.of(doubt.from(), doubt.to());

@@ -49,7 +49,7 @@ import org.jspecify.annotations.Nullable;
  * @param suspects the members that may have caused the incident, most likely first
  * @param missing additional input that would make the cause more certain
  * @param lostLeader the leader that another member lost; null if no log names one
- * @param course the timeline, which lists the events in time order. If there were too many events,
+ * @param events the timeline, which lists the events in time order. If there were too many events,
  *     it lists only the most relevant
  * @param leftOut the number of events omitted from the timeline
  * @param clients the clients that sent a significant share of the slow requests, by count or by
@@ -68,7 +68,7 @@ public record Incident(
     List<Suspect> suspects,
     List<MissingInput> missing,
     @Nullable String lostLeader,
-    @JsonProperty("events") List<Event> course,
+    List<Event> events,
     @JsonProperty("omitted_events") int leftOut,
     List<ClientRequests> clients,
     @Nullable Measured recorded,
@@ -116,7 +116,7 @@ public record Incident(
           .thenComparing(Ranked.by(Incident::kind))
           .thenComparingInt(Incident::elections)
           .thenComparing(each ->
-              !each.course.stream()
+              !each.events.stream()
                   .allMatch(event -> event.is(EventType.FAILED, EventType.CHANGE_REFUSED)))
           .thenComparing(each -> each.kind == Kind.SLOW && each.culprit().isPresent())
           .thenComparingDouble(each -> each.time.nanos())
@@ -171,7 +171,7 @@ public record Incident(
    * What a sidecar measured of an incident.
    *
    * @param records the IDs of the history's records, oldest first
-   * @param findings the findings, the best-founded first
+   * @param findings the findings, those with the strongest evidence first
    * @param explains whether the first finding gives the incident's cause
    * @param open the findings that are open and need action, as they are now, in the same order
    * @param ended whether the sidecar saw it end
@@ -210,7 +210,7 @@ public record Incident(
   public Incident {
     suspects = List.copyOf(suspects);
     missing = List.copyOf(missing);
-    course = List.copyOf(course);
+    events = List.copyOf(events);
     clients = List.copyOf(clients);
     harms = List.copyOf(harms);
     alreadyOut = List.copyOf(alreadyOut);
@@ -239,7 +239,9 @@ public record Incident(
     return phase == Phase.ONGOING;
   }
 
-  /** Returns the findings that are open and need action, the best-founded first. */
+  /**
+   * Returns the findings that are open and need action, those with the strongest evidence first.
+   */
   public List<Finding> open() {
     return recorded == null ? List.of() : recorded.open();
   }
@@ -273,13 +275,16 @@ public record Incident(
         .orElse(failed.size() == 1 && !stoppedWrites() ? failed.getFirst() : Finding.CLUSTER);
   }
 
-  /** Returns the best-founded cause, or null if it is unknown. */
+  /** Returns the best-supported cause, or null if it is unknown. */
   @JsonProperty(access = READ_ONLY)
   public @Nullable Cause cause() {
     return culprit().map(Culprit::cause).orElse(null);
   }
 
-  /** Returns the phase by which it is ordered. An incident without harm gets no priority for having just ended. */
+  /**
+   * Returns the phase by which it is ordered. An incident without harm gets no priority for having
+   * just ended.
+   */
   private Phase recency() {
     return phase == Phase.JUST_ENDED && (harms.isEmpty() || !decided())
         ? Phase.RECENT
@@ -296,7 +301,7 @@ public record Incident(
         suspects,
         missing,
         lostLeader,
-        course,
+        events,
         leftOut,
         clients,
         recorded,
@@ -387,7 +392,7 @@ public record Incident(
         harms.stream().filter(each -> each.kind().outage() || each.is(Harm.Kind.FAILED_REQUESTS)));
   }
 
-  /** Returns what a sidecar found, the best-founded first. */
+  /** Returns what a sidecar found, those with the strongest evidence first. */
   public List<RecordedFinding> findings() {
     return recorded == null ? List.of() : recorded.findings();
   }
@@ -577,10 +582,13 @@ public record Incident(
         .text(longestPossibleOutage().orElse(null));
   }
 
-  /** Returns the times in which the incident had an effect. Slow requests in a log count one by one, and any other incident counts as a whole. */
+  /**
+   * Returns the times in which the incident had an effect. Slow requests in a log count one by one,
+   * and any other incident counts as a whole.
+   */
   public Stream<TimeRange> signs() {
     List<TimeRange> harmful =
-        course.stream()
+        events.stream()
             .filter(event -> event.type().harm() != null)
             .map(event -> new TimeRange(event.begunNanos(), event.toNanos()))
             .toList();
@@ -630,12 +638,12 @@ public record Incident(
    * last longer, and more may follow. Without a culprit, other stalls are incidents of their own.
    */
   public TimeRange timeWithStalls() {
-    return findings().isEmpty() ? withStalls(time, course, culprit()) : time;
+    return findings().isEmpty() ? withStalls(time, events, culprit()) : time;
   }
 
-  static TimeRange withStalls(TimeRange time, List<Event> course, Optional<Culprit> culprit) {
+  static TimeRange withStalls(TimeRange time, List<Event> events, Optional<Culprit> culprit) {
     String member = culprit.map(Culprit::member).orElse(Finding.CLUSTER);
-    return course.stream()
+    return events.stream()
         .filter(event -> event.is(EventType.SLOW_FDATASYNC) && !event.origin().metrics())
         .filter(event -> member.equals(Finding.CLUSTER) || event.member().equals(member))
         .map(event -> new TimeRange(event.begunNanos(), event.toNanos()))
@@ -695,7 +703,7 @@ public record Incident(
   public Optional<String> experience() {
     return culprit().isEmpty()
             && lostLeader != null
-            && course.stream().noneMatch(event -> event.member().equals(lostLeader))
+            && events.stream().noneMatch(event -> event.member().equals(lostLeader))
         ? Optional.of(EXPERIENCE)
         : Optional.empty();
   }
@@ -768,11 +776,11 @@ public record Incident(
      * Returns whether one member's log is all that shows it as cut off. That log reads the same if
      * its peers hung, unless a peer refused it a vote or it had no route.
      */
-    public boolean mayBePeers(List<Event> course) {
+    public boolean mayBePeers(List<Event> events) {
       return cause == Cause.NETWORK_PARTITION
           && evidence.stream()
               .noneMatch(each -> each.is(EventType.VOTE_IGNORED, EventType.WARNED_OF))
-          && course.stream().noneMatch(each -> each.member().equals(member) && each.lacksRoute());
+          && events.stream().noneMatch(each -> each.member().equals(member) && each.lacksRoute());
     }
 
     /** Returns whether the cause rests on a host that acknowledged nothing. */

@@ -44,7 +44,9 @@ final class IncidentImpact {
     IncidentImpact text = new IncidentImpact(incident);
     Optional<String> api = text.failedRequests().or(text::slowApiRequests).or(text::etcdErrors);
     Stream<Optional<String>> ofEtcd =
-        api.isPresent() ? Stream.empty() : Stream.of(text.quota(), text.timedOutWrites().or(text::slowEtcdRequests));
+        api.isPresent()
+            ? Stream.empty()
+            : Stream.of(text.quota(), text.timedOutWrites().or(text::slowEtcdRequests));
     return Stream.concat(Stream.of(text.staleClients(), api, text.leases(), text.outage()), ofEtcd)
         .flatMap(Optional::stream)
         .limit(MAX_SENTENCES)
@@ -52,10 +54,10 @@ final class IncidentImpact {
   }
 
   /** Returns what clients lost according to the events, with one entry for each kind. */
-  static Stream<Harm> harm(List<Event> course) {
+  static Stream<Harm> harm(List<Event> allEvents) {
     List<Harm> all = new ArrayList<>();
     for (Harm.Kind kind : Harm.Kind.values()) {
-      List<Event> events = course.stream().filter(event -> event.type().harm() == kind).toList();
+      List<Event> events = allEvents.stream().filter(event -> event.type().harm() == kind).toList();
       List<String> members =
           events.stream()
               .map(each ->
@@ -218,7 +220,7 @@ final class IncidentImpact {
   }
 
   private List<Event> events(EventType... types) {
-    return incident.course().stream().filter(event -> event.is(types)).toList();
+    return incident.events().stream().filter(event -> event.is(types)).toList();
   }
 
   private static long count(List<Event> events) {

@@ -82,7 +82,7 @@ public final class LiveAssessment {
         .toList();
   }
 
-  /** Returns the best-founded finding for each cause that has delayed an incident's member. */
+  /** Returns the best-supported finding for each cause that has delayed an incident's member. */
   private static Stream<Finding> causes(Incident incident) {
     Map<Cause, Finding> best = new LinkedHashMap<>();
     incident.findings().stream()

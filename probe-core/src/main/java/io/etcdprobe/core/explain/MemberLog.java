@@ -95,13 +95,13 @@ public record MemberLog(
   public Optional<Incident.Culprit> restartLoop() {
     long lastStart =
         incidents().stream()
-            .flatMap(each -> each.course().stream())
+            .flatMap(each -> each.events().stream())
             .filter(each -> each.is(EventType.STARTED))
             .mapToLong(Event::toNanos)
             .reduce(Long.MIN_VALUE, Math::max);
     return incidents().reversed().stream()
         .filter(incident ->
-            incident.course().stream()
+            incident.events().stream()
                 .anyMatch(each -> each.is(EventType.FAILED_START) && each.toNanos() >= lastStart))
         .flatMap(each -> each.culprit().stream())
         .filter(each -> each.failedStarts() > 0)

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Makes one incident of the claims and the harm that belong together.
  *
- * @param claims the claims, the best-founded first
+ * @param claims the claims, those with the strongest evidence first
  * @param harms the episodes of the timeline
  * @param extent the time of all claims, or that of the harm if there is none
  */
@@ -67,8 +67,8 @@ record MergedClaims(List<Claim> claims, List<Harm> harms, TimeRange extent, End 
   private static final int AFTERMATH = 10;
 
   Incident incident(@Nullable Restart restart, @Nullable Outage doubt, List<String> alreadyOut) {
-    List<Event> course = course();
-    List<Event> shown = claims.size() == 1 ? course : Events.mostRelevant(course);
+    List<Event> allEvents = events();
+    List<Event> shown = claims.size() == 1 ? allEvents : Events.mostRelevant(allEvents);
     List<Harm> all = restart == null ? allHarms() : harms;
     TimeRange time = restart == null ? time() : extent;
     boolean absent = restart != null || onlyAbsent();
@@ -82,14 +82,14 @@ record MergedClaims(List<Claim> claims, List<Harm> harms, TimeRange extent, End 
         leadership && !absent ? Incident.Kind.LEADERSHIP : Incident.Kind.SLOW,
         absent ? 0 : Math.max(elections(true), elections(false)),
         // Only its own node tells a crash from a planned restart.
-        absent ? List.of(new Suspect(member, Cause.MEMBER_DOWN, null, shown)) : suspects(course),
+        absent ? List.of(new Suspect(member, Cause.MEMBER_DOWN, null, shown)) : suspects(allEvents),
         absent ? List.of(MissingInput.of(MissingInput.Kind.LOG, member)) : missing(doubt),
         claims.stream()
             .flatMap(each -> Stream.ofNullable(each.lostLeader()))
             .findFirst()
             .orElse(null),
         shown,
-        claims.stream().mapToInt(Claim::leftOut).sum() + (int) (count(course) - count(shown)),
+        claims.stream().mapToInt(Claim::leftOut).sum() + (int) (count(allEvents) - count(shown)),
         claims.stream()
             .map(Claim::clients)
             .filter(not(List::isEmpty))
@@ -118,7 +118,7 @@ record MergedClaims(List<Claim> claims, List<Harm> harms, TimeRange extent, End 
     return main != null
         && main.absent()
         && claims.stream().allMatch(each -> each.polled() != null && !each.lasts())
-        && claims.stream().noneMatch(each -> each.course().getFirst().is(EventType.STARTED))
+        && claims.stream().noneMatch(each -> each.events().getFirst().is(EventType.STARTED))
         && claims.stream().flatMap(Claim::harms).noneMatch(each -> each.kind().outage())
         && harms.stream().noneMatch(each -> each.kind().outage() || each.is(Harm.Kind.LEADER_LOST))
         && claims.stream()
@@ -143,20 +143,20 @@ record MergedClaims(List<Claim> claims, List<Harm> harms, TimeRange extent, End 
   }
 
   /** Returns the events in time order. A leader change that a log shows is not listed again. */
-  private List<Event> course() {
+  private List<Event> events() {
     if (claims.size() == 1) {
-      return claims.getFirst().course();
+      return claims.getFirst().events();
     }
     Set<Event> logged = Collections.newSetFromMap(new IdentityHashMap<>());
     List<Event> all = new ArrayList<>();
     claims.stream()
         .filter(each -> each.polled() == null)
-        .flatMap(each -> each.course().stream())
+        .flatMap(each -> each.events().stream())
         .filter(logged::add)
         .forEach(all::add);
     claims.stream()
         .filter(each -> each.polled() != null)
-        .map(each -> each.course().getFirst())
+        .map(each -> each.events().getFirst())
         .filter(event ->
             logged.stream()
                 .noneMatch(other ->
@@ -189,7 +189,10 @@ record MergedClaims(List<Claim> claims, List<Harm> harms, TimeRange extent, End 
         .toList();
   }
 
-  /** Returns the incident's time range. A sidecar's times are preferred, unless the log shows that the trouble began or ended over a minute outside of them. */
+  /**
+   * Returns the incident's time range. A sidecar's times are preferred, unless the log shows that
+   * the trouble began or ended over a minute outside of them.
+   */
   private TimeRange time() {
     Stream<TimeRange> outages =
         harms.stream()
@@ -239,7 +242,10 @@ record MergedClaims(List<Claim> claims, List<Harm> harms, TimeRange extent, End 
     return recorded != null && recorded.finding().severity() != Severity.INFO;
   }
 
-  /** Returns a finding's time without the seconds for which it stayed open after the last harm. A finding about a stall already ends with that stall. */
+  /**
+   * Returns a finding's time without the seconds for which it stayed open after the last harm. A
+   * finding about a stall already ends with that stall.
+   */
   private TimeRange withoutLinger(Claim claim) {
     Claim.Polled polled = Objects.requireNonNull(claim.polled());
     RecordedFinding recorded = Objects.requireNonNull(polled.finding());
@@ -302,7 +308,7 @@ record MergedClaims(List<Claim> claims, List<Harm> harms, TimeRange extent, End 
   }
 
   /** Returns the best claim's suspects, and then the members that the other claims blame. */
-  private List<Suspect> suspects(List<Event> course) {
+  private List<Suspect> suspects(List<Event> allEvents) {
     if (claims.size() <= 1) {
       return claims.stream().flatMap(each -> each.suspects().stream()).toList();
     }
@@ -313,7 +319,7 @@ record MergedClaims(List<Claim> claims, List<Harm> harms, TimeRange extent, End 
         List<Object> key = List.of(suspect.member(), suspect.cause());
         Suspect known = all.get(key);
         if (known == null && (first || alsoCaused(suspect, claim))) {
-          all.put(key, withAllExits(suspect, course));
+          all.put(key, withAllExits(suspect, allEvents));
         } else if (known != null && claim.polled() == null && claims.getFirst().polled() != null) {
           all.put(key, confirmed(known, suspect));
         } else if (known != null && suspect.cause().stalls()) {
@@ -367,13 +373,13 @@ record MergedClaims(List<Claim> claims, List<Harm> harms, TimeRange extent, End 
   }
 
   /** Returns a copy whose evidence counts all exits and starts in the incident. */
-  private static Suspect withAllExits(Suspect suspect, List<Event> course) {
+  private static Suspect withAllExits(Suspect suspect, List<Event> allEvents) {
     List<Event> evidence = new ArrayList<>();
     for (Event event : suspect.evidence()) {
       List<Event> all =
           event.member().equals(suspect.member())
                   && event.is(EventType.DIED, EventType.STARTED, EventType.FAILED_START)
-              ? course.stream()
+              ? allEvents.stream()
                   .filter(each -> each.is(event.type()) && each.member().equals(event.member()))
                   .toList()
               : List.of();

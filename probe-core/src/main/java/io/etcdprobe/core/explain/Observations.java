@@ -93,7 +93,10 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
         .orElseThrow();
   }
 
-  /** Returns a copy without the logged elections that have no cause. Call it when the counters show that all elections were requested transfers. */
+  /**
+   * Returns a copy without the logged elections that have no cause. Call it when the counters show
+   * that all elections were requested transfers.
+   */
   public Observations withOnlyTransfers() {
     return new Observations(
         periods,
@@ -222,7 +225,11 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
         && Duration.between(one.time(), other.time()).abs().compareTo(POLLED) < 0;
   }
 
-  /** Returns the harm that a finding proves for its whole length. For example, "writes stalled" stays open for a minute around two stalls of 4s. So it counts only as slow requests, and the periods give the two outages. */
+  /**
+   * Returns the harm that a finding proves for its whole length. For example, "writes stalled"
+   * stays open for a minute around two stalls of 4s. So it counts only as slow requests, and the
+   * periods give the two outages.
+   */
   private static Harm.Kind counted(Harm.Kind kind) {
     return kind.outage() && kind != Harm.Kind.WRITES_REFUSED ? Harm.Kind.SLOW_REQUESTS : kind;
   }

@@ -22,7 +22,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Keeps a peer's records from making our own incidents milder (decision 0096). For example, a peer must not turn m1's failed writes into a planned restart. Many rules can excuse harm, so this class compares results instead of guarding each rule.
+ * Keeps a peer's records from making our own incidents milder (decision 0096). For example, a peer
+ * must not turn m1's failed writes into a planned restart. Many rules can excuse harm, so this
+ * class compares results instead of guarding each rule.
  *
  * <p>It concludes once from all records, and once from ours and the confirmed parts of the peers'.
  * If an incident is milder in the first result, only the confirmed parts count for its time.

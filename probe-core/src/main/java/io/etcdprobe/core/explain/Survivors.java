@@ -15,8 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Decides afterward whether a member was cut off, or its peers were down (decision 0094). If the peers were
- * down from its start, the finding was only the survivor's view of their outage.
+ * Decides afterward whether a member was cut off, or its peers were down (decision 0094). If the
+ * peers were down from its start, the finding was only the survivor's view of their outage.
  */
 final class Survivors {
   private Survivors() {}

@@ -49,7 +49,7 @@ public record ThrottledMember(String member, Throttling throttling, Instant now)
 
   private boolean explains(Claim claim) {
     List<Event> delays =
-        claim.course().stream()
+        claim.events().stream()
             .filter(each -> each.member().equals(member) && each.timed())
             .toList();
     return claim.polled() == null

@@ -21,14 +21,14 @@ record Transfers(List<Event> moves) {
 
   static Transfers in(List<Claim> claims) {
     return new Transfers(
-        claims.stream().filter(Trouble::isTransfer).map(each -> each.course().getFirst()).toList());
+        claims.stream().filter(Trouble::isTransfer).map(each -> each.events().getFirst()).toList());
   }
 
   /** Returns the periods without the moments in which a log had no leader because of a transfer. */
   List<MemberPeriod> withoutGaps(Observations seen) {
     List<Event> lines =
         seen.claims().stream()
-            .flatMap(each -> each.course().stream())
+            .flatMap(each -> each.events().stream())
             .filter(this::caused)
             .toList();
     return seen.periods().stream()
@@ -48,14 +48,14 @@ record Transfers(List<Event> moves) {
     if (claim.polled() != null || near == 0) {
       return Optional.of(claim);
     }
-    List<Event> rest = others(claim.course());
+    List<Event> rest = others(claim.events());
     Event lost =
         rest.stream().filter(each -> each.is(EventType.LEADER_LOST)).findFirst().orElse(null);
     if (lost == null) {
       boolean moved = claim.elections() > 0 && claim.elections() <= near;
       return moved && claim.culprit().isEmpty() ? claim.withoutElections() : Optional.of(claim);
     }
-    if (rest.size() == claim.course().size()) {
+    if (rest.size() == claim.events().size()) {
       return Optional.of(claim);
     }
     String leader = claim.lostLeader() == null || lost.peer().isEmpty() ? null : lost.peer();

@@ -76,7 +76,7 @@ final class Trouble {
     }
   }
 
-  private static final Comparator<Claim> BEST_FOUNDED =
+  private static final Comparator<Claim> BY_EVIDENCE =
       Comparator.comparing((Claim each) -> family(each) != Family.NOTE)
           .thenComparing(Ranked.by(Trouble::support))
           .thenComparing(each -> cause(each) != Cause.MEMBER_DOWN || statesFailure(each))
@@ -102,7 +102,7 @@ final class Trouble {
   }
 
   Trouble(Claim claim) {
-    this(Incident.withStalls(claim.time(), claim.course(), claim.culprit()));
+    this(Incident.withStalls(claim.time(), claim.events(), claim.culprit()));
     claims.add(claim);
     best = claim;
     severe =
@@ -124,7 +124,7 @@ final class Trouble {
   }
 
   static boolean isTransfer(Claim claim) {
-    return claim.polled() != null && claim.course().getFirst().is(EventType.LEADER_MOVED);
+    return claim.polled() != null && claim.events().getFirst().is(EventType.LEADER_MOVED);
   }
 
   private static @Nullable Cause cause(Claim claim) {
@@ -211,11 +211,13 @@ final class Trouble {
     return best != null && best.polled() != null;
   }
 
-  /** Returns whether this has an election that replaced the other trouble's member as the leader. */
-  boolean deposed(Trouble other) {
+  /**
+   * Returns whether this has an election that replaced the other trouble's member as the leader.
+   */
+  boolean replacedLeaderOf(Trouble other) {
     return claims.stream()
         .filter(each -> each.polled() != null)
-        .map(each -> each.course().getFirst())
+        .map(each -> each.events().getFirst())
         .anyMatch(event ->
             event.is(EventType.BECAME_LEADER)
                 && event.peer().equals(other.member())
@@ -256,7 +258,7 @@ final class Trouble {
         && claims.stream().noneMatch(each -> alike(cause(each), cause))) {
       return false;
     }
-    boolean loops = next.course().stream().anyMatch(each -> each.is(EventType.DIED));
+    boolean loops = next.events().stream().anyMatch(each -> each.is(EventType.DIED));
     long recurs = loops ? Restart.BACKOFF.toNanos() : RECURS_NANOS;
     // Only recent claims are compared. Otherwise a symptom from an hour ago, at the start of this
     // trouble, would match a new fault that begins after its end.
@@ -283,11 +285,14 @@ final class Trouble {
         .filter(each -> each.time().gapNanos(next.time()) <= Grouping.NEAR_NANOS)
         .filter(
             each -> support(each).atLeast(Support.RULE) && new Trouble(each).key().equals(key()))
-        .max(BEST_FOUNDED)
+        .max(BY_EVIDENCE)
         .orElse(next);
   }
 
-  /** Returns whether a measured reason can be behind a logged disk stall. For example, m1 hits its CPU limit, and its log shows that wait as a slow fsync. */
+  /**
+   * Returns whether a measured reason can be behind a logged disk stall. For example, m1 hits its
+   * CPU limit, and its log shows that wait as a slow fsync.
+   */
   private static boolean measures(Claim measured, Claim logged) {
     return support(measured) == Support.MEASURED
         && logged.polled() == null
@@ -342,7 +347,7 @@ final class Trouble {
    */
   private boolean loggedFailedDials(String member) {
     List<Event> events =
-        claims.stream().flatMap(each -> each.course().stream()).filter(Event::trouble).toList();
+        claims.stream().flatMap(each -> each.events().stream()).filter(Event::trouble).toList();
     Predicate<Event> dial =
         each ->
             each.is(EventType.UNREACHABLE)
@@ -541,7 +546,7 @@ final class Trouble {
     time = time.and(other.time);
     severe |= other.severe;
     best =
-        best == null || (other.best != null && BEST_FOUNDED.compare(other.best, best) > 0)
+        best == null || (other.best != null && BY_EVIDENCE.compare(other.best, best) > 0)
             ? other.best
             : best;
     other.claims.clear();
@@ -563,7 +568,9 @@ final class Trouble {
   }
 
   /**
-   * Returns whether a delay is less important than an exit of the same member. For example, m2 is slightly slow and then crashes, or it seems cut off while it starts again. The exit is the cause.
+   * Returns whether a delay is less important than an exit of the same member. For example, m2 is
+   * slightly slow and then crashes, or it seems cut off while it starts again. The exit is the
+   * cause.
    */
   private boolean isMinorBesideExit(Claim claim) {
     RecordedFinding found = claim.finding();
@@ -632,7 +639,10 @@ final class Trouble {
             .isPresent();
   }
 
-  /** Returns whether a cause can go on unseen behind its symptoms. A cut, an exit or an alarm cannot, because its end is seen directly. */
+  /**
+   * Returns whether a cause can go on unseen behind its symptoms. A cut, an exit or an alarm
+   * cannot, because its end is seen directly.
+   */
   private static boolean slowsDown(@Nullable Cause cause) {
     return cause != null && cause.delays() && cause != Cause.NETWORK_PARTITION;
   }
@@ -642,7 +652,10 @@ final class Trouble {
     return isRefuted(claim) || found.onlySymptom();
   }
 
-  /** Returns the members that were already missing when this incident's outage began. For example, m3 is down when m1's disk hangs. The list is empty for a lost quorum, whose harm names them. */
+  /**
+   * Returns the members that were already missing when this incident's outage began. For example,
+   * m3 is down when m1's disk hangs. The list is empty for a lost quorum, whose harm names them.
+   */
   private List<String> alreadyOut(List<Trouble> all) {
     List<Harm> outages = harms.stream().filter(each -> each.kind().outage()).toList();
     if (outages.isEmpty()
@@ -668,7 +681,7 @@ final class Trouble {
   }
 
   /**
-   * Returns the incident, with the best-founded cause first.
+   * Returns the incident, with the best-supported cause first.
    *
    * @param all every trouble of the assessment
    */
@@ -692,7 +705,7 @@ final class Trouble {
                             .isPresent())
                     .thenComparing(each ->
                         !secondary.test(each) && !isRefuted(each) && !isMinorBesideLink(each))
-                    .thenComparing(BEST_FOUNDED)
+                    .thenComparing(BY_EVIDENCE)
                     .reversed())
             .toList();
     return new MergedClaims(ranked, harms, time, end).incident(restart, doubt, alreadyOut(all));

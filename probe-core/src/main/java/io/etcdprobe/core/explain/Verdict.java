@@ -56,7 +56,7 @@ public final class Verdict {
     boolean note =
         !findings.isEmpty()
             && !incident.ongoing()
-            && incident.course().stream().allMatch(event -> event.is(EventType.WARNED_OF))
+            && incident.events().stream().allMatch(event -> event.is(EventType.WARNED_OF))
             && findings.stream().allMatch(each -> each.finding().severity() == Severity.INFO);
     return note ? Status.OK : Status.WARNING;
   }
@@ -91,7 +91,7 @@ public final class Verdict {
     RecordedFinding main = incident.main().orElse(null);
     boolean harmless =
         main == null
-            ? incident.culprit().filter(each -> mayBePlanned(each, incident.course())).isPresent()
+            ? incident.culprit().filter(each -> mayBePlanned(each, incident.events())).isPresent()
             : !main.disrupted()
                 && (incident.harms().isEmpty() || main.finding().cause() == Cause.DEFRAGMENTATION);
     return harmless ? Status.OK : AT_RISK;
@@ -174,7 +174,7 @@ public final class Verdict {
     }
     Cause cause = incident.cause();
     boolean down = cause != null && cause.endsProcess() && cause != Cause.NOT_SERVING;
-    return (incident.recorded() != null || incident.course().isEmpty())
+    return (incident.recorded() != null || incident.events().isEmpty())
         && !incident.crashOrRestart()
         && !down
         && cause != Cause.DEFRAGMENTATION;
@@ -193,7 +193,7 @@ public final class Verdict {
     return incident.kind() == Incident.Kind.LEADERSHIP
         || incident.stoppedWrites()
         || failures(incident).anyMatch(each -> keptFailing(incident, each.to()))
-        || incident.course().stream().anyMatch(event -> event.is(EventType.LEASE_LOST))
+        || incident.events().stream().anyMatch(event -> event.is(EventType.LEASE_LOST))
         || incident.findings().stream()
             .anyMatch(each -> each.finding().severity() == Severity.CRITICAL && each.disrupted())
         || incident.revisionWentBack()
@@ -203,14 +203,14 @@ public final class Verdict {
   }
 
   /** A member that is stopped closes its connections in an orderly way, and logs the signal. */
-  private static boolean mayBePlanned(Culprit culprit, List<Event> course) {
+  private static boolean mayBePlanned(Culprit culprit, List<Event> events) {
     List<Event> closed =
-        course.stream()
+        events.stream()
             .filter(event ->
                 event.is(EventType.CONNECTION_CLOSED) && event.peer().equals(culprit.member()))
             .toList();
     return culprit.cause() == Cause.MEMBER_DOWN
-        ? course.stream()
+        ? events.stream()
                 .noneMatch(event ->
                     event.is(EventType.STARTED)
                         && event.member().equals(culprit.member())

@@ -48,7 +48,7 @@ public record Finding(
     List<Step> advice,
     @Nullable StallPeriod latestStall,
     @Nullable StallReason reason,
-    @Nullable Culprit culprit) {
+    @Nullable LoadSource culprit) {
 
   /** The member name for a finding about the whole cluster. */
   public static final String CLUSTER = "cluster";
@@ -160,7 +160,7 @@ public record Finding(
   }
 
   /** Returns a copy with the given culprit. */
-  public Finding withCulprit(Culprit found) {
+  public Finding withCulprit(LoadSource found) {
     return new Finding(
         member, cause, severity, since, text, impact, evidence, advice, latestStall, reason, found);
   }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param status warning or critical
  * @param member the member's name, or {@code cluster}
- * @param cause the best-founded cause; null if it is unknown
+ * @param cause the best-supported cause; null if it is unknown
  * @param since when it began, in UTC
  */
 public record OngoingIncident(Status status, String member, @Nullable Cause cause, Instant since) {}

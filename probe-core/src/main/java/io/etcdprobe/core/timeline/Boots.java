@@ -58,7 +58,8 @@ public final class Boots {
             .filter(each -> each.from().isBefore(up) && showsLife(each, boot.member()))
             .map(MemberPeriod::to)
             .reduce(silence.from(), BinaryOperator.maxBy(Instant::compareTo));
-    // The down time is needed only to prove a lost quorum, so add it only if a member had no leader.
+    // The down time is needed only to prove a lost quorum, so add it only if a member had no
+    // leader.
     boolean missed =
         from.isBefore(up)
             && all.stream()

@@ -80,16 +80,16 @@ class AssessmentTest {
     return Event.of(type, "m1", peer, nanos, nanos, 1, 2, 2, Event.Origin.line("etcd.log", second));
   }
 
-  private void logged(int elections, List<Suspect> suspects, Event... course) {
+  private void logged(int elections, List<Suspect> suspects, Event... events) {
     logged.add(
         new Claim(
-            course[0].time().and(course[course.length - 1].time()),
+            events[0].time().and(events[events.length - 1].time()),
             elections > 0 ? Incident.Kind.LEADERSHIP : Incident.Kind.SLOW,
             elections,
             suspects,
             List.of(),
             null,
-            List.of(course),
+            List.of(events),
             0));
   }
 

@@ -26,7 +26,7 @@ class RemediesTest {
             List.of(),
             null,
             null,
-            Culprit.of(List.of(load)));
+            LoadSource.of(List.of(load)));
 
     List<Step> steps = Remedies.usual(told);
 

@@ -1,10 +1,10 @@
 package io.etcdprobe.export.text.check;
 
-import io.etcdprobe.core.check.TopicStatus;
 import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.check.CheckReport.Item;
 import io.etcdprobe.core.check.PastReport;
 import io.etcdprobe.core.check.Topic;
+import io.etcdprobe.core.check.TopicStatus;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.disk.DiskReport;

@@ -123,7 +123,7 @@ record IncidentRow(Incident incident, Instant now) {
 
   /** Without an election, only the member that logged it is known to have lost the leader. */
   private Optional<String> lostContact(Harm harm) {
-    return incident.course().stream()
+    return incident.events().stream()
         .filter(_ -> harm.kind() == Harm.Kind.LEADER_LOST && incident.elections() == 0)
         .filter(event -> event.is(EventType.LEADER_LOST))
         .map(event -> event.member() + " lost contact with the leader")
@@ -176,12 +176,12 @@ record IncidentRow(Incident incident, Instant now) {
     if (main != null) {
       return HistoryText.evidence(main.finding(), incident.findings());
     }
-    List<Event> sums = Event.joined(incident.course());
+    List<Event> sums = Event.joined(incident.events());
     return incident
         .culprit()
         .flatMap(each -> each.evidence().stream().findFirst())
         .map(first -> sums.stream().filter(sum -> sameKind(sum, first)).findFirst().orElse(first))
-        .or(() -> IncidentSummary.course(sums, 1).stream().findFirst())
+        .or(() -> IncidentSummary.events(sums, 1).stream().findFirst())
         .map(event -> event.member() + " " + text(event))
         .orElse(
             incident.noQuorum().isPresent()
@@ -305,7 +305,7 @@ record IncidentRow(Incident incident, Instant now) {
   }
 
   private boolean isGuess(Culprit culprit) {
-    return culprit.confidence() == Confidence.LOW || culprit.mayBePeers(incident.course());
+    return culprit.confidence() == Confidence.LOW || culprit.mayBePeers(incident.events());
   }
 
   private Optional<Culprit> culprit() {

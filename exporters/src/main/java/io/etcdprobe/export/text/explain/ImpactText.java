@@ -120,6 +120,6 @@ public record ImpactText(Explanation explanation, Incident incident) {
   }
 
   private List<Event> of(EventType... types) {
-    return incident.course().stream().filter(event -> event.is(types)).toList();
+    return incident.events().stream().filter(event -> event.is(types)).toList();
   }
 }

@@ -277,8 +277,8 @@ public final class IncidentSummary {
   }
 
   /** Returns a {@linkplain Event#sample sample} of the events, sorted by their displayed time. */
-  public static List<Event> course(List<Event> course, int maxEvents) {
-    return Event.sample(course, maxEvents).stream()
+  public static List<Event> events(List<Event> events, int maxEvents) {
+    return Event.sample(events, maxEvents).stream()
         .sorted(Comparator.comparingLong(TimeText::shown))
         .toList();
   }

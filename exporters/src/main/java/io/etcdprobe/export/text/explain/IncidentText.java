@@ -151,7 +151,7 @@ record IncidentText(
       List<Event> signs = others.stream().flatMap(each -> each.evidence().stream()).toList();
       evidence(
           signs.isEmpty()
-              ? IncidentSummary.course(Event.joined(incident.course()), EVIDENCE)
+              ? IncidentSummary.events(Event.joined(incident.events()), EVIDENCE)
               : signs.stream().distinct().toList());
     }
     if (!explanation.unseen().isEmpty()) {

@@ -47,14 +47,14 @@ record VerboseText(Explanation explanation, Page page, TimeText times) {
     layout.blank();
     text.addFooter();
     layout.write();
-    if (!incident.course().isEmpty()) {
+    if (!incident.events().isEmpty()) {
       timeline(incident);
     }
   }
 
   private void timeline(Incident incident) {
     List<Event> shown =
-        IncidentSummary.course(Event.folded(incident.course(), REPEATS), Integer.MAX_VALUE);
+        IncidentSummary.events(Event.folded(incident.events(), REPEATS), Integer.MAX_VALUE);
     page.blank();
     page.heading("timeline");
     for (Event event : shown) {

@@ -127,7 +127,7 @@ class ExplainTextTest {
         RecordBuilder.from(worst)
             .with("time", TimeRange.of(later, later))
             .with("phase", phase)
-            .with("course", List.of())
+            .with("events", List.of())
             .with("harms", List.of(new Harm(Harm.Kind.SLOW_REQUESTS, List.of("m2"), later, later)))
             .with(
                 "suspects",

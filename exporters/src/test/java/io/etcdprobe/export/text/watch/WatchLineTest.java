@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Contributor;
-import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Impact;
+import io.etcdprobe.core.finding.LoadSource;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
@@ -117,7 +117,7 @@ class WatchLineTest {
     Contributor tar =
         new Contributor(
             Contributor.Use.DISK_WRITES, "tar", 7, null, null, null, 3e7, 0.9, null, null);
-    Finding after = before.withCulprit(Culprit.of(List.of(tar)));
+    Finding after = before.withCulprit(LoadSource.of(List.of(tar)));
 
     assertThat(WatchLine.changes(found(before), found(after)))
         .containsExactly(

@@ -11,9 +11,9 @@ import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Contributor;
 import io.etcdprobe.core.finding.Contributor.Use;
-import io.etcdprobe.core.finding.Culprit;
-import io.etcdprobe.core.finding.Culprit.Kind;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.LoadSource;
+import io.etcdprobe.core.finding.LoadSource.Kind;
 import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.Remedies;
 import io.etcdprobe.core.finding.Severity;
@@ -203,7 +203,7 @@ public final class FindingUsers {
     LoadCulprits.Result result =
         new LoadCulprits.Result(
             finding.cause(),
-            new Culprit(kind, asBefore ? List.of() : contributors, steady, discarded, skipped),
+            new LoadSource(kind, asBefore ? List.of() : contributors, steady, discarded, skipped),
             histories.getFirst().hasBaseline(known),
             found.users().stream()
                 .findFirst()
@@ -275,7 +275,8 @@ public final class FindingUsers {
                 || each.container() != null)
         .min(Comparator.comparing(each -> ETCD.matcher(each.name()).find()))
         .map(writer ->
-            new LoadCulprits.Result(finding.cause(), Culprit.of(List.of(writer)), false, null, 0));
+            new LoadCulprits.Result(
+                finding.cause(), LoadSource.of(List.of(writer)), false, null, 0));
   }
 
   /**
@@ -284,7 +285,7 @@ public final class FindingUsers {
    * rules out all processes, only the search is left out. Only then is the device itself blamed.
    */
   static Finding with(Finding finding, LoadCulprits.Result result) {
-    Culprit culprit = result.culprit();
+    LoadSource culprit = result.culprit();
     Finding completed = finding.withCulprit(culprit);
     if (culprit.rulesOutLoad()) {
       List<Step> rest =

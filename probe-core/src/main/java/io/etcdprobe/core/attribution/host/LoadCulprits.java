@@ -3,8 +3,8 @@ package io.etcdprobe.core.attribution.host;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Contributor;
-import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.LoadSource;
 import io.etcdprobe.core.finding.WatchReport;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -33,7 +33,7 @@ public record LoadCulprits(String member, List<Result> results) {
    */
   public record Result(
       Cause cause,
-      Culprit culprit,
+      LoadSource culprit,
       boolean baseline,
       @Nullable Throttle throttle,
       double achieved) {
@@ -62,10 +62,10 @@ public record LoadCulprits(String member, List<Result> results) {
     Map<Cause, Result> all = new LinkedHashMap<>();
     results.forEach(ours -> all.put(ours.cause, ours));
     for (Finding finding : sidecar.findings()) {
-      Culprit theirs = finding.culprit();
+      LoadSource theirs = finding.culprit();
       if (theirs != null
           && finding.member().equals(member)
-          && theirs.kind() != Culprit.Kind.NOT_VISIBLE) {
+          && theirs.kind() != LoadSource.Kind.NOT_VISIBLE) {
         all.merge(
             finding.cause(),
             new Result(finding.cause(), theirs, false, null, 0),

@@ -309,7 +309,11 @@ public enum EventType implements Keyed {
           FAILED_START,
           NO_FIRST_QUORUM ->
           Harm.Kind.MEMBER_OUT;
-      case API_REQUEST_FAILED, API_ETCD_ERROR, CLIENT_ERROR, REQUEST_WITHOUT_LEADER, WRITE_TIMED_OUT ->
+      case API_REQUEST_FAILED,
+          API_ETCD_ERROR,
+          CLIENT_ERROR,
+          REQUEST_WITHOUT_LEADER,
+          WRITE_TIMED_OUT ->
           Harm.Kind.FAILED_REQUESTS;
       case SLOW_REQUEST, API_REQUEST_SLOW, SLOW_APPLY, SLOW_READ_INDEX, SLOW_FDATASYNC, RAFT_WAIT ->
           Harm.Kind.SLOW_REQUESTS;

@@ -43,11 +43,11 @@ public final class Events {
     if (!vague.isEmpty()) {
       timed(leadership).forEach(vague::remove);
     }
-    List<Event> course = all.stream().filter(event -> !vague.contains(event)).toList();
-    if (course.size() <= MAX_TIMELINE_EVENTS) {
-      return course;
+    List<Event> allEvents = all.stream().filter(event -> !vague.contains(event)).toList();
+    if (allEvents.size() <= MAX_TIMELINE_EVENTS) {
+      return allEvents;
     }
-    return Event.sample(Event.folded(course, MAX_TIMELINE_EVENTS / 10), MAX_TIMELINE_EVENTS);
+    return Event.sample(Event.folded(allEvents, MAX_TIMELINE_EVENTS / 10), MAX_TIMELINE_EVENTS);
   }
 
   /**

@@ -58,7 +58,10 @@ public final class ServicePeriods {
     List<MemberPeriod> periods = new ArrayList<>();
     for (Event event : events) {
       if (event.is(
-          EventType.LEASE_LOST, EventType.API_REQUEST_FAILED, EventType.API_REQUEST_TIMED_OUT, EventType.WRITE_TIMED_OUT)) {
+          EventType.LEASE_LOST,
+          EventType.API_REQUEST_FAILED,
+          EventType.API_REQUEST_TIMED_OUT,
+          EventType.WRITE_TIMED_OUT)) {
         periods.add(period(event, State.FAILING, event.fromNanos(), event.toNanos(), true));
       } else if (event.trouble() && event.type().harm() == Harm.Kind.SLOW_REQUESTS) {
         periods.add(period(event, State.SLOW, event.begunNanos(), event.toNanos(), true));

@@ -297,7 +297,7 @@ final class CauseScorer {
   private void compaction(String member) {
     List<Event> signs =
         IncidentEvents.where(
-            incident.course(), each -> each.member().equals(member) && each.trouble());
+            incident.events(), each -> each.member().equals(member) && each.trouble());
     for (Event run : incident.of(member, EventType.COMPACTION)) {
       if (!signs.isEmpty()
           && run.atLeastSeconds() >= Event.NOTICEABLE_SECONDS
@@ -317,9 +317,9 @@ final class CauseScorer {
   }
 
   private void cluster() {
-    add(Finding.CLUSTER, Cause.QUOTA, DECISIVE, incident.course(EventType.QUOTA_REACHED));
+    add(Finding.CLUSTER, Cause.QUOTA, DECISIVE, incident.events(EventType.QUOTA_REACHED));
     Map<String, Long> slow = new HashMap<>();
-    List<Event> requests = incident.course(EventType.SLOW_REQUEST, EventType.SLOW_APPLY);
+    List<Event> requests = incident.events(EventType.SLOW_REQUEST, EventType.SLOW_APPLY);
     requests.forEach(event -> slow.merge(event.member(), event.count(), Long::sum));
     long members = slow.values().stream().filter(count -> count >= OVERLOAD_REQUESTS).count();
     if (Majority.reached(members, incident.coverage().size())) {
@@ -337,7 +337,7 @@ final class CauseScorer {
         requests.stream().mapToLong(event -> SlowRequests.largeLists(event.requests())).sum();
     if (large >= OVERLOAD_LISTS
         && incident.kind() == Kind.SLOW
-        && incident.course(EventType.SLOW_FDATASYNC, EventType.LATE_HEARTBEAT).isEmpty()) {
+        && incident.events(EventType.SLOW_FDATASYNC, EventType.LATE_HEARTBEAT).isEmpty()) {
       add(Finding.CLUSTER, Cause.OVERLOAD, WEAK + several(large), requests);
     }
   }
@@ -413,7 +413,7 @@ final class CauseScorer {
    * as part of the restore.
    */
   private void restore() {
-    List<Event> restored = incident.course(EventType.RESTORED);
+    List<Event> restored = incident.events(EventType.RESTORED);
     if (!restored.isEmpty()) {
       add(Finding.CLUSTER, Cause.REVISION_WENT_BACK, DECISIVE, restored);
       pool(
@@ -431,7 +431,7 @@ final class CauseScorer {
    * the same time.
    */
   private void wholeClusterDown() {
-    List<Event> lost = incident.course(EventType.DATA_LOST);
+    List<Event> lost = incident.events(EventType.DATA_LOST);
     Predicate<Explanation> down =
         key -> key.cause == Cause.MEMBER_DOWN || key.cause == Cause.STOPPED;
     if (incident.fromAllMembers(lost)) {
@@ -440,7 +440,7 @@ final class CauseScorer {
     }
     List<Event> together = incident.downTogether();
     if (!together.isEmpty()) {
-      List<Event> stops = incident.inTime(incident.course(EventType.STOPPED));
+      List<Event> stops = incident.inTime(incident.events(EventType.STOPPED));
       pool(Cause.DOWN_TOGETHER, Stream.concat(stops.stream(), together.stream()).toList(), down);
     }
   }

@@ -116,7 +116,7 @@ public final class ControlPlaneImpact {
    * election.
    */
   private static TimeRange extent(Claim incident) {
-    return incident.course().stream()
+    return incident.events().stream()
         .filter(event -> event.timed() && !event.origin().metrics())
         .filter(event -> !event.is(EventType.CLOCK_DIFFERENCE))
         .map(event -> new TimeRange(event.begunNanos(), event.toNanos()))
@@ -138,8 +138,8 @@ public final class ControlPlaneImpact {
                     event -> List.<Object>of(event.type(), event.member(), event.quote()),
                     LinkedHashMap::new,
                     Collectors.toList()));
-    return incident.withCourse(
-        Stream.concat(incident.course().stream(), kinds.values().stream().map(Event::sum))
+    return incident.withEvents(
+        Stream.concat(incident.events().stream(), kinds.values().stream().map(Event::sum))
             .sorted(Comparator.comparingLong(Event::fromNanos))
             .toList());
   }

@@ -32,7 +32,7 @@ class IncidentEvents {
    */
   static final long AT_ONCE_NANOS = 10_000_000_000L;
 
-  private final List<Event> course;
+  private final List<Event> allEvents;
   private final Surroundings surroundings;
   private final Map<String, List<Event>> byMember;
   private final Map<String, List<Event>> byPeer;
@@ -68,19 +68,19 @@ class IncidentEvents {
       Kind kind,
       ElectionTiming timing) {}
 
-  IncidentEvents(List<Event> course, Surroundings surroundings) {
-    this.course = course;
+  IncidentEvents(List<Event> allEvents, Surroundings surroundings) {
+    this.allEvents = allEvents;
     this.surroundings = surroundings;
-    this.byMember = course.stream().collect(Collectors.groupingBy(Event::member));
-    this.byPeer = course.stream().collect(Collectors.groupingBy(Event::peer));
-    course.forEach(event -> present.add(event.type()));
+    this.byMember = allEvents.stream().collect(Collectors.groupingBy(Event::member));
+    this.byPeer = allEvents.stream().collect(Collectors.groupingBy(Event::peer));
+    allEvents.forEach(event -> present.add(event.type()));
     this.members = members(surroundings.members, byPeer);
-    this.from = course.stream().mapToLong(Event::fromNanos).min().orElse(0);
-    this.to = course.stream().mapToLong(Event::toNanos).max().orElse(0);
+    this.from = allEvents.stream().mapToLong(Event::fromNanos).min().orElse(0);
+    this.to = allEvents.stream().mapToLong(Event::toNanos).max().orElse(0);
   }
 
-  List<Event> course() {
-    return course;
+  List<Event> events() {
+    return allEvents;
   }
 
   List<MemberCoverage> coverage() {
@@ -101,8 +101,8 @@ class IncidentEvents {
   }
 
   /** Returns the incident's events of the given types, from all logs and metrics. */
-  List<Event> course(EventType... types) {
-    return ofTypes(course, types);
+  List<Event> events(EventType... types) {
+    return ofTypes(allEvents, types);
   }
 
   private List<Event> ofTypes(List<Event> events, EventType... types) {
@@ -247,7 +247,7 @@ class IncidentEvents {
 
   /** Returns whether all events of the incident come from this member. */
   boolean onlySource(String member) {
-    return course.stream().allMatch(event -> event.member().equals(member));
+    return allEvents.stream().allMatch(event -> event.member().equals(member));
   }
 
   /** Returns whether the logs of all members cover the incident. */
@@ -350,7 +350,7 @@ class IncidentEvents {
   boolean leaderReplaced() {
     return kind() == Kind.LEADERSHIP
         && leaderKnown()
-        && logged(course(EventType.LEADER_FOUND)).stream()
+        && logged(events(EventType.LEADER_FOUND)).stream()
             .anyMatch(event -> event.within(began(), ended()) && !led(event.peer()));
   }
 }

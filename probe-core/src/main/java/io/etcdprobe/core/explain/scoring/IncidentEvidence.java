@@ -32,8 +32,8 @@ final class IncidentEvidence extends ProcessEvidence {
    */
   private static final long TOGETHER_NANOS = 250_000_000L;
 
-  IncidentEvidence(List<Event> course, Surroundings surroundings) {
-    super(course, surroundings);
+  IncidentEvidence(List<Event> allEvents, Surroundings surroundings) {
+    super(allEvents, surroundings);
   }
 
   /**
@@ -58,7 +58,7 @@ final class IncidentEvidence extends ProcessEvidence {
     long elected =
         firstEnd(
             where(
-                logged(course(EventType.BECAME_LEADER)), event -> !event.member().equals(member)));
+                logged(events(EventType.BECAME_LEADER)), event -> !event.member().equals(member)));
     return logged(all(member)).stream()
         .filter(event -> event.type().ofLeadership() || event.is(EventType.LEADER_FOUND))
         .filter(event -> !event.peer().equals(member))
@@ -214,14 +214,14 @@ final class IncidentEvidence extends ProcessEvidence {
       return List.of();
     }
     boolean heard =
-        !course(EventType.HANDED_OVER).isEmpty()
-            || course(EventType.VOTE_IGNORED).stream()
+        !events(EventType.HANDED_OVER).isEmpty()
+            || events(EventType.VOTE_IGNORED).stream()
                 .anyMatch(event -> !event.member().equals(member));
     if (!led(member) || heard || !(logs(member) || measured(member))) {
       return List.of();
     }
     return where(
-        course(EventType.LEADER_LOST, EventType.BECAME_LEADER),
+        events(EventType.LEADER_LOST, EventType.BECAME_LEADER),
         event ->
             !event.member().equals(member)
                 && (event.is(EventType.BECAME_LEADER) || event.peer().equals(member)));
@@ -397,7 +397,7 @@ final class IncidentEvidence extends ProcessEvidence {
 
   /** Returns whether every lost connection involves this member. */
   boolean othersAreTogether(String member) {
-    return course(EventType.STREAM_LOST, EventType.PEER_INACTIVE).stream()
+    return events(EventType.STREAM_LOST, EventType.PEER_INACTIVE).stream()
         .allMatch(event -> event.member().equals(member) || event.peer().equals(member));
   }
 
@@ -454,6 +454,6 @@ final class IncidentEvidence extends ProcessEvidence {
 
   /** Returns whether a member leads a cluster in which no log names another member. */
   boolean onlyVoter(String member) {
-    return voters() == 1 && led(member) && course(EventType.LATE_HEARTBEAT).isEmpty();
+    return voters() == 1 && led(member) && events(EventType.LATE_HEARTBEAT).isEmpty();
   }
 }

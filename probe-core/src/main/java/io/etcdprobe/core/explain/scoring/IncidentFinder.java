@@ -151,7 +151,7 @@ public final class IncidentFinder {
     List<TimeRange> atStake = spans(anchors, outages, LEADERSHIP_GAP_NANOS);
     extendUnfinishedElection(atStake, events);
     for (TimeRange span : atStake) {
-      List<Event> course =
+      List<Event> allEvents =
           new ArrayList<>(
               timeline.within(span.fromNanos() - BEFORE_NANOS, span.toNanos() + AFTER_NANOS));
       // etcd logs an fdatasync only when it ends. So a very long fdatasync can start before the
@@ -162,10 +162,10 @@ public final class IncidentFinder {
           .filter(event -> event.type() == EventType.SLOW_FDATASYNC)
           .filter(event -> event.fromNanos() > span.toNanos() + AFTER_NANOS)
           .filter(event -> event.begunNanos() <= span.toNanos())
-          .forEach(course::add);
-      Claim election = incident(span, course, cluster, Kind.LEADERSHIP);
+          .forEach(allEvents::add);
+      Claim election = incident(span, allEvents, cluster, Kind.LEADERSHIP);
       // A stall that does not explain the election is still an incident of its own.
-      course.stream()
+      allEvents.stream()
           .filter(event ->
               !event.is(EventType.SLOW_FDATASYNC)
                   || Culprit.of(election.suspects(), null).isPresent())
@@ -197,7 +197,7 @@ public final class IncidentFinder {
       // Include two kinds of events from outside the slow period. The first is a snapshot that a
       // client saved earlier, because the disk writes that snapshot with a delay. The second is a
       // leadership transfer that fixes the problem, because it often comes after the last symptom.
-      List<Event> course =
+      List<Event> allEvents =
           timeline.within(span.fromNanos() - SLOW_GAP_NANOS, span.toNanos() + AFTER_NANOS).stream()
               .filter(event -> !taken.contains(event))
               .filter(event ->
@@ -208,8 +208,8 @@ public final class IncidentFinder {
                       || event.within(span.fromNanos(), span.toNanos()))
               .toList();
       // Whether there is an incident never depends on its cause.
-      if (!signs.onlyOneShortWait(course)) {
-        incidents.add(incident(span, course, cluster, Kind.SLOW));
+      if (!signs.onlyOneShortWait(allEvents)) {
+        incidents.add(incident(span, allEvents, cluster, Kind.SLOW));
       }
     }
     incidents.sort((one, other) -> Long.compare(one.time().fromNanos(), other.time().fromNanos()));
@@ -296,9 +296,9 @@ public final class IncidentFinder {
   }
 
   /** Moves the start of an election back to the first of the slow requests that led up to it. */
-  private static TimeRange sinceSlow(TimeRange span, List<Event> course) {
+  private static TimeRange sinceSlow(TimeRange span, List<Event> allEvents) {
     List<TimeRange> parts = new ArrayList<>(List.of(span));
-    IncidentEvents.logged(course).stream()
+    IncidentEvents.logged(allEvents).stream()
         .filter(each -> SlownessFilter.ofRequests(each) && each.trouble())
         .filter(each -> each.begunNanos() < span.fromNanos())
         .forEach(each -> parts.add(new TimeRange(each.begunNanos(), each.toNanos())));
@@ -557,12 +557,12 @@ public final class IncidentFinder {
     return singleVoterElections;
   }
 
-  private Claim incident(TimeRange span, List<Event> course, Cluster cluster, Kind kind) {
+  private Claim incident(TimeRange span, List<Event> allEvents, Cluster cluster, Kind kind) {
     Harm outage = cluster.outage(span);
     List<String> out =
         outage != null && outage.is(Harm.Kind.NO_QUORUM) ? outage.members() : List.of();
     Event lost =
-        IncidentEvents.logged(course).stream()
+        IncidentEvents.logged(allEvents).stream()
             .filter(event -> event.is(EventType.LEADER_LOST))
             .filter(event -> !event.peer().isEmpty() && !event.peer().equals(event.member()))
             .filter(
@@ -572,7 +572,7 @@ public final class IncidentFinder {
     String leader = cluster.leaders.before(span.fromNanos());
     IncidentEvidence evidence =
         new IncidentEvidence(
-            course,
+            allEvents,
             new Surroundings(
                 cluster.members,
                 cluster.voters,
@@ -584,16 +584,16 @@ public final class IncidentFinder {
                 out,
                 kind,
                 timing));
-    int elections = Math.max(elections(course, false), elections(course, true));
+    int elections = Math.max(elections(allEvents, false), elections(allEvents, true));
     if (elections == 0 && evidence.leaderReplaced()) {
       elections = 1;
     }
     List<Candidate> suspects = causes ? new CauseScorer(evidence).suspects() : List.of();
-    List<Event> shown = Events.mostRelevant(course);
+    List<Event> shown = Events.mostRelevant(allEvents);
     List<Suspect> ranked =
         brokenFirst(downFirst(new Ranking(suspects).suspects(shown), out), evidence);
     return new Claim(
-        kind == Kind.LEADERSHIP ? sinceSlow(span, course) : span,
+        kind == Kind.LEADERSHIP ? sinceSlow(span, allEvents) : span,
         kind,
         elections,
         causes ? WaitCauses.withAlternatives(ranked, evidence) : ranked,
@@ -604,11 +604,11 @@ public final class IncidentFinder {
                 cluster.others,
                 evidence.from(),
                 evidence.to())
-            .of(suspects, lost, course, leader),
+            .of(suspects, lost, allEvents, leader),
         // A leader that was cut off loses its successor too, and for longer.
         lost == null ? null : evidence.leaderReplaced() ? leader : lost.peer(),
         shown.stream().map(Event::summed).toList(),
-        (int) (IncidentEvents.count(course) - IncidentEvents.count(shown)));
+        (int) (IncidentEvents.count(allEvents) - IncidentEvents.count(shown)));
   }
 
   /**
@@ -660,9 +660,9 @@ public final class IncidentFinder {
    * Counts the elections in the metrics if {@code metrics} is true, and in the logs otherwise. The
    * two are counted separately because both show the same elections.
    */
-  private static int elections(List<Event> course, boolean metrics) {
+  private static int elections(List<Event> allEvents, boolean metrics) {
     return (int)
-        course.stream()
+        allEvents.stream()
             .filter(event -> event.type() == EventType.BECAME_LEADER)
             .filter(event -> event.origin().metrics() == metrics)
             .count();

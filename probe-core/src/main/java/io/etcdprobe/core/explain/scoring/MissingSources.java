@@ -58,11 +58,11 @@ record MissingSources(List<MemberCoverage> members, List<UnreadMember> others, l
    * Describes the logs and metrics that are missing, most useful first.
    *
    * @param lost the first loss of another member as the leader; null if there is none
-   * @param course the events of the incident
+   * @param events the events of the incident
    * @param leader the leader before the incident; empty if unknown
    */
   List<MissingInput> of(
-      List<Candidate> suspects, @Nullable Event lost, List<Event> course, String leader) {
+      List<Candidate> suspects, @Nullable Event lost, List<Event> events, String leader) {
     Candidate first = suspects.isEmpty() ? null : suspects.getFirst();
     boolean named = first != null && first.share() >= Candidate.NAMED;
     boolean sure = first != null && first.share() >= Candidate.SURE;
@@ -76,17 +76,17 @@ record MissingSources(List<MemberCoverage> members, List<UnreadMember> others, l
           .filter(this::unread)
           .distinct()
           .limit(MAX_LOGS)
-          .map(member -> identityOf(member, course).orElse(logOf(member)))
+          .map(member -> identityOf(member, events).orElse(logOf(member)))
           .toList();
     }
     List<MissingInput> missing = new ArrayList<>();
     if (!named) {
-      concerned(course, leader).stream().limit(MAX_LOGS).forEach(missing::add);
+      concerned(events, leader).stream().limit(MAX_LOGS).forEach(missing::add);
       if (missing.isEmpty()
-          && course.stream().anyMatch(event -> event.is(EventType.NOT_PUBLISHED))) {
+          && events.stream().anyMatch(event -> event.is(EventType.NOT_PUBLISHED))) {
         missing.add(MissingInput.of(Kind.STARTUP_LOG));
       }
-      if (course.stream().anyMatch(event -> event.is(EventType.CONTAINER_KILLED))) {
+      if (events.stream().anyMatch(event -> event.is(EventType.CONTAINER_KILLED))) {
         missing.add(MissingInput.of(Kind.CONTAINER_NAME));
       }
     }
@@ -108,12 +108,12 @@ record MissingSources(List<MemberCoverage> members, List<UnreadMember> others, l
    * Returns the unread logs that might explain the incident. These are from the leader if other
    * members waited for it, and any member that was unreachable or campaigned.
    */
-  private Set<MissingInput> concerned(List<Event> course, String leader) {
+  private Set<MissingInput> concerned(List<Event> events, String leader) {
     SequencedSet<MissingInput> concerned = new LinkedHashSet<>();
     // Only a leader sends heartbeats, so a late heartbeat means that the leader's log or metrics
     // were read.
-    boolean leaderRead = course.stream().anyMatch(event -> event.is(EventType.LATE_HEARTBEAT));
-    for (Event event : course) {
+    boolean leaderRead = events.stream().anyMatch(event -> event.is(EventType.LATE_HEARTBEAT));
+    for (Event event : events) {
       switch (event.type()) {
         case SLOW_READ_INDEX, SLOW_REQUEST -> {
           if (leader.isEmpty() && members.size() == 1 && !leaderRead) {
@@ -129,8 +129,8 @@ record MissingSources(List<MemberCoverage> members, List<UnreadMember> others, l
         }
       }
     }
-    if (course.stream().anyMatch(event -> event.is(EventType.CAMPAIGN))
-        && course.stream()
+    if (events.stream().anyMatch(event -> event.is(EventType.CAMPAIGN))
+        && events.stream()
             .noneMatch(event -> event.is(EventType.LEADER_FOUND, EventType.BECAME_LEADER))) {
       // The election produced no leader, so ask for the logs of the members that did not vote.
       others.forEach(other -> unreadLog(other.name()).ifPresent(concerned::add));
@@ -160,13 +160,13 @@ record MissingSources(List<MemberCoverage> members, List<UnreadMember> others, l
    * may belong to that member. A log may belong to the member if it has no member ID of its own and
    * does not mention the member as a peer.
    */
-  private Optional<MissingInput> identityOf(String member, List<Event> course) {
+  private Optional<MissingInput> identityOf(String member, List<Event> events) {
     if (others.stream()
         .noneMatch(other -> other.name().equals(member) && other.id().startsWith(member))) {
       return Optional.empty();
     }
     Set<String> peers =
-        course.stream()
+        events.stream()
             .filter(event -> event.peer().equals(member))
             .map(Event::member)
             .collect(Collectors.toSet());

@@ -50,7 +50,7 @@ record PathCauses(IncidentEvidence incident, EvidenceSink taker) {
     taker.add(member, Cause.NETWORK_SLOW, WEAK, incident.about(member, EventType.QUEUE_FULL));
     List<Event> slow =
         IncidentEvents.where(
-            incident.course(EventType.SLOW_ROUND_TRIP),
+            incident.events(EventType.SLOW_ROUND_TRIP),
             event -> event.member().equals(member) || event.peer().equals(member));
     Set<String> pairs =
         slow.stream()
@@ -160,7 +160,7 @@ record PathCauses(IncidentEvidence incident, EvidenceSink taker) {
   private void repeatedDrops(String member) {
     if (incident.kind() == Kind.SLOW
         && incident.onlySource(member)
-        && incident.course().stream().allMatch(event -> event.is(LOST) || !event.trouble())
+        && incident.events().stream().allMatch(event -> event.is(LOST) || !event.trouble())
         && incident.of(member, LOST).stream().map(Event::peer).distinct().count() == 1) {
       taker.add(
           member,
@@ -220,7 +220,7 @@ record PathCauses(IncidentEvidence incident, EvidenceSink taker) {
     // Blame this member's network only if there are logs or metrics of another member. Otherwise,
     // the other members may simply be down, which also leaves this member without a leader.
     boolean onlyIt =
-        leaderless.size() == incident.course(EventType.NO_LEADER).size()
+        leaderless.size() == incident.events(EventType.NO_LEADER).size()
             && incident.members().stream()
                 .anyMatch(other ->
                     !other.equals(member) && (incident.measured(other) || incident.logs(other)));

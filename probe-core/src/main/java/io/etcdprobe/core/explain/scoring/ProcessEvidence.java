@@ -33,8 +33,8 @@ class ProcessEvidence extends IncidentEvents {
   private final Map<String, Boolean> exited = new HashMap<>();
   private @Nullable Set<String> absentFollowers;
 
-  ProcessEvidence(List<Event> course, Surroundings surroundings) {
-    super(course, surroundings);
+  ProcessEvidence(List<Event> allEvents, Surroundings surroundings) {
+    super(allEvents, surroundings);
   }
 
   /** Returns whether the member's process exited before or during the incident. */
@@ -77,7 +77,7 @@ class ProcessEvidence extends IncidentEvents {
    * have logged a line when a peer left or returned.
    */
   List<Event> downTogether() {
-    List<Event> starts = logged(inTime(course(EventType.STARTED)));
+    List<Event> starts = logged(inTime(events(EventType.STARTED)));
     if (voters() < 2 || !several(starts)) {
       return List.of();
     }

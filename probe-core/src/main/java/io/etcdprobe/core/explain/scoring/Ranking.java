@@ -33,14 +33,14 @@ record Ranking(List<Candidate> candidates) {
    * the faulty member can be clear even when the cause is not. No member is blamed if any event
    * comes from an unknown member.
    */
-  List<Suspect> suspects(List<Event> course) {
+  List<Suspect> suspects(List<Event> events) {
     Candidate best =
         candidates.stream()
             .reduce((one, next) -> shareOf(next.member()) > shareOf(one.member()) ? next : one)
             .orElse(null);
     if (best == null
         || shareOf(best.member()) < Candidate.NAMED
-        || course.stream().anyMatch(event -> event.member().equals(MemberCoverage.UNKNOWN))) {
+        || events.stream().anyMatch(event -> event.member().equals(MemberCoverage.UNKNOWN))) {
       return candidates.stream().map(each -> suspect(each, null)).toList();
     }
     List<Suspect> suspects = new ArrayList<>(List.of(suspect(best, confidence(best))));

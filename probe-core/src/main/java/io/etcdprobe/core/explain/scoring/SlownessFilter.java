@@ -148,8 +148,8 @@ final class SlownessFilter {
    * Returns whether the only symptom is one read that etcd retried. etcd retries every 500ms, so
    * the read waited less than 1s, which is too short for an incident.
    */
-  boolean onlyOneShortWait(List<Event> course) {
-    List<Event> signs = IncidentEvents.where(course, this::isSymptom);
+  boolean onlyOneShortWait(List<Event> allEvents) {
+    List<Event> signs = IncidentEvents.where(allEvents, this::isSymptom);
     return !excerpt
         && IncidentEvents.count(signs) == 1
         && signs.stream().allMatch(sign -> sign.is(EventType.SLOW_READ_INDEX))

@@ -82,7 +82,7 @@ record StatedCauses(IncidentEvidence incident, EvidenceSink taker) {
     causes.damaged();
     causes.certificates();
     causes.changes();
-    causes.pairs(incident.course(EventType.OTHER_CLUSTER), Cause.OTHER_CLUSTER, DECISIVE);
+    causes.pairs(incident.events(EventType.OTHER_CLUSTER), Cause.OTHER_CLUSTER, DECISIVE);
     if (incident.kind() == Kind.SLOW) {
       // Clock skew does not cause a leader change.
       causes.pairs(causes.clocks(), Cause.CLOCK, LIKELY);
@@ -183,17 +183,17 @@ record StatedCauses(IncidentEvidence incident, EvidenceSink taker) {
         IncidentEvents.where(
             incident.about(member, EventType.VOTE_IGNORED),
             event -> incident.leaderKnown() && !incident.led(event.member()));
-    List<Event> deposed =
+    List<Event> steppedDown =
         IncidentEvents.where(
             incident.about(member, EventType.HIGHER_TERM),
             event ->
                 !electedBefore(member, event)
                     && !sentHeartbeatsLateBefore(event)
                     && (!ignored.isEmpty() || aloneCameBack(member, event)));
-    if (!deposed.isEmpty()) {
-      taker.add(member, Cause.HIGHER_TERM, STRONG, deposed);
+    if (!steppedDown.isEmpty()) {
+      taker.add(member, Cause.HIGHER_TERM, STRONG, steppedDown);
       taker.add(member, Cause.HIGHER_TERM, MEDIUM, ignored);
-    } else if (incident.course(EventType.LEADER_LOST, EventType.LEADER_FOUND).stream()
+    } else if (incident.events(EventType.LEADER_LOST, EventType.LEADER_FOUND).stream()
         .allMatch(event -> event.member().equals(member))) {
       taker.add(
           member,
@@ -227,24 +227,25 @@ record StatedCauses(IncidentEvidence incident, EvidenceSink taker) {
    * Returns whether this member was the only peer that had just reconnected when the leader stepped
    * down.
    */
-  private boolean aloneCameBack(String member, Event deposed) {
+  private boolean aloneCameBack(String member, Event steppedDown) {
     List<Event> back =
         IncidentEvents.where(
-            incident.of(deposed.member(), EventType.PEER_ACTIVE),
-            event -> event.within(deposed.fromNanos() - BACK_NANOS, deposed.toNanos()));
+            incident.of(steppedDown.member(), EventType.PEER_ACTIVE),
+            event -> event.within(steppedDown.fromNanos() - BACK_NANOS, steppedDown.toNanos()));
     return !back.isEmpty() && back.stream().allMatch(event -> event.peer().equals(member));
   }
 
   /** A leader whose heartbeats were late has caused the campaign itself. */
-  private boolean sentHeartbeatsLateBefore(Event deposed) {
-    return incident.late(deposed.member()).stream()
-        .anyMatch(late -> late.within(deposed.fromNanos() - WAIT_NANOS, deposed.toNanos()));
+  private boolean sentHeartbeatsLateBefore(Event steppedDown) {
+    return incident.late(steppedDown.member()).stream()
+        .anyMatch(late -> late.within(steppedDown.fromNanos() - WAIT_NANOS, steppedDown.toNanos()));
   }
 
-  private boolean electedBefore(String member, Event deposed) {
-    return IncidentEvents.first(incident.of(member, EventType.BECAME_LEADER)) <= deposed.toNanos()
+  private boolean electedBefore(String member, Event steppedDown) {
+    return IncidentEvents.first(incident.of(member, EventType.BECAME_LEADER))
+            <= steppedDown.toNanos()
         || IncidentEvents.first(incident.about(member, EventType.LEADER_FOUND))
-            <= deposed.toNanos();
+            <= steppedDown.toNanos();
   }
 
   /**
@@ -252,7 +253,7 @@ record StatedCauses(IncidentEvidence incident, EvidenceSink taker) {
    * not show which member is right.
    */
   private void damaged() {
-    List<Event> all = incident.course(EventType.DATA_DAMAGED);
+    List<Event> all = incident.events(EventType.DATA_DAMAGED);
     // Every member logs the alarm, whichever of them differs.
     boolean alarm =
         all.stream().anyMatch(each -> each.says(ErrorSign.ALARM)) && IncidentEvents.several(all);
@@ -270,7 +271,7 @@ record StatedCauses(IncidentEvidence incident, EvidenceSink taker) {
    * it. A "remote error" means that the other side rejected this member's certificate.
    */
   private void certificates() {
-    incident.course(EventType.CERTIFICATE_REFUSED).stream()
+    incident.events(EventType.CERTIFICATE_REFUSED).stream()
         .collect(Collectors.groupingBy(StatedCauses::holder))
         .forEach((holder, events) -> {
           Cause cause = stated(events).orElse(Cause.CERTIFICATE);
@@ -289,7 +290,7 @@ record StatedCauses(IncidentEvidence incident, EvidenceSink taker) {
           Cause.CHANGE_REFUSED,
           DECISIVE,
           IncidentEvents.where(
-              incident.course(EventType.CHANGE_REFUSED),
+              incident.events(EventType.CHANGE_REFUSED),
               event -> event.says(ErrorSign.CHANGE_INVALID)));
     }
   }
@@ -301,7 +302,7 @@ record StatedCauses(IncidentEvidence incident, EvidenceSink taker) {
   static Map<String, List<Event>> failedLookups(IncidentEvidence incident) {
     List<Event> failed =
         IncidentEvents.where(
-            incident.course(EventType.UNREACHABLE),
+            incident.events(EventType.UNREACHABLE),
             each ->
                 each.lookupFailed() && !isAfterCut(incident, each) && !nameLeft(incident, each));
     Map<String, Set<String>> unresolved =
@@ -344,7 +345,7 @@ record StatedCauses(IncidentEvidence incident, EvidenceSink taker) {
   static List<Event> expiredOnSeveral(IncidentEvidence incident) {
     List<Event> expired =
         IncidentEvents.where(
-            incident.course(EventType.CERTIFICATE_REFUSED),
+            incident.events(EventType.CERTIFICATE_REFUSED),
             event ->
                 event.says(ErrorSign.OUTSIDE_VALIDITY) && !event.says(ErrorSign.NOT_YET_VALID));
     // Count addresses and names separately, because the same member appears under its address in
@@ -375,12 +376,12 @@ record StatedCauses(IncidentEvidence incident, EvidenceSink taker) {
    * delays a response.
    */
   private List<Event> clocks() {
-    List<Event> all = incident.course(EventType.CLOCK_DIFFERENCE);
+    List<Event> all = incident.events(EventType.CLOCK_DIFFERENCE);
     return IncidentEvents.where(
         all,
         event ->
             IncidentEvidence.count(IncidentEvents.where(all, each -> samePair(each, event))) > 1
-                || incident.course(EventType.PEER_ACTIVE).stream()
+                || incident.events(EventType.PEER_ACTIVE).stream()
                     .noneMatch(back ->
                         samePair(back, event)
                             && IncidentEvidence.around(event, PROBE_NANOS, back)));

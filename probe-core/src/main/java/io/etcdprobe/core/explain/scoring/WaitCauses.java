@@ -91,7 +91,7 @@ record WaitCauses(IncidentEvidence incident, EvidenceSink taker) {
   /** Adds the resources that nothing speaks for, because logs alone rule none of them out. */
   static List<Suspect> withAlternatives(List<Suspect> suspects, IncidentEvidence incident) {
     List<Event> waits =
-        IncidentEvents.logged(incident.course(EventType.RAFT_WAIT, EventType.SLOW_READ_INDEX));
+        IncidentEvents.logged(incident.events(EventType.RAFT_WAIT, EventType.SLOW_READ_INDEX));
     Suspect first = suspects.isEmpty() ? null : suspects.getFirst();
     String member = first == null ? Finding.CLUSTER : first.member();
     if (waits.isEmpty()
@@ -174,7 +174,7 @@ record WaitCauses(IncidentEvidence incident, EvidenceSink taker) {
   /** Scores the waits of a follower whose leader has none. */
   private void alone(String member) {
     if (heldUp(incident.leader())
-        || incident.course().stream()
+        || incident.events().stream()
             .anyMatch(each -> each.type().ofLeadership() && !each.member().equals(member))) {
       return;
     }
@@ -268,7 +268,7 @@ record WaitCauses(IncidentEvidence incident, EvidenceSink taker) {
 
   /** Scores the members that ignored a campaign. One that kept logging was not paused. */
   private void blockedPeers(List<String> running) {
-    List<Event> campaigns = incident.course(EventType.CAMPAIGN);
+    List<Event> campaigns = incident.events(EventType.CAMPAIGN);
     campaigns.stream()
         .map(Event::member)
         .distinct()
@@ -323,7 +323,7 @@ record WaitCauses(IncidentEvidence incident, EvidenceSink taker) {
   }
 
   private double longest() {
-    return IncidentEvents.worst(incident.course(DELAYS));
+    return IncidentEvents.worst(incident.events(DELAYS));
   }
 
   /** Returns whether a member's requests kept completing, although slowly. */

@@ -5,10 +5,10 @@ import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Contributor;
-import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Impact;
+import io.etcdprobe.core.finding.LoadSource;
 import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.ProcessExit;
 import io.etcdprobe.core.finding.Severity;
@@ -214,7 +214,7 @@ public record RecordedFinding(Finding finding, Instant from, Instant to) {
         && (kept.impact() == null || impact.delayNanos() > kept.impact().delayNanos())) {
       full = full.withImpact(impact);
     }
-    Culprit culprit = other.culprit();
+    LoadSource culprit = other.culprit();
     boolean names = !isNamed(kept) && isNamed(other);
     // The first seconds of a stall are too short to rule out a writer.
     names |= !isNamed(kept) && culprit != null && culprit.rulesOutLoad();
@@ -253,7 +253,7 @@ public record RecordedFinding(Finding finding, Instant from, Instant to) {
    * its load is only an estimate, so any later one replaces it.
    */
   private static Finding withHeaviestLoad(Finding kept, Finding other) {
-    Culprit culprit = other.culprit();
+    LoadSource culprit = other.culprit();
     if (culprit == null || !isNamed(kept) || !isNamed(other)) {
       return kept;
     }

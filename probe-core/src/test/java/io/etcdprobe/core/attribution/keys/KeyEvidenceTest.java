@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Contributor;
-import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Impact;
+import io.etcdprobe.core.finding.LoadSource;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.StallPeriod;
 import io.etcdprobe.core.member.ReadError;
@@ -40,7 +40,7 @@ class KeyEvidenceTest {
                     false,
                     7_000_000_000L))
             .withLatestStall(new StallPeriod(now, now.plusSeconds(1)))
-            .withCulprit(Culprit.of(List.of(RecordBuilder.of(Contributor.class).build())));
+            .withCulprit(LoadSource.of(List.of(RecordBuilder.of(Contributor.class).build())));
 
     Finding changed =
         KeyEvidence.addStored(

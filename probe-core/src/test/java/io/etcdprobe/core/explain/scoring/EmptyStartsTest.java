@@ -30,7 +30,7 @@ class EmptyStartsTest {
   }
 
   private static void assertNoLoss(Story story) {
-    assertThat(story.judged().stream().flatMap(incident -> incident.course().stream()))
+    assertThat(story.judged().stream().flatMap(incident -> incident.events().stream()))
         .noneMatch(event -> event.is(EventType.DATA_LOST, EventType.STARTED_EMPTY));
   }
 

@@ -376,8 +376,8 @@ class IncidentFinderTest {
 
     Incident incident = only(story);
 
-    assertThat(incident.course()).hasSizeLessThan(500);
-    assertThat(incident.course()).anyMatch(trace -> trace.type() == EventType.BECAME_LEADER);
+    assertThat(incident.events()).hasSizeLessThan(500);
+    assertThat(incident.events()).anyMatch(trace -> trace.type() == EventType.BECAME_LEADER);
     assertThat(incident.leftOut()).isGreaterThan(4000);
   }
 

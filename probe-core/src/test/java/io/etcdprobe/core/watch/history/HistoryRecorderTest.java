@@ -14,8 +14,8 @@ import io.etcdprobe.core.explain.Assessment;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Contributor;
-import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.LoadSource;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.StallPeriod;
 import io.etcdprobe.core.finding.WatchReport;
@@ -192,7 +192,7 @@ class HistoryRecorderTest implements HistoryRecorder.Listener {
   @Test
   void keepsACulpritThatWasNamedOnlyForAWhileButNotForAnotherStall() {
     Finding first = WeekBuilder.finding("m2", Cause.DISK_STALL, 1, 900 * MS);
-    Finding named = first.withCulprit(Culprit.of(List.of(WeekBuilder.BACKUP)));
+    Finding named = first.withCulprit(LoadSource.of(List.of(WeekBuilder.BACKUP)));
     Finding longer = WeekBuilder.finding("m2", Cause.DISK_STALL, 1, 5000 * MS);
     Finding another = WeekBuilder.finding("m2", Cause.DISK_STALL, 1.01, 5000 * MS);
 
@@ -221,7 +221,7 @@ class HistoryRecorderTest implements HistoryRecorder.Listener {
             .with("since", stall.since())
             .with("until", stall.since().plusSeconds(seconds))
             .build();
-    return stall.withCulprit(Culprit.of(List.of(load)));
+    return stall.withCulprit(LoadSource.of(List.of(load)));
   }
 
   private static Finding merged(Finding... versions) {

@@ -3,8 +3,8 @@ package io.etcdprobe.core.watch.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.finding.Cause;
-import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.LoadSource;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -35,7 +35,7 @@ class MergedHistoryTest {
   void givesTheCulpritToWhatAnotherNodeSawOfTheSameStall(String member, double at, boolean same) {
     Finding own =
         WeekBuilder.finding("m3", Cause.DISK_STALL, 1, 1000 * WeekBuilder.MS)
-            .withCulprit(Culprit.of(List.of(WeekBuilder.BACKUP)));
+            .withCulprit(LoadSource.of(List.of(WeekBuilder.BACKUP)));
     Finding outside = WeekBuilder.finding(member, Cause.DISK_STALL, at, 2000 * WeekBuilder.MS);
 
     History merged =

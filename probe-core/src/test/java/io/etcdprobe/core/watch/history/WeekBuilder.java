@@ -2,9 +2,9 @@ package io.etcdprobe.core.watch.history;
 
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Contributor;
-import io.etcdprobe.core.finding.Culprit;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.LoadSource;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.StallPeriod;
 import io.etcdprobe.core.timeline.MemberPeriod;
@@ -80,7 +80,7 @@ public final class WeekBuilder {
     return counted(member, hours, nanos)
         .incident(
             finding(member, Cause.DISK_STALL, hours, nanos)
-                .withCulprit(Culprit.of(List.of(BACKUP))));
+                .withCulprit(LoadSource.of(List.of(BACKUP))));
   }
 
   /** Adds an incident whose findings last 30s, or as long as their stalls. */

@@ -36,8 +36,9 @@ record KernelLink(MemberWindow local, PathState state, Facts facts) implements L
   private static final int SIMILAR_LOSS = 10;
 
   /**
-   * A link that lost nothing is clear of a loss that would have cost it this many packets. If it lost
-   * one, the loss must have cost it two more. By the Poisson distribution, both are wrong in 2%.
+   * A link that lost nothing is clear of a loss that would have cost it this many packets. If it
+   * lost one, the loss must have cost it two more. By the Poisson distribution, both are wrong in
+   * 2%.
    */
   private static final int EXPECTED_LOSSES = 4;
 

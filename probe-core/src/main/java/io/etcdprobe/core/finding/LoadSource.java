@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *     were more than usual
  * @param skipped whether the node has too many processes, open files or cgroups to examine them all
  */
-public record Culprit(
+public record LoadSource(
     Kind kind,
     List<Contributor> contributors,
     @Nullable Contributor steady,
@@ -43,13 +43,13 @@ public record Culprit(
     UNKNOWN
   }
 
-  public Culprit {
+  public LoadSource {
     contributors = List.copyOf(contributors);
   }
 
   /** Returns a result that names processes. */
-  public static Culprit of(List<Contributor> contributors) {
-    return new Culprit(Kind.PROCESSES, contributors, null, 0, false);
+  public static LoadSource of(List<Contributor> contributors) {
+    return new LoadSource(Kind.PROCESSES, contributors, null, 0, false);
   }
 
   /** Returns whether the search has shown that no process caused the stall. */
