@@ -46,7 +46,7 @@ final class IncidentImpact {
     Stream<Optional<String>> ofEtcd =
         api.isPresent()
             ? Stream.empty()
-            : Stream.of(text.quota(), text.timedOutWrites().or(text::slowEtcdRequests));
+            : Stream.of(text.quota(), text.timedOutWrites(), text.slowEtcdRequests());
     return Stream.concat(Stream.of(text.staleClients(), api, text.leases(), text.outage()), ofEtcd)
         .flatMap(Optional::stream)
         .limit(MAX_SENTENCES)

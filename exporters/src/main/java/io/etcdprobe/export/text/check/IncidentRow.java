@@ -251,7 +251,8 @@ record IncidentRow(Incident incident, Instant now) {
           Step.run(
               "If they name this node, check its firewall and its interface",
               HostCommand.INTERFACE_ERRORS));
-    } else if (incident.member().equals(Finding.CLUSTER)
+    } else if ((incident.member().equals(Finding.CLUSTER)
+            || (incident.cause() == null && incident.member().equals(local)))
         && !local.isEmpty()
         && !read.test(Finding.CLUSTER)) {
       steps.add(
