@@ -680,14 +680,6 @@ public record Incident(
     return suspects.stream().anyMatch(suspect -> suspect.cause() == Cause.REVISION_WENT_BACK);
   }
 
-  /** Returns whether the cause is that all members were down or lost their data together. */
-  public boolean allDown() {
-    return culprit()
-        .map(Culprit::cause)
-        .filter(cause -> cause == Cause.DOWN_TOGETHER || cause == Cause.RECREATED)
-        .isPresent();
-  }
-
   boolean dataLost() {
     return culprit()
         .map(Culprit::cause)
