@@ -32,7 +32,7 @@ class WorkspaceIT {
 
       assertThat(refusal(volume.path()))
           .contains("the kernel has made read-only after a disk error")
-          .contains("run fsck before you remount it");
+          .contains("run fsck before you mount it again");
     }
   }
 
