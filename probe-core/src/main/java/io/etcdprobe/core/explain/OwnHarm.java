@@ -34,6 +34,12 @@ public final class OwnHarm {
   /** How far from an incident a restart can still excuse a part of it. */
   private static final Duration REACH = MergedClaims.LINGER.plus(Timeline.GAP);
 
+  /**
+   * How much later than its own node we may see a member stop. etcd closes its client ports up to
+   * 7s apart, and our polls have gaps.
+   */
+  private static final Duration SHUTDOWN = Duration.ofSeconds(7).plus(Timeline.GAP);
+
   private static final List<TimeRange> ALWAYS =
       List.of(new TimeRange(Long.MIN_VALUE, Long.MAX_VALUE));
 
@@ -194,8 +200,8 @@ public final class OwnHarm {
         && told.is(State.DOWN, State.STOPPED, State.BOOTED, State.SPARED, State.UPGRADED)
         && periodsOf(told.member(), own)
             .filter(each -> each.is(State.DOWN, State.HUNG, State.NOT_SERVING))
-            .anyMatch(each ->
-                each.overlaps(told.from().minus(Timeline.GAP), told.to().plus(Timeline.GAP)));
+            .anyMatch(
+                each -> each.overlaps(told.from().minus(Timeline.GAP), told.to().plus(SHUTDOWN)));
   }
 
   /** Returns the parts of a period in which a second peer saw commits through the same member. */

@@ -497,6 +497,14 @@ class WrongPeerTest {
   }
 
   @Test
+  void takesAnExitForAShutdownThatTheMembersOwnNodeSawBeginEarlier() {
+    Script stopped =
+        new Script("m3").saw("m3", State.STOPPED, 93, 93).saw("m3", State.DOWN, 93, 160);
+
+    assertThat(results(Fault.CRASHED_M3, stopped).getLast().worst()).isEqualTo(Status.OK);
+  }
+
+  @Test
   void keepsAPeersCauseIfOnlyItsCommitsAreUnconfirmed() {
     peer.all(State.LED).found("m1", Cause.DISK_STALL, CRITICAL);
 
