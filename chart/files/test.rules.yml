@@ -5,8 +5,10 @@ groups:
     interval: 5s
     rules:
       # The names and severities take the same routes as the real alerts.
+      # The delay lets Prometheus scrape each sidecar first.
       - alert: EtcdTestPage
         expr: count by (job, namespace, cluster) (etcd_probe_build_info{job="control-plane-probe"})
+        for: 20s
         labels: {severity: critical}
         annotations: &text
           summary: '{{ or $labels.cluster $externalLabels.cluster "etcd" }}: This is a test. Sidecars that Prometheus scrapes: {{ $value }}'
@@ -16,5 +18,6 @@ groups:
 
       - alert: EtcdTestTicket
         expr: count by (job, namespace, cluster) (etcd_probe_build_info{job="control-plane-probe"})
+        for: 20s
         labels: {severity: warning}
         annotations: *text
