@@ -63,6 +63,8 @@ public final class EtcdFinder {
   private static final int MAX_FILE_BYTES = 256 << 10;
   private static final int MAX_LISTED = 5;
 
+  private static final int LONGEST_HOST_NAME = 256;
+
   /** Matches a flag in a pod manifest or a variable in an environment file. */
   private static final Pattern SETTING =
       Pattern.compile("(?m)^ *(?:- [\"']?--|ETCD_)([A-Za-z_-]+)=[\"']?([^\\s\"']*)");
@@ -797,6 +799,12 @@ public final class EtcdFinder {
 
   StartSettings settings(Layout layout) {
     Map<String, String> values = new HashMap<>(layout.defaults());
+    // Debian's unit names the member after its host.
+    if (layout.kind() == InstallationKind.SYSTEMD
+        && new RootSettings(this, "etcd").unitText().contains("\nEnvironment=ETCD_NAME=%H\n")) {
+      Optional.ofNullable(SmallFile.head(path("/proc/sys/kernel/hostname"), LONGEST_HOST_NAME))
+          .ifPresent(host -> values.put("name", host.strip()));
+    }
     String text = Objects.requireNonNullElse(text(settingsFile(layout)), "");
     if (layout.settingsFile().endsWith("/config")) {
       values.putAll(Objects.requireNonNullElse(LocalMembers.keys(text), Map.of()));

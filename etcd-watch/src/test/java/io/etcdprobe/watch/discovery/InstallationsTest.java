@@ -38,6 +38,24 @@ class InstallationsTest {
   }
 
   @Test
+  void aStoppedMemberOfDebiansPackageHasTheNameOfItsHost(@TempDir Path root) throws IOException {
+    Files.createDirectories(root.resolve("var/lib/etcd/default/member"));
+    Files.writeString(Files.createDirectories(root.resolve("etc/default")).resolve("etcd"), "");
+    Files.writeString(
+        Files.createDirectories(root.resolve("lib/systemd/system")).resolve("etcd.service"),
+        "[Service]\nEnvironment=ETCD_NAME=%H\n");
+    Files.writeString(
+        Files.createDirectories(root.resolve("proc/sys/kernel")).resolve("hostname"), "m3\n");
+    EtcdFinder finder = new EtcdFinder(root);
+
+    assertThat(
+            new Installations(finder, Shell.UNKNOWN)
+                .of(requireNonNull(finder.ofNode()).etcd())
+                .member())
+        .isEqualTo("m3");
+  }
+
+  @Test
   void aUnitWithCertificatesInKubeadmsDirectoryIsNotKubeadm(@TempDir Path root) throws IOException {
     Files.createDirectories(root.resolve("var/lib/etcd/member"));
     Files.createDirectories(root.resolve("etc/kubernetes/pki/etcd"));
