@@ -6,6 +6,7 @@ import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.MemberLog;
 import io.etcdprobe.core.explain.Suspect;
 import io.etcdprobe.core.explain.event.Event;
+import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.timeline.Harm;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -69,6 +70,15 @@ class OneMembersLogTest {
         .extracting(Event::quote)
         .containsExactly(
             "cannot reach node2 (192.0.2.2:2380) and node3 (192.0.2.3:2380): no route to host");
+  }
+
+  @Test
+  void findsTheReasonForAnExitThatFollowsAnUnexplainedElection() throws IOException {
+    String text = Files.readString(LOGS.resolve("exit-after-election.log"));
+
+    assertThat(new MemberLog("m2", Answer.explained(text), null, "").exit())
+        .map(Incident.Culprit::cause)
+        .contains(Cause.DISK_FULL);
   }
 
   @Test

@@ -79,6 +79,23 @@ public record MemberLog(
             incident.suspects().stream()
                 .filter(suspect -> writers.contains(suspect.member()))
                 .flatMap(suspect -> stated(suspect, end)))
+        .findFirst()
+        .or(() -> lastFatalError(writers, end));
+  }
+
+  /** An exit shortly after an election is a part of that incident, but not one of its causes. */
+  private Optional<Incident.Culprit> lastFatalError(List<String> writers, long end) {
+    return incidents().reversed().stream()
+        .flatMap(incident -> incident.events().reversed().stream())
+        .filter(each -> each.is(EventType.DIED) && writers.contains(each.member()))
+        .filter(each -> each.toNanos() >= end - SHUTDOWN_NANOS)
+        .flatMap(each ->
+            each
+                .error()
+                .map(error ->
+                    new Incident.Culprit(
+                        each.member(), error.cause(), Confidence.HIGH, null, null, List.of(each)))
+                .stream())
         .findFirst();
   }
 
