@@ -312,7 +312,12 @@ final class AlertDelays {
             .toList();
     for (Harm harm : failures) {
       for (String member : harm.members()) {
-        if (inMinuteBefore(harm.to(), unexcused(member)).compareTo(Incident.FAILING) >= 0) {
+        Instant since = endOfOwnIncident(member, incident);
+        Stream<Harm> counted =
+            unexcused(member)
+                .filter(each -> each.to().isAfter(since))
+                .map(each -> each.since(since));
+        if (inMinuteBefore(harm.to(), counted).compareTo(Incident.FAILING) >= 0) {
           held |= isCritical(incident);
           if (goesOn(harm)) {
             through.add(member);
@@ -331,6 +336,18 @@ final class AlertDelays {
             1,
             with(findings(incident)),
             through.isEmpty() ? null : new Problem.Loss(List.copyOf(through), lost)));
+  }
+
+  /**
+   * Returns from when a member's failures count for an incident. For example, m3 was cut off until
+   * 20s ago, and one request through it fails when the leader m2 exits. That is no page for m2.
+   */
+  private Instant endOfOwnIncident(String member, Incident counting) {
+    return assessment.incidents().stream()
+        .filter(each -> each.member().equals(member) && !member.equals(counting.member()))
+        .filter(each -> !each.ongoing() && each.time().to().isBefore(counting.time().from()))
+        .map(each -> each.time().to())
+        .reduce(Instant.MIN, AlertDelays::max);
   }
 
   /** Returns a member's failures since the last outage that paged, and since it was last away. */

@@ -83,8 +83,9 @@ public record Incident(
    *   <li>Then comes the worse status, and at the same status lost data, which needs a repair.
    *   <li>An outage leads failed writes, and those lead slow ones, whatever their causes.
    *   <li>Of two that go on, a member's problem leads the cluster's, which is usually its effect.
-   *       CPU steal and the setup are last, because they can last for weeks without harm. Then a
-   *       measured reason leads, because it says what to do, and otherwise the older one.
+   *       CPU steal and the setup are last, because they can last for weeks without harm. Frequent
+   *       elections are next to last, because their count lasts for 15 minutes. Then a measured
+   *       reason leads, because it says what to do, and otherwise the older one.
    *   <li>Of two that have ended, an election leads, then a known cause, and then the longer one.
    * </ol>
    */
@@ -106,6 +107,7 @@ public record Incident(
               Comparator.nullsFirst(
                   Comparator.comparing((Finding now) -> !now.member().equals(Finding.CLUSTER))
                       .thenComparing(now -> !now.onlySteal() && !now.cause().permanent())
+                      .thenComparing(now -> now.cause() != Cause.LEADER_FLAPPING)
                       .thenComparing(
                           now -> now.reason() != null && now.reason().kind() != WaitReason.DISK)
                       .thenComparing(Ranked.by(Finding::severity))

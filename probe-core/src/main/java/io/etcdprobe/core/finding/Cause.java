@@ -155,8 +155,8 @@ public enum Cause implements Keyed {
   LEADER_FLAPPING(
       "frequent leader elections",
       Step.run(
-              "Fix the members' findings first. If there are none, see why each leader was lost",
-              "sudo etcd-probe explain")
+              "Fix any other problem first. Then see why each leader was lost",
+              "sudo etcd-probe explain -v")
           .on(Role.EACH_MEMBER)),
   /** The member's Raft loop is blocked. */
   RAFT_STUCK("Raft loop stuck", Felt.THROUGH_ALL, Step.check("See what etcd is waiting for", "%")),

@@ -245,6 +245,28 @@ class AlertDelaysTest {
   }
 
   @Test
+  void doesNotPageForAnExitWithTheFailuresOfAnEarlierCut() {
+    found("m3", Cause.NETWORK_PARTITION, CRITICAL, 100, 145);
+    polled("m3", State.FAILING, 100, 145);
+    down("m2", 165, 260);
+    polled("m3", State.FAILING, 165, 168);
+
+    assertThat(problems(Problem.Kind.REQUESTS_FAILING))
+        .singleElement()
+        .asString()
+        .contains("m3 115-");
+  }
+
+  @Test
+  void letsABrokenLinkLeadTheElectionsBeforeIt() {
+    found(Finding.CLUSTER, Cause.LEADER_FLAPPING, WARNING, 100, 900);
+    found(Finding.CLUSTER, Cause.PEER_LINK_DOWN, WARNING, 300, 900);
+
+    assertThat(due(new AlertDelays(), 400).getFirst().report().findings().getFirst().cause())
+        .isEqualTo(Cause.PEER_LINK_DOWN);
+  }
+
+  @Test
   void endsThePageForAnAlarmWithTheAlarm() {
     found("m1", Cause.ALARM, CRITICAL, 100, 200);
     found("m2", Cause.REQUESTS_FAIL, WARNING, 150, 300);
