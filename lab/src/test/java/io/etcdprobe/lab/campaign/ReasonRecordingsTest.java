@@ -304,6 +304,7 @@ class ReasonRecordingsTest {
     "certificate-peer, m3 certificate, includes 192.0.2.3",
     "hosts-own, m3 wrong-address, m3.lab.test to 192.0.2.13 in /etc/hosts",
     "hosts-peer, m3 wrong-address, m3.lab.test to 192.0.2.13 in /etc/hosts",
+    "listen-own, m2 wrong-address, add http://192.0.2.2:2379 to --listen-client-urls",
     "starved, m3 member-down, why etcd is down",
     "new-connections-own, m1 not-reachable, nf_conntrack_max",
     "new-connections-peer, m1 not-reachable, conntrack",

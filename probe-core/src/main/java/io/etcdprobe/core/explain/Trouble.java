@@ -311,6 +311,10 @@ final class Trouble {
     if (blocksConnections() && other.loggedFailedDials(member())) {
       return true;
     }
+    // Only m2's own node sees why m2 refuses our connections.
+    if (sameMember && other.cause() == Cause.NOT_REACHABLE && lacksListener()) {
+      return true;
+    }
     if (!disrupts(other.time) || !support().atLeast(other.support())) {
       return false;
     }
@@ -332,6 +336,10 @@ final class Trouble {
                   && (sameMember || other.support() == Support.GUESS || support() != Support.LOG)
                   && (sameMember || !other.stated());
     };
+  }
+
+  private boolean lacksListener() {
+    return !found(each -> Measure.NO_CLIENT_LISTENER.isIn(each.finding().evidence())).isEmpty();
   }
 
   /** Returns whether new connections to the member fail, although it runs. */

@@ -29,6 +29,8 @@ public enum Measure {
   NOSPACE_ALARMS,
   ONE_LINK,
   HOST_SILENT,
+  /** Present if nothing listens at a client URL that the member advertises on its own node. */
+  NO_CLIENT_LISTENER,
   NODE_FROZEN_SECONDS,
   P99_FSYNC_SECONDS,
   PAUSE_SECONDS,

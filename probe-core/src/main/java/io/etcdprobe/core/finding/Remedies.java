@@ -47,6 +47,11 @@ public final class Remedies {
     if (Measure.MEMORY_PRESSURE_RATIO.isIn(finding.evidence())) {
       return List.of(freeMemory(member));
     }
+    if (Measure.NO_CLIENT_LISTENER.isIn(finding.evidence())) {
+      return List.of(
+          Step.of("Add that URL to --listen-client-urls of " + Step.name(member) + "."),
+          exactStep(member));
+    }
     StallReason reason = finding.reason();
     // The steps for the cause would be wrong, such as more CPUs for a process that was stopped.
     if (reason != null && !reason.kind().ofDisk()) {

@@ -353,6 +353,20 @@ class WrongPeerTest {
   }
 
   @Test
+  void repeatsWhyAPeersMemberRefusesOurConnections() {
+    Script own = new Script("m2").found("m1", Cause.NOT_REACHABLE, WARNING);
+    List<Evidence> seen = List.of(new Evidence(Measure.NO_CLIENT_LISTENER, 1, "sockets"));
+    peer.found(
+        new Finding("m1", Cause.WRONG_ADDRESS, WARNING, at(105), "it is bad", seen, List.of()),
+        105,
+        160);
+
+    assertThat(Assessment.of(history(own, at(150), peer), report(own, at(150))).ongoing())
+        .map(each -> each.status() + " " + each.member() + " " + each.cause())
+        .containsExactly(Status.WARNING + " m1 " + Cause.WRONG_ADDRESS);
+  }
+
+  @Test
   void keepsALostQuorumIfOnePeerReportsCommits() {
     peer.all(State.LED);
     assertNoMilder(Fault.LOST_QUORUM);

@@ -182,11 +182,7 @@ public final class StartSettings {
    * addresses.
    */
   public List<ClientUrl> clientUrls(List<String> addresses) {
-    String urls = settings.apply("listen-client-urls");
-    if (urls == null && !complete) {
-      return List.of();
-    }
-    return split(urls == null ? DEFAULT_CLIENT_URL : urls)
+    return listenClientUrls().stream()
         .flatMap(text ->
             usable(text)
                 .flatMap(url ->
@@ -195,6 +191,14 @@ public final class StartSettings {
                             .map(host -> new ClientUrl(url.secure(), host, url.port()))
                         : Stream.of(url)))
         .toList();
+  }
+
+  /** Returns {@code --listen-client-urls} as it is written, or an empty list if it is unknown. */
+  public List<String> listenClientUrls() {
+    String urls = settings.apply("listen-client-urls");
+    return urls == null && !complete
+        ? List.of()
+        : split(urls == null ? DEFAULT_CLIENT_URL : urls).map(String::strip).toList();
   }
 
   /** Returns the URLs in the named option that a client can connect to. */

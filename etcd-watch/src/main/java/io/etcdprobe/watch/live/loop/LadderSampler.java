@@ -9,16 +9,21 @@ import io.etcdprobe.core.watch.fact.Reach;
 import io.etcdprobe.core.watch.sidecar.TcpConnection;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.LadderReading;
+import io.etcdprobe.core.watch.window.LadderReading.Unserved;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import io.etcdprobe.fsync.host.facts.ProcFs;
 import io.etcdprobe.fsync.host.facts.SmallFile;
 import io.etcdprobe.watch.client.access.ClientUrl;
+import io.etcdprobe.watch.client.access.HostResolver;
+import io.etcdprobe.watch.client.access.NameService;
 import io.etcdprobe.watch.client.http.Detours;
 import io.etcdprobe.watch.client.http.Ladder;
 import io.etcdprobe.watch.client.start.StartSettings;
 import io.etcdprobe.watch.timer.SleepClock;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,18 +31,20 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Climbs the {@link Ladder} to the members that cannot be reached, in the background. While all can
- * be reached, it connects to nothing, and a member's node only looks up the peers' host names once
- * a minute. This class is not thread-safe.
+ * be reached, it connects to nothing, and a member's node only looks up the peers' host names and
+ * checks its {@link OwnClientUrls} once a minute. This class is not thread-safe.
  */
 final class LadderSampler implements AutoCloseable {
 
@@ -63,6 +70,8 @@ final class LadderSampler implements AutoCloseable {
   private final URI local;
   private final Map<String, Ladder> ladders = new ConcurrentHashMap<>();
   private BackgroundRequest<Result> request;
+  private BackgroundRequest<Optional<Unserved>> ownUrls;
+  private boolean ownUrlsRead;
   private List<Target> wanted = List.of();
   private long wantedSince;
 
@@ -80,6 +89,7 @@ final class LadderSampler implements AutoCloseable {
     this.machine = machine;
     this.local = local;
     this.request = new BackgroundRequest<>(clock);
+    this.ownUrls = new BackgroundRequest<>(clock);
   }
 
   /** Returns the latest results for the URLs that are still of interest. */
@@ -91,11 +101,15 @@ final class LadderSampler implements AutoCloseable {
                 .filter(done -> wanted.stream().anyMatch(now -> same(done, now)))
                 .map(Target::url)
                 .collect(Collectors.toSet());
+    Optional<Unserved> checked = ownUrls.answer();
+    ownUrlsRead = checked != null;
+    Unserved unserved = checked == null ? null : checked.orElse(null);
     return last == null || covered.isEmpty()
-        ? LadderReading.NONE
+        ? new LadderReading(List.of(), null, unserved)
         : new LadderReading(
             last.reading.climbs().stream().filter(each -> covered.contains(each.url())).toList(),
-            last.reading.own());
+            last.reading.own(),
+            unserved);
   }
 
   private static boolean same(Target one, Target other) {
@@ -108,6 +122,79 @@ final class LadderSampler implements AutoCloseable {
    * @return whether the last {@link #reading} lacks a result that is on its way
    */
   boolean refresh(ClusterWindow window) {
+    boolean checking = refreshOwnUrls(window);
+    return refreshClimbs(window) || checking;
+  }
+
+  private boolean refreshOwnUrls(ClusterWindow window) {
+    MemberInfo self =
+        window.members().stream()
+            .filter(each -> each.endpoint().equals(local.toString()))
+            .filter(each -> !each.raft().isEmpty() && each.raft().getLast().ok())
+            .flatMap(each -> window.membership().member(each.id()).stream())
+            .findFirst()
+            .orElse(null);
+    Optional<Unserved> last = ownUrls.answer();
+    if (machine == null || self == null) {
+      if (last != null) {
+        // The member may come back with other flags.
+        ownUrls.cancel();
+        ownUrls = new BackgroundRequest<>(clock);
+      }
+      return false;
+    }
+    LocalSource node = machine;
+    ownUrls.refresh(
+        (last == null || last.isEmpty() ? 60 : 5) * SECOND,
+        10 * SECOND,
+        () -> {
+          long start = clock.nanoTime();
+          StartSettings flags = sources.startSettings(local);
+          Optional<Unserved> found =
+              flags == null
+                  ? Optional.empty()
+                  : OwnClientUrls.find(self.id(), self.clientUrls(), flags, new ThisNode(node));
+          return ReadResult.answered(start, clock.nanoTime(), found);
+        });
+    return !ownUrlsRead && (ownUrls.running() || ownUrls.answer() != null);
+  }
+
+  private final class ThisNode implements OwnClientUrls.Node {
+    private final LocalSource node;
+
+    ThisNode(LocalSource node) {
+      this.node = node;
+    }
+
+    @Override
+    public List<InetAddress> ownAddresses(ClientUrl url)
+        throws IOException, TimeoutException, InterruptedException {
+      List<InetAddress> own = new ArrayList<>();
+      HostResolver resolver = new HostResolver(url, NameService.SYSTEM);
+      for (InetSocketAddress each : resolver.addresses(sources.timeout().toNanos())) {
+        if (NetworkInterface.getByInetAddress(each.getAddress()) == null) {
+          return List.of();
+        }
+        own.add(each.getAddress());
+      }
+      return own;
+    }
+
+    @Override
+    public List<InetAddress> listeners(int port) throws IOException {
+      return node.connections().read(Set.of(port), List.of()).stream()
+          .filter(tcp -> tcp.state() == TcpConnection.State.LISTENING)
+          .map(tcp -> InetAddress.ofLiteral(tcp.localAddress()))
+          .toList();
+    }
+
+    @Override
+    public boolean refuses(ClientUrl url) throws InterruptedException {
+      return ladder(url.toString()).climb(Rung.TCP, "").failedWith(Kind.REFUSED);
+    }
+  }
+
+  private boolean refreshClimbs(ClusterWindow window) {
     List<Target> targets = targets(window);
     wantedSince = targets.equals(wanted) ? wantedSince : clock.nanoTime();
     if (targets.isEmpty() && !wanted.isEmpty()) {
@@ -313,5 +400,6 @@ final class LadderSampler implements AutoCloseable {
   @Override
   public void close() {
     request.cancel();
+    ownUrls.cancel();
   }
 }

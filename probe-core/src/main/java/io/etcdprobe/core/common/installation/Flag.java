@@ -14,9 +14,13 @@ import org.jspecify.annotations.Nullable;
  */
 record Flag(String name, @Nullable String value) {
 
+  private static final String LISTEN_URL = "https?://(?:localhost|[0-9.]{7,15}):[0-9]{1,5}";
+
   /** Allows no character that has a meaning in sed's scripts or in YAML. */
   private static final Pattern SAFE =
-      Pattern.compile("--([a-z0-9][a-z0-9-]*)(?:=([\\w-][\\w.=-]*))?");
+      Pattern.compile(
+          "--([a-z0-9][a-z0-9-]*)(?:=([\\w-][\\w.=-]*|(?<=^--listen-client-urls=)URL(?:,URL){0,32}))?"
+              .replace("URL", LISTEN_URL));
 
   /** Parses {@code --name=value} or {@code --name}. Returns empty if a script cannot contain it. */
   static Optional<Flag> of(String argument) {

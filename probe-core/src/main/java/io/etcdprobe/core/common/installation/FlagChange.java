@@ -40,7 +40,8 @@ record FlagChange(Installation here, Step step) {
               ? Optional.of(restarting(editUnit(empty)))
               : edit.map(this::restarting);
       case K3S, RKE2 ->
-          changes.size() == 1 && changes.getFirst().value() != null
+          // A comma would split the value in the drop-in's list.
+          changes.size() == 1 && changes.getFirst().argument().matches(".*=[^,]*")
               ? Optional.of(restarting(dropIn(empty, changes.getFirst())))
               : Optional.empty();
       case POD ->

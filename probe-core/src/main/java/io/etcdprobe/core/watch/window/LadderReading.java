@@ -11,14 +11,33 @@ import org.jspecify.annotations.Nullable;
  *
  * @param climbs one for each URL that was tried
  * @param own this node's member; null if its process or its sockets are not visible
+ * @param unserved a client URL of this node's member without a listener; null if there is none
  */
-public record LadderReading(List<Climb> climbs, @Nullable Own own) {
+public record LadderReading(List<Climb> climbs, @Nullable Own own, @Nullable Unserved unserved) {
 
   /** The reading while all members can be reached. */
   public static final LadderReading NONE = new LadderReading(List.of(), null);
 
   public LadderReading {
     climbs = List.copyOf(climbs);
+  }
+
+  /** Creates a reading in which no client URL lacks a listener. */
+  public LadderReading(List<Climb> climbs, @Nullable Own own) {
+    this(climbs, own, null);
+  }
+
+  /**
+   * An advertised client URL that leads to this node, and refuses connections.
+   *
+   * @param id the ID of this node's member
+   * @param missing the same URL with this node's IP address as its host
+   * @param listening the member's {@code --listen-client-urls}
+   */
+  public record Unserved(String id, String url, String missing, List<String> listening) {
+    public Unserved {
+      listening = List.copyOf(listening);
+    }
   }
 
   /**

@@ -290,6 +290,19 @@ class InstallationTest {
   }
 
   @Test
+  void changesTheListenUrls() throws Exception {
+    String urls = "http://localhost:2379,http://10.0.0.2:2379";
+    String flag = "--listen-client-urls=" + urls;
+
+    assertThat(edited(Syntax.VARIABLES, "ETCD_LISTEN_CLIENT_URLS=old\n", flag))
+        .isEqualTo("ETCD_LISTEN_CLIENT_URLS=" + urls + "\n");
+    assertThat(edited(Syntax.MANIFEST, "- etcd\n- --listen-client-urls=old\n", flag))
+        .isEqualTo("- etcd\n- " + flag + "\n");
+    assertThat(Flag.of(flag + ",unix://file:0")).isEmpty();
+    assertThat(Flag.of("--discovery=" + urls)).isEmpty();
+  }
+
+  @Test
   void changesKeysInEtcdsConfigurationFile() throws Exception {
     assertThat(
             edited(Syntax.YAML, "name: m1\nquota-backend-bytes: 0", "--quota-backend-bytes=8000"))

@@ -1,6 +1,7 @@
 package io.etcdprobe.core.watch.rule.raft;
 
 import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.Severity;
@@ -15,6 +16,7 @@ import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.sidecar.PeerReading;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.LadderReading.Own;
+import io.etcdprobe.core.watch.window.LadderReading.Unserved;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import java.util.List;
@@ -34,6 +36,7 @@ record WrongAddresses(MemberInfo member, ClusterWindow cluster) {
                 .or(each::movedHere)
                 .or(each::advertisesAnother)
                 .or(each::advertisesNobody)
+                .or(each::listensElsewhere)
                 .stream())
         .toList();
   }
@@ -191,6 +194,36 @@ record WrongAddresses(MemberInfo member, ClusterWindow cluster) {
         .filter(_ -> takesPart())
         .map(client -> advertises(client.url(), "where no host responds (" + client.result() + ")"))
         .map(Suspicion::asMeasured);
+  }
+
+  private Optional<Suspicion> listensElsewhere() {
+    Unserved found = cluster.membership().node().ladder().unserved();
+    if (found == null || !found.id().equals(member.id())) {
+      return Optional.empty();
+    }
+    String name = member.displayName();
+    List<String> urls =
+        Stream.concat(found.listening().stream(), Stream.of(found.missing()))
+            .map(Step::name)
+            .toList();
+    String add = "add " + urls.getLast() + " to --listen-client-urls";
+    // Another scheme would need certificates, or would open a port without TLS.
+    boolean sameScheme = urls.stream().map(url -> url.startsWith("https:")).distinct().count() == 1;
+    return Optional.of(
+        Suspicion.of(name, Cause.WRONG_ADDRESS, Severity.WARNING)
+            .text(
+                "it advertises the client URL %s (connection refused), but listens only at %s"
+                    .formatted(found.url(), WordList.of(found.listening())))
+            .evidence(Measure.NO_CLIENT_LISTENER, 1, "NETLINK_SOCK_DIAG")
+            .advice(
+                sameScheme
+                    ? Step.changeFlags(
+                        "If clients should connect there, " + add,
+                        name,
+                        List.of("--listen-client-urls=" + String.join(",", urls)))
+                    : Step.of(
+                        "Check whether clients of %s should use TLS. Then %s, and restart it."
+                            .formatted(Step.name(name), add))));
   }
 
   private Suspicion advertises(String url, String problem) {
