@@ -37,6 +37,8 @@ final class AlertKinds {
           critical ? Kind.IN_DANGER : Kind.MAINTENANCE;
       case NAME_LOOKUP -> critical ? Kind.DEGRADED : Kind.MAINTENANCE;
       case APPLY_BACKLOG -> critical ? Kind.IN_DANGER : Kind.DEGRADED;
+      case WRONG_ADDRESS ->
+          Measure.NO_CLIENT_LISTENER.isIn(finding.evidence()) ? Kind.DEGRADED : Kind.MAINTENANCE;
       case BOND_DEGRADED,
           CLOCK,
           FILE_SYSTEM,
@@ -44,8 +46,7 @@ final class AlertKinds {
           NOT_DURABLE,
           PEER_LINK_DOWN,
           SETTINGS_DIFFER,
-          STORAGE_DEGRADED,
-          WRONG_ADDRESS ->
+          STORAGE_DEGRADED ->
           Kind.MAINTENANCE;
       default -> finding.onlySteal() && !critical ? Kind.MAINTENANCE : Kind.DEGRADED;
     };

@@ -364,6 +364,7 @@ class WrongPeerTest {
     assertThat(Assessment.of(history(own, at(150), peer), report(own, at(150))).ongoing())
         .map(each -> each.status() + " " + each.member() + " " + each.cause())
         .containsExactly(Status.WARNING + " m1 " + Cause.WRONG_ADDRESS);
+    assertThat(AlertKinds.of(peer.open(at(150)).getFirst())).isEqualTo(Problem.Kind.DEGRADED);
   }
 
   @Test

@@ -19,7 +19,7 @@ record Flag(String name, @Nullable String value) {
   /** Allows no character that has a meaning in sed's scripts or in YAML. */
   private static final Pattern SAFE =
       Pattern.compile(
-          "--([a-z0-9][a-z0-9-]*)(?:=([\\w-][\\w.=-]*|(?<=^--listen-client-urls=)URL(?:,URL){0,32}))?"
+          "--([a-z0-9][a-z0-9-]*)(?:=([\\w-][\\w.=-]*|(?<=^--listen-client-urls=)URL(?:,URL){0,30}))?"
               .replace("URL", LISTEN_URL));
 
   /** Parses {@code --name=value} or {@code --name}. Returns empty if a script cannot contain it. */
