@@ -381,6 +381,15 @@ public final class EtcdFinder {
     return new MemberCertificates(settings, file -> text(process, file)).chains();
   }
 
+  /** Returns what is wrong with the peer certificates of the running member at an endpoint. */
+  public List<CertificateFault> peerCertificateFaults(URI endpoint) {
+    EtcdProcess process = LocalMembers.serving(endpoint);
+    StartSettings settings = process == null ? null : LocalMembers.settings(process);
+    return process == null || settings == null
+        ? List.of()
+        : new MemberCertificates(settings, process::text).peerFaults();
+  }
+
   /**
    * Returns what is wrong with a member's own certificates, or null if they cannot be read.
    *

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -168,17 +169,25 @@ final class MemberCertificates {
 
   /** Returns what is wrong with the member's own certificates, or null if none can be read. */
   @Nullable List<CertificateFault> faults() {
-    String file = settings.value("peer-cert-file");
-    List<X509Certificate> peer = read(file);
     List<CertificateFault> faults = new ArrayList<>();
-    Stream.of("", "client-", "peer-", "peer-client-").forEach(prefix -> checkKey(prefix, faults));
+    Stream.of("", "client-").forEach(prefix -> checkKey(prefix, faults));
     if (serverFile != null
         && settings.value("client-cert-file") == null
         && lacks(server, CLIENT_AUTH)) {
       faults.add(new CertificateFault(Kind.GATEWAY_USAGE, serverFile, "", "clientAuth"));
     }
+    faults.addAll(peerFaults());
+    return faults.isEmpty() && read(settings.value("peer-cert-file")).isEmpty() ? null : faults;
+  }
+
+  /** Returns what is wrong with the certificates that the member presents to its peers. */
+  List<CertificateFault> peerFaults() {
+    String file = settings.value("peer-cert-file");
+    List<X509Certificate> peer = read(file);
+    List<CertificateFault> faults = new ArrayList<>();
+    Stream.of("peer-", "peer-client-").forEach(prefix -> checkKey(prefix, faults));
     if (file == null || peer.isEmpty()) {
-      return faults.isEmpty() ? null : faults;
+      return faults;
     }
     String ca = settings.value("peer-trusted-ca-file");
     List<X509Certificate> trusted = read(ca);
@@ -197,10 +206,13 @@ final class MemberCertificates {
                 Kind.NAME, file, names.isEmpty() ? "" : WordList.of(names), url.host()));
       }
     }
+    String client = Objects.requireNonNullElse(settings.value("peer-client-cert-file"), file);
+    // Peers without a CA file usually ask for no client certificate.
+    boolean mutual = ca != null;
     if (lacks(peer, SERVER_AUTH)) {
       faults.add(new CertificateFault(Kind.USAGE, file, "", "serverAuth"));
-    } else if (settings.value("peer-client-cert-file") == null && lacks(peer, CLIENT_AUTH)) {
-      faults.add(new CertificateFault(Kind.USAGE, file, "", "clientAuth"));
+    } else if (mutual && lacks(read(client), CLIENT_AUTH)) {
+      faults.add(new CertificateFault(Kind.USAGE, client, "", "clientAuth"));
     }
     return faults;
   }

@@ -99,6 +99,8 @@ public final class FindingImpactText {
               : "Clients on this network path cannot use " + name + ".";
       case WRONG_ADDRESS ->
           "The cluster works, but " + name + " cannot be reached at its listed address.";
+      case CERTIFICATE ->
+          name + " still has a leader, but may drop out after an election or a restart.";
       case NAME_LOOKUP ->
           "Open connections keep working, but " + name + " cannot rejoin after a restart.";
       case PEER_LINK_DOWN ->

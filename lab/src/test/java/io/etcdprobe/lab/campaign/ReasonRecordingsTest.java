@@ -302,6 +302,7 @@ class ReasonRecordingsTest {
     "address-own, m3 address-mismatch, Use 192.0.2.3 again",
     "address-peer, m3 certificate, Compare its addresses",
     "certificate-peer, m3 certificate, includes 192.0.2.3",
+    "usage-own, m2 certificate, both serverAuth and clientAuth",
     "hosts-own, m3 wrong-address, m3.lab.test to 192.0.2.13 in /etc/hosts",
     "hosts-peer, m3 wrong-address, m3.lab.test to 192.0.2.13 in /etc/hosts",
     "starved, m3 member-down, why etcd is down",

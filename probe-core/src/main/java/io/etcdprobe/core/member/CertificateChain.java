@@ -1,7 +1,9 @@
 package io.etcdprobe.core.member;
 
 import io.etcdprobe.core.common.json.Keyed;
+import io.etcdprobe.core.look.CertificateFault;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * A certificate that is in use, with its CA certificates.
@@ -11,9 +13,14 @@ import java.util.List;
  *     For a client certificate from elsewhere, the value is "cluster"
  * @param source the URL or file from which the certificate was read
  * @param certificates the certificate itself, followed by its known CA certificates
+ * @param faults what is wrong with the local member's peer certificates, while it misses a peer
  */
 public record CertificateChain(
-    Use use, String member, String source, List<Certificate> certificates) {
+    Use use,
+    String member,
+    String source,
+    List<Certificate> certificates,
+    List<CertificateFault> faults) {
 
   /** The purpose of a certificate. */
   public enum Use implements Keyed {
@@ -29,10 +36,22 @@ public record CertificateChain(
 
   public CertificateChain {
     certificates = List.copyOf(certificates);
+    // Older recordings lack the faults.
+    faults = List.copyOf(Objects.requireNonNullElse(faults, List.of()));
+  }
+
+  /** Creates a chain without known faults. */
+  public CertificateChain(Use use, String member, String source, List<Certificate> certificates) {
+    this(use, member, source, certificates, List.of());
   }
 
   /** Returns a copy that belongs to the given member. */
   public CertificateChain of(String name) {
-    return new CertificateChain(use, name, source, certificates);
+    return new CertificateChain(use, name, source, certificates, faults);
+  }
+
+  /** Returns a copy with the given faults. */
+  public CertificateChain with(List<CertificateFault> found) {
+    return new CertificateChain(use, member, source, certificates, found);
   }
 }

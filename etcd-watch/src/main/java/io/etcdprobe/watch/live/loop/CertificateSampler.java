@@ -1,12 +1,16 @@
 package io.etcdprobe.watch.live.loop;
 
+import io.etcdprobe.core.look.CertificateFault;
 import io.etcdprobe.core.member.Certificate;
 import io.etcdprobe.core.member.CertificateChain;
 import io.etcdprobe.core.member.CertificateChain.Use;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.member.PeerCertificate;
 import io.etcdprobe.core.member.ReadResult;
+import io.etcdprobe.core.watch.fact.PeerReachability;
+import io.etcdprobe.core.watch.window.MemberWindow;
 import io.etcdprobe.watch.timer.SleepClock;
+import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -32,11 +36,13 @@ final class CertificateSampler implements AutoCloseable {
   private static final Duration SHORTEST = Duration.ofMinutes(1);
   private static final Duration ON_DEMAND = Duration.ofSeconds(30);
   private static final Duration ON_DEMAND_RETRY = Duration.ofSeconds(2);
+  private static final Duration FAULTS = Duration.ofSeconds(5);
 
   private final SleepClock clock;
   private final ClusterMembers members;
   private final boolean onNode;
   private final BackgroundRequest<List<CertificateChain>> files;
+  private final BackgroundRequest<List<CertificateFault>> faults;
 
   /** The certificate requests, by URL. */
   private Map<String, BackgroundRequest<List<Certificate>>> requests = Map.of();
@@ -46,6 +52,7 @@ final class CertificateSampler implements AutoCloseable {
     this.members = members;
     this.onNode = onNode;
     this.files = new BackgroundRequest<>(clock);
+    this.faults = new BackgroundRequest<>(clock);
   }
 
   /** Identifies a member's https URL. The certificate is read from this URL. */
@@ -83,11 +90,12 @@ final class CertificateSampler implements AutoCloseable {
    * @param onDemand whether a {@code can-stop} check is in progress. If so, peer certificates are
    *     read more often.
    */
-  List<CertificateChain> update(Instant now, boolean onDemand) {
+  List<CertificateChain> update(List<MemberWindow> windows, Instant now, boolean onDemand) {
     MemberSource source = source();
     List<Target> targets = targets();
     List<CertificateChain> local = onNode && !targets.isEmpty() ? files(source, now) : List.of();
     List<CertificateChain> chains = new ArrayList<>(local);
+    chains.replaceAll(chain -> chain.use() == Use.PEER ? withFaults(chain, windows) : chain);
     Map<String, BackgroundRequest<List<Certificate>>> current = new LinkedHashMap<>();
     for (Target target : targets) {
       BackgroundRequest<List<Certificate>> request =
@@ -121,6 +129,19 @@ final class CertificateSampler implements AutoCloseable {
       chains.add(own);
     }
     return chains;
+  }
+
+  /** Adds the faults to the local member's peer certificate, but only while it misses a peer. */
+  private CertificateChain withFaults(CertificateChain chain, List<MemberWindow> windows) {
+    if (windows.stream()
+        .filter(each -> each.name().equals(chain.member()))
+        .noneMatch(each -> PeerReachability.missesPeer(each, windows, clock.nanoTime()))) {
+      return chain;
+    }
+    MemberSource source = source();
+    URI endpoint = members.first().endpoint;
+    faults.refresh(FAULTS.toNanos(), FAULTS.toNanos(), () -> source.certificateFaults(endpoint));
+    return chain.with(Objects.requireNonNullElse(faults.answer(), List.of()));
   }
 
   private static boolean same(CertificateChain one, CertificateChain other) {
@@ -171,12 +192,15 @@ final class CertificateSampler implements AutoCloseable {
 
   /** Returns whether a request is in progress. */
   boolean busy() {
-    return files.running() || requests.values().stream().anyMatch(BackgroundRequest::running);
+    return files.running()
+        || faults.running()
+        || requests.values().stream().anyMatch(BackgroundRequest::running);
   }
 
   @Override
   public void close() {
     files.cancel();
+    faults.cancel();
     requests.values().forEach(BackgroundRequest::cancel);
   }
 }

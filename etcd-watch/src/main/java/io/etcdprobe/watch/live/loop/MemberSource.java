@@ -1,6 +1,7 @@
 package io.etcdprobe.watch.live.loop;
 
 import io.etcdprobe.core.availability.StopHold;
+import io.etcdprobe.core.look.CertificateFault;
 import io.etcdprobe.core.member.Alarm;
 import io.etcdprobe.core.member.ApiServerKeys;
 import io.etcdprobe.core.member.Certificate;
@@ -100,6 +101,9 @@ public interface MemberSource extends AutoCloseable {
 
   /** Reads the certificate files of the member at an endpoint, which must run on this machine. */
   ReadResult<List<CertificateChain>> certificateFiles(URI endpoint) throws InterruptedException;
+
+  /** Looks for faults in the peer certificate files of that member. */
+  ReadResult<List<CertificateFault>> certificateFaults(URI endpoint);
 
   /**
    * Returns the monotonic time at which the member last announced a shutdown, or null if it has

@@ -3,6 +3,7 @@ package io.etcdprobe.watch.live.loop;
 import io.etcdprobe.core.availability.StopHold;
 import io.etcdprobe.core.common.timing.NanoClock;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.look.CertificateFault;
 import io.etcdprobe.core.member.Alarm;
 import io.etcdprobe.core.member.ApiServerKeys;
 import io.etcdprobe.core.member.Certificate;
@@ -377,6 +378,13 @@ final class RemoteSource implements MemberSource {
     return chains == null
         ? ReadResult.failed(now, now, new ReadError(ReadError.Kind.OTHER, "no process is visible"))
         : ReadResult.answered(now, now, chains);
+  }
+
+  @Override
+  public ReadResult<List<CertificateFault>> certificateFaults(URI endpoint) {
+    long now = clock.nanoTime();
+    return ReadResult.answered(
+        now, now, LocalMachine.SYSTEM.finder().peerCertificateFaults(endpoint));
   }
 
   @Override

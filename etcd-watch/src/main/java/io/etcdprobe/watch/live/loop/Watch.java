@@ -724,7 +724,7 @@ public final class Watch implements AutoCloseable {
         wallClock.look(now, 1_000_000 * wall.toEpochMilli()),
         apiServers,
         revisions.update(windows, membership, apiServers, !alarms.isEmpty(), now),
-        certificates.update(wall, inspecting(now)),
+        certificates.update(windows, wall, inspecting(now)),
         data.latest());
   }
 

@@ -1,6 +1,7 @@
 package io.etcdprobe.watch.live.loop;
 
 import io.etcdprobe.core.availability.StopHold;
+import io.etcdprobe.core.look.CertificateFault;
 import io.etcdprobe.core.member.ApiServerKeys;
 import io.etcdprobe.core.member.Certificate;
 import io.etcdprobe.core.member.CertificateChain;
@@ -61,6 +62,11 @@ interface PollingOnlySource extends MemberSource {
 
   @Override
   default ReadResult<List<CertificateChain>> certificateFiles(URI endpoint) {
+    return refused();
+  }
+
+  @Override
+  default ReadResult<List<CertificateFault>> certificateFaults(URI endpoint) {
     return refused();
   }
 

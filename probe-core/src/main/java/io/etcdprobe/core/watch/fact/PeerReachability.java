@@ -133,6 +133,22 @@ public enum PeerReachability {
         .findFirst();
   }
 
+  /**
+   * Returns whether a member has no connection to a peer that responds to us, or shows no leader
+   * while that peer has one.
+   */
+  public static boolean missesPeer(MemberWindow member, List<MemberWindow> all, long now) {
+    RaftReading own = Lookback.fresh(member.raft(), now);
+    boolean left = !member.raft().isEmpty() && (own == null || !own.hasLeader());
+    return all.stream()
+        .filter(peer -> !peer.is(member))
+        .anyMatch(peer -> {
+          RaftReading raft = Lookback.fresh(peer.raft(), now);
+          return raft != null
+              && (left ? raft.hasLeader() : LinkHeartbeats.disconnected(member, peer.id()));
+        });
+  }
+
   /** Returns whether the last request failed because this machine has no route to the member. */
   public static boolean noRoute(MemberWindow member) {
     ReadError error = member.raft().isEmpty() ? null : member.raft().getLast().error();

@@ -9,6 +9,7 @@ import io.etcdprobe.core.finding.Impact.Effect;
 import io.etcdprobe.core.finding.Impact.LocalApiServer;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.member.ApiServer;
+import io.etcdprobe.core.member.RaftReading;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.Facts;
@@ -183,6 +184,11 @@ final class ImpactJudge {
         : 0;
   }
 
+  private boolean hasLeader() {
+    RaftReading raft = member == null ? null : Lookback.fresh(member.raft(), cluster.nowNanos());
+    return raft != null && raft.hasLeader();
+  }
+
   private boolean hasApiServer() {
     return member != null && facts.apiServers().on(member).isPresent();
   }
@@ -222,7 +228,9 @@ final class ImpactJudge {
               COMPACTION,
               MAINTENANCE ->
               severity == Severity.INFO ? latency() : delay();
-          case MEMBER_DOWN, NOT_SERVING, NOT_STARTED, ADDRESS_MISMATCH, CERTIFICATE -> redundancy();
+          case MEMBER_DOWN, NOT_SERVING, NOT_STARTED, ADDRESS_MISMATCH -> redundancy();
+          case CERTIFICATE ->
+              severity != Severity.CRITICAL && hasLeader() ? Effect.IMPLIED : redundancy();
           case NAME_LOOKUP ->
               member != null && facts.of(member).unresponsive() ? redundancy() : Effect.IMPLIED;
           default -> Effect.IMPLIED;

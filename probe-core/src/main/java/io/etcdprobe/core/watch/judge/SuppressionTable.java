@@ -162,6 +162,9 @@ public final class SuppressionTable {
               .on(Suppression.Scope.ANY_MEMBER)
               .when(CAUSE_IS_MEASURED)
               .because("the other followers look for the member at its old address"),
+          row(Set.of(Cause.CERTIFICATE), Set.of(Cause.PEER_LINK_DOWN))
+              .on(Suppression.Scope.ANY_MEMBER)
+              .because("a link stays down if one end rejects the other's certificate"),
           row(Set.of(Cause.NAME_LOOKUP), Set.of(NOT_SERVING))
               .because("a starting member serves no clients until it finds its peers"),
           row(Set.of(MEMBER_DOWN), Set.of(CPU_STARVED, UNRESPONSIVE, NOT_SERVING))

@@ -9,13 +9,16 @@ import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.look.CertificateFault;
 import io.etcdprobe.core.member.Certificate;
 import io.etcdprobe.core.member.CertificateChain;
 import io.etcdprobe.core.member.CertificateChain.Use;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.fact.PeerReachability;
 import io.etcdprobe.core.watch.rule.Rule;
 import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.core.watch.window.MemberWindow;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,13 +28,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reports certificates that have expired or whose renewal is overdue ({@link Certificate}). Open
  * connections keep working after a certificate expires, so the problem stays hidden until a client
  * or peer reconnects. A problem with a CA or with a client certificate that is not from a member's
- * node is reported for the cluster.
+ * node is reported for the cluster. Also reports a faulty peer certificate of the local member.
  */
 public final class CertificateRule implements Rule {
 
@@ -70,9 +74,43 @@ public final class CertificateRule implements Rule {
         }
       }
     }
-    return byMember.entrySet().stream()
-        .map(entry -> suspicion(entry.getKey(), entry.getValue(), now))
+    return Stream.concat(
+            byMember.entrySet().stream()
+                .map(entry -> suspicion(entry.getKey(), entry.getValue(), now)),
+            facts.window().certificates().stream().flatMap(chain -> faulty(chain, facts)))
         .toList();
+  }
+
+  /** A fault needs a symptom, because the peers' settings decide whether they reject it. */
+  private static Stream<Suspicion> faulty(CertificateChain chain, Facts facts) {
+    List<MemberWindow> all = facts.window().members();
+    return all.stream()
+        .filter(member -> !chain.faults().isEmpty() && member.name().equals(chain.member()))
+        .filter(member -> PeerReachability.missesPeer(member, all, facts.window().nowNanos()))
+        .map(member ->
+            Suspicion.of(
+                    member,
+                    Cause.CERTIFICATE,
+                    facts.cannotSpare(member) ? Severity.CRITICAL : Severity.WARNING)
+                .text(
+                    "it is not connected to all peers, and its peer certificate "
+                        + defect(chain.faults().getFirst()))
+                .evidence("certificate_faults", chain.faults().size(), chain.source())
+                .advice(
+                    CertificateFault.fixes(chain.faults()).stream()
+                        .map(fix -> fix.on(member.name()))
+                        .toList())
+                .asMeasured()
+                .after(Thresholds.CONFIRM_NANOS));
+  }
+
+  private static String defect(CertificateFault fault) {
+    return switch (fault.kind()) {
+      case KEY -> "has no usable key";
+      case ISSUER -> "is not from a CA that it trusts";
+      case NAME -> "lacks the host of its peer URL";
+      case USAGE, GATEWAY_USAGE -> "lacks the usage " + fault.needs();
+    };
   }
 
   private static Suspicion suspicion(String member, List<Due> found, Instant now) {

@@ -8,10 +8,13 @@ import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.installation.Shell;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.look.CertificateFault;
 import io.etcdprobe.core.member.Certificate;
 import io.etcdprobe.core.member.CertificateChain;
 import io.etcdprobe.core.member.CertificateChain.Use;
+import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.judge.ClusterJudge;
@@ -26,6 +29,7 @@ import io.etcdprobe.testing.Steps;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,6 +54,34 @@ class CertificateRuleTest {
 
   private static List<Suspicion> found(CertificateChain... chains) {
     return Samples.judge(RecordBuilder.from(HEALTHY).with("certificates", List.of(chains)).build());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 0, false", "0, 0, true", "0, 15, false"})
+  void blamesAFaultOnlyWhileTheMemberMissesAPeerThatResponds(
+      double connected, int downSeconds, boolean blamed) {
+    ClusterWindow cluster =
+        cluster(
+            leader().healthy(20),
+            Samples.follower("m2")
+                .byLabel(EtcdMetric.ACTIVE_PEERS, Map.of("leader", 1.0, "m3", connected))
+                .healthy(20),
+            Samples.follower("m3")
+                .healthy(20 - downSeconds)
+                .silent(ReadError.Kind.REFUSED, downSeconds));
+    CertificateChain faulty =
+        chain(Use.PEER, "m2", certificate("m2", "ca", "P365D", "P300D"))
+            .with(
+                List.of(
+                    new CertificateFault(
+                        CertificateFault.Kind.USAGE, "/m2.crt", "", "clientAuth")));
+
+    assertThat(
+            Samples.judge(
+                RecordBuilder.from(cluster).with("certificates", List.of(faulty)).build()))
+        .filteredOn(each -> each.cause() != Cause.MEMBER_DOWN)
+        .map(each -> each.member() + " " + each.cause().key())
+        .isEqualTo(blamed ? List.of("m2 certificate") : List.of());
   }
 
   @ParameterizedTest
