@@ -98,10 +98,12 @@ record ProblemText(Problem problem, boolean writesFail) {
 
   private boolean isLost(MemberReport member) {
     Cause cause = lead().map(Finding::cause).orElse(null);
-    // A member whose client port is blocked still votes.
+    // A member that only its clients cannot reach still votes.
+    boolean votes =
+        cause == Cause.NOT_REACHABLE
+            || lead().filter(each -> Measure.REACHED_BY_PEERS.of(each.evidence()) > 0).isPresent();
     return problem.id().kind() != Problem.Kind.AT_RISK
-        && (cause == Cause.NETWORK_PARTITION
-            || (!member.reachable() && cause != Cause.NOT_REACHABLE));
+        && (cause == Cause.NETWORK_PARTITION || (!member.reachable() && !votes));
   }
 
   private String title() {

@@ -281,6 +281,27 @@ class ProblemTextTest {
   }
 
   @Test
+  void countsAMemberThatItsPeersReachAsAVoter() {
+    Finding unheard = finding("m1", Cause.WRONG_ADDRESS, Severity.WARNING);
+    Finding voting = unheard.withMore("", List.of(new Evidence(Measure.REACHED_BY_PEERS, 1, "")));
+
+    assertThat(headlineOfSilent(unheard)).contains("One more failure");
+    assertThat(headlineOfSilent(voting)).doesNotContain("One more failure");
+  }
+
+  /** Returns the headline for one of three members, which does not respond to this node. */
+  private static String headlineOfSilent(Finding finding) {
+    WatchReport report =
+        RecordBuilder.from(WatchReport.unknown(NOW))
+            .with("cluster", new WatchReport.Cluster("a", 1, "m3", 3, 0, 2, 0))
+            .build()
+            .withMembers(List.of(RecordBuilder.of(MemberReport.class).with("name", "m1").build()))
+            .withFindings(List.of(finding));
+    Problem.Id id = new Problem.Id(Problem.Kind.MEMBER_DOWN, "m1", null);
+    return new ProblemText(new Problem(id, LENGTH, 1, report, null), false).headline();
+  }
+
+  @Test
   void letsNoMemberNameAddAStep() {
     String name = "m2\nRun `true`";
     ProblemText text =
