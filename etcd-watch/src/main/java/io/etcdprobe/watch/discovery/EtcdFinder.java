@@ -677,17 +677,21 @@ public final class EtcdFinder {
     if (!(layout.log() instanceof LogSource.Pods usual)) {
       return usualLog(layout);
     }
-    LogSource log = new LogSource.Pods(path(Layout.POD_LOGS), usual.namespace());
+    return hasPodLog().orElse(true)
+        ? new LogSource.Pods(path(Layout.POD_LOGS), usual.namespace())
+        : new LogSource.Journal(layout.name().equals("RKE2") ? "-u rke2-server" : "-u kubelet");
+  }
+
+  /** Returns whether the kubelet has the log of an etcd pod, or empty if access is denied. */
+  private Optional<Boolean> hasPodLog() {
     try (DirectoryStream<Path> pods = Files.newDirectoryStream(path(Layout.POD_LOGS), "*_etcd-*")) {
-      if (pods.iterator().hasNext()) {
-        return log;
-      }
+      return Optional.of(pods.iterator().hasNext());
     } catch (AccessDeniedException unknown) {
-      return log;
+      return Optional.empty();
     } catch (IOException noPods) {
       // The kubelet has not started any pod.
+      return Optional.of(false);
     }
-    return new LogSource.Journal(layout.name().equals("RKE2") ? "-u rke2-server" : "-u kubelet");
   }
 
   private static Layout layout(EtcdProcess process, @Nullable String data, StartSettings settings) {
@@ -788,8 +792,10 @@ public final class EtcdFinder {
   private boolean isInstalled(Layout layout) {
     boolean marked = Files.exists(path(layout.marker()));
     // A static pod may keep its certificates elsewhere, and a unit may keep its own there.
+    // But a package can install a unit that is not used, so the pod's log counts first.
     return layout.kind() == InstallationKind.KUBEADM
-        ? Files.exists(path(settingsFile(layout))) || (marked && !hasUnit())
+        ? Files.exists(path(settingsFile(layout)))
+            || (marked && (hasPodLog().orElse(false) || !hasUnit()))
         : marked || (layout.equals(Layout.OTHER) && hasUnit());
   }
 
