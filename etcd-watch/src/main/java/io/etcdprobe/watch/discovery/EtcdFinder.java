@@ -791,16 +791,14 @@ public final class EtcdFinder {
 
   private boolean isInstalled(Layout layout) {
     boolean marked = Files.exists(path(layout.marker()));
-    // A static pod may keep its certificates elsewhere, and a unit may keep its own there.
-    // But a package can install a unit that is not used, so the pod's log counts first.
-    return layout.kind() == InstallationKind.KUBEADM
-        ? Files.exists(path(settingsFile(layout)))
-            || (marked && (hasPodLog().orElse(false) || !hasUnit()))
-        : marked || (layout.equals(Layout.OTHER) && hasUnit());
-  }
-
-  private boolean hasUnit() {
-    return !new RootSettings(this, "etcd").unitText().isEmpty();
+    RootSettings unit = new RootSettings(this, "etcd");
+    if (layout.kind() != InstallationKind.KUBEADM) {
+      return marked || (layout.equals(Layout.OTHER) && !unit.unitText().isEmpty());
+    }
+    // A static pod may keep its certificates elsewhere, and a unit may keep its own there. But a
+    // package can install a unit that nobody uses, so the unit alone proves nothing.
+    return Files.exists(path(settingsFile(layout)))
+        || (marked && (hasPodLog().orElse(false) || !unit.mayUse(layout.marker())));
   }
 
   /** Returns the file with a layout's settings. A stopped static pod's manifest may be moved. */

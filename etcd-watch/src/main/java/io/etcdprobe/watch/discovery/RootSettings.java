@@ -7,6 +7,7 @@ import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.fsync.host.ForeignFiles;
 import io.etcdprobe.watch.client.start.StartSettings;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -49,6 +50,17 @@ record RootSettings(EtcdFinder finder, String unit) {
         .flatMap(directory -> Stream.ofNullable(finder.text(directory + unit + ".service")))
         .findFirst()
         .orElse("");
+  }
+
+  /**
+   * Returns whether the unit may be what the certificates in a directory are for. That is so if its
+   * files name the directory, or if the directory has no server certificate, as with an external
+   * etcd.
+   */
+  boolean mayUse(String certificates) {
+    return !unitText().isEmpty()
+        && (withUnit(List.of()).stream().anyMatch(text -> text.contains(certificates))
+            || !Files.exists(finder.path(certificates + "/server.crt")));
   }
 
   /** Returns the first environment file that the unit names, or an empty string. */
@@ -172,7 +184,12 @@ record RootSettings(EtcdFinder finder, String unit) {
    * wins.
    */
   private List<String> texts() {
-    List<String> texts = new ArrayList<>(read(finder.installedLayouts().map(finder::settingsFile)));
+    return withUnit(read(finder.installedLayouts().map(finder::settingsFile)));
+  }
+
+  /** Appends the unit's files, and the files that any of them names. */
+  private List<String> withUnit(List<String> first) {
+    List<String> texts = new ArrayList<>(first);
     texts.addAll(read(UNIT_DIRECTORIES.reversed().stream().flatMap(this::unitFiles)));
     texts.addAll(read(values(ENVIRONMENT_FILE, texts)));
     texts.addAll(read(values(CONFIG_FILE, texts)));

@@ -55,19 +55,27 @@ class InstallationsTest {
         .isEqualTo("m3");
   }
 
-  @Test
-  void aUnitWithCertificatesInKubeadmsDirectoryIsNotKubeadm(@TempDir Path root) throws IOException {
+  @ParameterizedTest
+  @CsvSource({
+    "server.crt, ExecStart=etcd --cert-file=/etc/kubernetes/pki/etcd/server.crt, SYSTEMD",
+    "ca.crt, ExecStart=etcd --cert-file=/etc/etcd/server.crt, SYSTEMD",
+    "server.crt, ExecStart=etcd, KUBEADM"
+  })
+  void tellsAUnitFromAStaticPodThatHasLeftOnlyItsCertificates(
+      String certificate, String start, InstallationKind kind, @TempDir Path root)
+      throws IOException {
     Files.createDirectories(root.resolve("var/lib/etcd/member"));
-    Files.createDirectories(root.resolve("etc/kubernetes/pki/etcd"));
+    Files.createFile(
+        Files.createDirectories(root.resolve("etc/kubernetes/pki/etcd")).resolve(certificate));
     Path units = Files.createDirectories(root.resolve("etc/systemd/system"));
-    Files.writeString(units.resolve("etcd.service"), "[Service]\n");
+    Files.writeString(units.resolve("etcd.service"), "[Service]\n" + start + "\n");
     EtcdFinder finder = new EtcdFinder(root);
 
     assertThat(
             new Installations(finder, Shell.UNKNOWN)
                 .of(requireNonNull(finder.ofNode()).etcd())
                 .kind())
-        .isEqualTo(InstallationKind.SYSTEMD);
+        .isEqualTo(kind);
   }
 
   @ParameterizedTest
