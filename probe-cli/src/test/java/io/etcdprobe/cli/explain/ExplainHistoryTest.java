@@ -11,6 +11,7 @@ import io.etcdprobe.core.finding.Contributor;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.LoadSource;
+import io.etcdprobe.core.finding.ProcessExit;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.HistoryInterval;
@@ -106,6 +107,23 @@ class ExplainHistoryTest {
     assertThat(explain())
         .startsWith("CRITICAL No quorum for 1m (m2 and m3 missing); m2, m3: member down")
         .contains("culprit m2 and m3");
+  }
+
+  @Test
+  void doesNotGiveOneMembersExitStatusToBothMembersThatAreDown() throws IOException {
+    incident(
+        "20261201T031000Z",
+        List.of(),
+        lasting(Finding.CLUSTER, Cause.NO_LEADER, Severity.CRITICAL),
+        exited("m2", new ProcessExit(ProcessExit.Kind.STOPPED, 15)),
+        exited("m3", new ProcessExit(ProcessExit.Kind.FAILED, 2)));
+
+    assertThat(explain()).contains("m2, m3: member down (");
+  }
+
+  private static RecordedFinding exited(String member, ProcessExit exit) {
+    RecordedFinding down = lasting(member, Cause.MEMBER_DOWN, Severity.CRITICAL);
+    return new RecordedFinding(exit.addTo(down.finding()), down.from(), down.to());
   }
 
   @Test

@@ -103,7 +103,7 @@ record IncidentText(
             .map(Headline::title)
             .filter(title -> title.startsWith(culprit.member() + " "))
             .map(title -> title.substring(culprit.member().length()))
-            .orElse(": " + incident.why(culprit));
+            .orElse(": " + (members.size() > 1 ? culprit.why() : incident.why(culprit)));
     return members.stream().map(layout::name).collect(Collectors.joining(", "))
         + cause
         + " "
