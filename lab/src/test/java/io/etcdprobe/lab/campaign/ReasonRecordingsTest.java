@@ -311,6 +311,7 @@ class ReasonRecordingsTest {
     "new-connections-peer, m1 not-reachable, conntrack",
     "peer-port-dropped, m3 network-partition, Allow TCP port 2380 of m3",
     "one-link-leader, m1 network-partition, between m1 and",
+    "blackhole-own, m3 network-partition, blackhole route",
     "unplugged, m3 member-down, Start the node of m3",
     "backoff-leader, m3 network-partition, close its peer connections",
     "backoff-receiver, m3 follower-lagging, connections to it are stuck",

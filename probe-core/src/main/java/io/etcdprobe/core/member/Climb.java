@@ -105,6 +105,11 @@ public record Climb(
     return error != null && error.kind() == kind;
   }
 
+  /** Returns whether a blackhole route took the connection, which gives EINVAL (ip-route(8)). */
+  public boolean discarded() {
+    return failedAt(Rung.ROUTE) && result().equals("invalid argument");
+  }
+
   /** Returns whether a process has the port, because the TCP connection was made. */
   public boolean connected() {
     return switch (rung) {

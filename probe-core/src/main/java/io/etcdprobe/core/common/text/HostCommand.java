@@ -49,6 +49,7 @@ public enum HostCommand {
   ADDRESSES("ip -brief address"),
   INTERFACE_ERRORS("ip -s link"),
   LINK_CHANGES("ip monitor link route"),
+  BLACKHOLE_ROUTES("ip route show table all type blackhole"),
   REMOVE_ROUTE("sudo ip route del SUBNET dev INTERFACE"),
   CLEAR_CACHED_MTU("sudo ip route flush cache"),
   MTU_PROBING("sudo sysctl -w net.ipv4.tcp_mtu_probing=1"),

@@ -39,8 +39,8 @@ public final class ClimbSteps {
     return switch (climb.rung()) {
       case NAME -> lookUp(List.of(climb), cluster);
       case ROUTE ->
-          climb.detour() != null
-              ? detour(climb, cluster)
+          climb.detour() != null || climb.discarded()
+              ? wrongRoute(climb, cluster)
               : List.of(Step.of("Restore the route from %s to %s.".formatted(here, host)));
       case NEIGHBOR ->
           List.of(
@@ -73,11 +73,21 @@ public final class ClimbSteps {
     };
   }
 
-  /** Returns the fix for a route that leads to the wrong interface, or no step without one. */
-  public static List<Step> detour(Climb climb, ClusterWindow cluster) {
+  /**
+   * Returns the fix for a route that discards the packets or leads to the wrong interface, or no
+   * step without one.
+   */
+  public static List<Step> wrongRoute(Climb climb, ClusterWindow cluster) {
     Climb.Detour detour = climb.detour();
     if (detour == null) {
-      return List.of();
+      return climb.discarded()
+          ? List.of(
+              Step.run(
+                      "A blackhole route discards peer traffic. Unless that is intended, remove it"
+                          + " with \"ip route del\". To list such routes",
+                      HostCommand.BLACKHOLE_ROUTES)
+                  .on(cluster.localMember().map(MemberWindow::name).orElse(null)))
+          : List.of();
     }
     String device = Step.name(detour.device());
     return List.of(

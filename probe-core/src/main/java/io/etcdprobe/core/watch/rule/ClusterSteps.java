@@ -121,20 +121,19 @@ public final class ClusterSteps {
         WordList.of(missing.stream().map(each -> Step.name(each.name())).sorted().toList());
     Step peers =
         Step.of("Check whether the nodes of " + names + " are up, and start those that are down.");
-    List<Step> detours =
+    PeerReading links = Lookback.last(local.local().connections());
+    boolean unplugged = links != null && links.device() != null && !links.device().carrier();
+    List<Step> routes =
         missing.stream()
             .flatMap(each -> Reach.peer(each.id(), facts.window()).stream())
-            .flatMap(each -> ClimbSteps.detour(each, facts.window()).stream())
+            .flatMap(each -> ClimbSteps.wrongRoute(each, facts.window()).stream())
             .distinct()
             .toList();
-    if (!detours.isEmpty()) {
+    if (!routes.isEmpty()) {
       return Step.concat(
-          detours, List.of(Step.of("If the route is right, start the nodes of " + names + ".")));
+          routes, List.of(Step.of("If the route is right, start the nodes of " + names + ".")));
     }
-    PeerReading links = Lookback.last(local.local().connections());
-    boolean own =
-        (links != null && links.device() != null && !links.device().carrier())
-            || missing.stream().anyMatch(PeerReachability::noRoute);
+    boolean own = unplugged || missing.stream().anyMatch(PeerReachability::noRoute);
     Step link =
         Step.run(
                 (own ? "Check" : "If they are up, check")

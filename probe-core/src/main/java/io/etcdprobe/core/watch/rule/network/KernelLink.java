@@ -153,7 +153,7 @@ record KernelLink(MemberWindow local, PathState state, Facts facts) implements L
     // A wrong route of this node comes first, whichever member seems to be at fault.
     List<Step> detour =
         Reach.peer(state.path().peer(), facts.window())
-            .map(port -> ClimbSteps.detour(port, facts.window()))
+            .map(port -> ClimbSteps.wrongRoute(port, facts.window()))
             .orElse(List.of());
     return detour.isEmpty()
         ? found
