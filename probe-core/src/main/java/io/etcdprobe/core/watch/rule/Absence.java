@@ -53,9 +53,9 @@ public final class Absence {
               ? List.of(
                   Step.of("Start etcd on " + Step.name(down) + ".")
                       .then(Step.check("To see why it is down", down)))
-              : findReason(down, member);
+              : findReason(down, member, facts.refusing().contains(down));
       return needsSetup(absent, member != null && member.neverStarted())
-          .advice(Step.concat(first, giveUp(id, facts, false)));
+          .advice(Step.concat(first, giveUp(id, facts, justLeft(id, cluster))));
     }
     List<Step> steps = new ArrayList<>();
     String text = absent.text();
@@ -113,12 +113,20 @@ public final class Absence {
         });
   }
 
-  private static List<Step> findReason(String name, @Nullable MemberInfo member) {
+  /** Returns whether a member has responded in the last minute. */
+  private static boolean justLeft(String id, ClusterWindow cluster) {
+    return cluster.members().stream()
+        .filter(each -> each.id().equals(id) && each.everAnswered())
+        .anyMatch(each ->
+            Lookback.failing(each.raft(), cluster.nowNanos()) <= Thresholds.LONG_WINDOW_NANOS);
+  }
+
+  private static List<Step> findReason(String name, @Nullable MemberInfo member, boolean nodeUp) {
     Step look =
         Step.check(
-            "If "
-                + Step.name(name)
-                + " should run, make sure that its node is up. Then see why etcd is down",
+            "If %s should run, %s why etcd is down"
+                .formatted(
+                    Step.name(name), nodeUp ? "see" : "make sure that its node is up. Then see"),
             name);
     return member != null && member.neverStarted()
         ? List.of(
@@ -132,13 +140,14 @@ public final class Absence {
   /**
    * Returns how to give up a member. A removal must be committed like any write.
    *
-   * @param local whether the member is this node's, so that its node is not gone
+   * @param mayReturn whether it is this node's member or has only just left, so that it is too
+   *     early to remove it
    */
-  private static List<Step> giveUp(String id, Facts facts, boolean local) {
+  private static List<Step> giveUp(String id, Facts facts, boolean mayReturn) {
     if (id.isEmpty() || !facts.quorum().known() || facts.quorum().serving() == 0) {
       return List.of();
     }
-    if (local && facts.quorum().margin() >= 0) {
+    if (mayReturn && facts.quorum().margin() >= 0) {
       return List.of();
     }
     boolean commits =

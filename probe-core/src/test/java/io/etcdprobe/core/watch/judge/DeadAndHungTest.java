@@ -111,9 +111,9 @@ class DeadAndHungTest {
   @Test
   void offersToRemoveADeadMemberOnlyWhileWritesCommit() {
     m2.state("StateFollower", "leader");
-    m3.silent(ReadError.Kind.REFUSED, 8);
+    m3.silent(ReadError.Kind.REFUSED, 70);
     m1.byLabel(EtcdMetric.ACTIVE_PEERS, Map.of("m3", 0.0));
-    assertThat(offersRemoval(Samples.cluster(m1.healthy(8), m2.healthy(8), m3))).isTrue();
+    assertThat(offersRemoval(Samples.cluster(m1.healthy(70), m2.healthy(70), m3))).isTrue();
 
     m3.silent(ReadError.Kind.REFUSED, 3);
     assertThat(offersRemoval(Samples.cluster(m1.hanging(3), m2.hanging(3), m3))).isFalse();
@@ -121,10 +121,10 @@ class DeadAndHungTest {
 
   @Test
   void doesNotOfferToRemoveADeadMemberWhileAnotherHangs() {
-    m2.state("StateFollower", "leader").healthy(5).unsynced(1).committed(101).hanging(3);
-    m3.silent(ReadError.Kind.REFUSED, 8);
+    m2.state("StateFollower", "leader").healthy(67).unsynced(1).committed(101).hanging(3);
+    m3.silent(ReadError.Kind.REFUSED, 70);
     m1.byLabel(EtcdMetric.ACTIVE_PEERS, Map.of("m3", 0.0));
-    ClusterWindow cluster = Samples.cluster(m1.healthy(8), m2, m3);
+    ClusterWindow cluster = Samples.cluster(m1.healthy(70), m2, m3);
 
     assertThat(stalled(cluster)).containsExactly("m2");
     assertThat(offersRemoval(cluster)).isFalse();

@@ -102,11 +102,20 @@ class ClusterStepsTest {
 
   @Test
   void coversReturnAndRemovalOfAMemberThatIsDown() {
-    Samples down = follower("m2").healthy(20).silent(ReadError.Kind.REFUSED, 3);
+    Samples down = follower("m2").healthy(20).silent(ReadError.Kind.REFUSED, 70);
 
-    assertThat(Steps.flat(only(leader().healthy(23), down, follower("m3").healthy(23)).advice()))
+    assertThat(Steps.flat(only(leader().healthy(90), down, follower("m3").healthy(90)).advice()))
         .contains("`sudo etcd-probe check`", "gone for good", "member remove m2`")
         .doesNotContain("journalctl");
+  }
+
+  @Test
+  void doesNotOfferToRemoveAMemberThatHasJustLeft() {
+    Samples down = follower("m2").healthy(20).silent(ReadError.Kind.REFUSED, 17);
+
+    assertThat(Steps.flat(only(leader().healthy(37), down, follower("m3").healthy(37)).advice()))
+        .contains("`sudo etcd-probe check`")
+        .doesNotContain("member remove");
   }
 
   @Test
