@@ -5,7 +5,9 @@ import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Doubt;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Measure;
+import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +55,17 @@ public record TopicStatus(WatchReport watch) {
         .findFirst();
   }
 
+  /** Returns the members that are cut off from their peers, and so do not count for the quorum. */
+  public List<String> cutOff() {
+    return watch.findings().stream()
+        .filter(each -> each.cause() == Cause.NETWORK_PARTITION && !each.isolated())
+        .filter(each -> each.severity() != Severity.INFO)
+        .map(Finding::member)
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
   private @Nullable Status quorum() {
     boolean led = !watch.cluster().leader().isEmpty();
     int silent = watch.members().size() - watch.respondingCount();
@@ -67,7 +80,7 @@ public record TopicStatus(WatchReport watch) {
                             || Measure.REACHED_BY_PEERS.of(found.evidence()) > 0))
             .count();
     if (led && silent == 0) {
-      return Status.OK;
+      return cutOff().isEmpty() ? Status.OK : Status.WARNING;
     }
     return switch (watch.status()) {
       case OK -> null;

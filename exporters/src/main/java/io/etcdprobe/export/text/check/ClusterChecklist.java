@@ -403,6 +403,10 @@ public record ClusterChecklist(WatchReport watch, String machine) {
             .map(MemberReport::name)
             .sorted()
             .toList();
+    List<String> cutOff = new TopicStatus(watch).cutOff();
+    if (silent.isEmpty() && !cutOff.isEmpty()) {
+      return "; " + String.join(", ", cutOff) + " cut off";
+    }
     if (silent.isEmpty()) {
       return watch.cluster().toleratesNoFailure() ? "; tolerates no failure" : "";
     }
