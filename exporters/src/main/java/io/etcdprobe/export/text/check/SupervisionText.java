@@ -140,11 +140,8 @@ public record SupervisionText(CheckReport present, Supervision node, Installatio
       return present;
     }
     String headline =
-        "%s. %s is in a restart loop (%d failed starts)"
-            .formatted(
-                present.headline(),
-                installation.member().isEmpty() ? "etcd" : installation.member(),
-                count);
+        "%s. On this node, etcd is in a restart loop (%d failed starts)"
+            .formatted(present.headline(), count);
     if (explained) {
       return present.withLead(headline, present.impact(), present.next());
     }

@@ -121,7 +121,7 @@ public record Headroom(Kind kind, String name, double used, double limit, List<S
               "it holds %s of its memory limit of %s, without the page cache"
                   .formatted(ValueText.percent(used / limit), amount(limit));
           case DESCRIPTORS ->
-              "it has %s of %s possible files and connections open"
+              "it has %s files and connections open (its open file limit leaves %s for clients)"
                   .formatted(Math.round(used), Math.round(limit));
           case TABLE, OVERCOUNTED_TABLE ->
               "%s is %s full (%d of %d in use)"
