@@ -122,9 +122,7 @@ public sealed interface Target {
         continue;
       }
       boolean given = settings().given(setting);
-      // sudo removes the variables that a value may have come from.
-      boolean kept = shell.user() == Shell.User.ROOT && EtcdctlVariables.isOrigin(value.origin());
-      if (given && !kept && shell.user() != Shell.User.SERVICE) {
+      if (given && !isKept(value.origin(), shell) && shell.user() != Shell.User.SERVICE) {
         options.addAll(
             Step.of("").script(setting.option()).value(new Trusted(value.text())).command());
       }
@@ -135,8 +133,21 @@ public sealed interface Target {
         variables.put(EtcdctlVariables.name(setting), value.text());
       }
     }
+    Password password = settings().password();
+    if (options.contains(ClusterOptions.USER.option())
+        && !options.contains(ClusterOptions.PASSWORD_FILE.option())
+        && password != null
+        && !isKept(password.origin(), shell)) {
+      // A password is never printed.
+      options.addAll(List.of(ClusterOptions.PASSWORD_FILE.option(), "PASSWORD_FILE"));
+    }
     return this instanceof InPods cluster
         ? cluster.selectedBy().installation(options)
         : environment.machine().installation(local, shell.connected(options, variables));
+  }
+
+  /** Returns whether a step inherits a value. sudo removes the variable that it may come from. */
+  private static boolean isKept(String origin, Shell shell) {
+    return shell.user() == Shell.User.ROOT && EtcdctlVariables.isOrigin(origin);
   }
 }

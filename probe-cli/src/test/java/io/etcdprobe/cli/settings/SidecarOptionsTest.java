@@ -3,8 +3,10 @@ package io.etcdprobe.cli.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.etcdprobe.cli.common.Environment;
 import io.etcdprobe.cli.common.FaultsException;
 import io.etcdprobe.cli.sidecar.SidecarCommand;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.watch.client.access.Access;
 import io.etcdprobe.watch.client.start.MetricsEndpoints;
@@ -285,6 +287,20 @@ class SidecarOptionsTest {
     assertThat(options.access().user()).isEqualTo("me");
     assertThat(options.access().password()).isNull();
     assertThat(options.access().passwordFile()).isEqualTo(Path.of("/p"));
+  }
+
+  @Test
+  void aPrintedStepAsksForAPasswordFileInsteadOfRepeatingThePassword() throws Exception {
+    Settings settings =
+        Settings.ofCommand(Map.of(ClusterOptions.USER, "me:hunter2"), null, false, Map.of());
+    Step check = Step.run("Measure again", "sudo etcd-probe check");
+
+    List<Step> steps =
+        new Target.Remote(settings).installation(Environment.system()).fit(List.of(check));
+
+    assertThat(steps.getFirst().command())
+        .containsSequence("--user", "me", "--password-file", "PASSWORD_FILE")
+        .noneMatch(word -> word.contains("hunter2"));
   }
 
   @Test
