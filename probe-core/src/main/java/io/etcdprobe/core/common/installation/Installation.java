@@ -260,7 +260,8 @@ public record Installation(
       return only.isEmpty() ? step.on(Role.MEMBERS_NODE) : step.on(only);
     }
     return inTurn
-        ? step.withText(step.text() + ", one member at a time").on(Role.EACH_MEMBER)
+        ? step.withText(step.text() + ", one member at a time and only while the others are up")
+            .on(Role.EACH_MEMBER)
         : step;
   }
 
