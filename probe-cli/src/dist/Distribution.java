@@ -44,6 +44,10 @@ final class Distribution {
       Pattern.compile(
           "docs/((guides|reference|explanation|images)/)?[^/]+\\.(md|png|svg)|examples(/[^./][^/]*)+");
 
+  /** Matches a Markdown link to another file, and captures its text and its path. */
+  private static final Pattern RELATIVE_LINK =
+      Pattern.compile("\\[([^]]+)]\\(([^):#]+)(?:#[^)]*)?\\)");
+
   private final Path module;
 
   /** The JDK that the runtime is built from. */
@@ -135,6 +139,7 @@ final class Distribution {
 
   /** Keeps the repository's layout, so that the links between the pages work. */
   private void copyDocumentation() throws IOException {
+    List<Path> pages = new ArrayList<>();
     for (String part : List.of("docs", "examples")) {
       try (Stream<Path> files = Files.walk(module.resolveSibling(part))) {
         for (Path file : files.filter(Files::isRegularFile).toList()) {
@@ -142,10 +147,30 @@ final class Distribution {
           if (DOCUMENTATION.matcher(name).matches()) {
             Files.createDirectories(home.resolve(name).getParent());
             Files.copy(file, home.resolve(name));
+            pages.add(home.resolve(name));
           }
         }
       }
     }
+    for (Path page : pages) {
+      if (page.toString().endsWith(".md")) {
+        Files.writeString(page, withoutDeadLinks(page));
+      }
+    }
+  }
+
+  /** Returns a page in which each link to a file that is not shipped says where that file is. */
+  private String withoutDeadLinks(Path page) throws IOException {
+    return RELATIVE_LINK
+        .matcher(Files.readString(page))
+        .replaceAll(link -> {
+          Path linked = page.resolveSibling(link.group(2)).normalize();
+          return Matcher.quoteReplacement(
+              Files.exists(linked)
+                  ? link.group()
+                  : "%s (`%s` in the repository)"
+                      .formatted(link.group(1), home.relativize(linked)));
+        });
   }
 
   /**

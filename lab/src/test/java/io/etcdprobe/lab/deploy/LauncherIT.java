@@ -14,6 +14,8 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -97,7 +99,23 @@ class LauncherIT {
     RunResult result = run(Map.of(), "sh", "-c", "\"$0\" " + arguments, launcher());
 
     assertThat(result.out).endsWith("\nDocumentation: " + home.toRealPath().resolve(page) + "\n");
-    assertThat(home.resolve(page)).hasSameTextualContentAs(Path.of("..", page));
+    assertThat(home.resolve(page))
+        .content()
+        .startsWith(Files.readAllLines(Path.of("..", page)).getFirst());
+  }
+
+  @Test
+  void shipsNoLinkToAMissingFile() throws IOException {
+    Pattern link = Pattern.compile("]\\(([^):#]+)[#)]");
+    try (Stream<Path> files = Files.walk(home.resolve("docs"))) {
+      for (Path page : files.filter(each -> each.toString().endsWith(".md")).toList()) {
+        assertThat(link.matcher(Files.readString(page)).results())
+            .allSatisfy(each -> assertThat(page.resolveSibling(each.group(1))).exists());
+      }
+    }
+    assertThat(home.resolve("docs/explanation/accuracy-and-cost.md"))
+        .content()
+        .contains("`lab/results.md` in the repository", "(../limitations.md)");
   }
 
   @Test
