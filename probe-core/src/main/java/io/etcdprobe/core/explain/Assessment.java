@@ -42,7 +42,8 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>Each open finding that needs action belongs to exactly one incident, which is ongoing.
  *   <li>While etcd-probe measures, an incident without one is ongoing only if requests still fail.
- *   <li>Only {@link Incident#ORDER} decides what leads.
+ *   <li>{@link Incident#ORDER} decides what leads. Among members with the same problem, {@code
+ *       check} then prefers that of its own node.
  * </ul>
  *
  * @param incidents the incidents, oldest first
