@@ -18,6 +18,7 @@ import io.etcdprobe.fsync.host.facts.ProcFs;
 import io.etcdprobe.fsync.host.noise.PauseWatch;
 import io.etcdprobe.fsync.host.supervisor.MemoryReader;
 import io.etcdprobe.fsync.host.usage.MemberUsers;
+import io.etcdprobe.fsync.host.wait.StaticPodThrottling;
 import io.etcdprobe.fsync.host.wait.WaitSampler;
 import io.etcdprobe.fsync.probe.DiskProbe;
 import io.etcdprobe.fsync.probe.DiskProbeOptions;
@@ -46,6 +47,8 @@ final class LocalHostPoller implements AutoCloseable {
   private final Consumer<DiskSample> samples;
   private final Runnable stalled;
   private final PauseWatch pauses;
+  private final WaitSampler waits;
+  private final StaticPodThrottling throttling = new StaticPodThrottling();
   private final TableReader tables = new TableReader(ProcFs.SYSTEM);
   private final MemberUsers users = new MemberUsers();
   private final Thread thread = Thread.ofPlatform().daemon().name("host").unstarted(this::run);
@@ -79,6 +82,7 @@ final class LocalHostPoller implements AutoCloseable {
     this.samples = samples;
     this.stalled = stalled;
     this.pauses = pauses;
+    this.waits = waits;
     long now = System.nanoTime();
     this.host = ReadResult.failed(now, now, trouble("etcd's volume has not been read yet"));
   }
@@ -102,6 +106,10 @@ final class LocalHostPoller implements AutoCloseable {
         ReadResult<HostReading> read = look();
         host = read;
         readProcessUsage(read);
+        if (!waits.follows()) {
+          long now = System.nanoTime();
+          waits.take(quiet ? null : throttling.read(now).orElse(null), now);
+        }
         TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
         if (quiet) {
           TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);

@@ -2,6 +2,7 @@ package io.etcdprobe.fsync.host.facts;
 
 import static io.etcdprobe.fsync.host.facts.SmallFile.text;
 
+import io.etcdprobe.core.attribution.host.Place;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.stall.Throttling;
@@ -88,23 +89,38 @@ public record Cgroups(Path process, Path mount) {
 
   /** Returns the CPU quotas. */
   public List<Limit> cpuLimits() {
-    List<Limit> limits = new ArrayList<>();
-    for (Path group : lineage("cpu")) {
-      List<String> max = ProcFs.fields(text(group, "cpu.max"));
-      boolean v2 = max.size() == 2;
-      long quota = number(v2 ? max.getFirst() : text(group, "cpu.cfs_quota_us"));
-      long period = quota <= 0 ? 0 : number(v2 ? max.getLast() : text(group, "cpu.cfs_period_us"));
-      if (period > 0) {
-        WaitDetail detail =
-            new WaitDetail(
-                group.resolve(v2 ? "cpu.max" : "cpu.cfs_quota_us").toString(),
-                LatencyText.significant((double) quota / period)
-                    + (quota == period ? " CPU" : " CPUs"),
-                v2 ? "max" : "-1");
-        limits.add(new Limit(detail, 0, after(text(group, "cpu.stat"), "", "nr_throttled ")));
-      }
+    return lineage("cpu").stream().flatMap(group -> cpuLimit(group).stream()).toList();
+  }
+
+  /** Returns the CPU quota that one cgroup sets. */
+  public static Optional<Limit> cpuLimit(Path group) {
+    List<String> max = ProcFs.fields(text(group, "cpu.max"));
+    boolean v2 = max.size() == 2;
+    long quota = number(v2 ? max.getFirst() : text(group, "cpu.cfs_quota_us"));
+    long period = quota <= 0 ? 0 : number(v2 ? max.getLast() : text(group, "cpu.cfs_period_us"));
+    if (period <= 0) {
+      return Optional.empty();
     }
-    return limits;
+    WaitDetail detail =
+        new WaitDetail(
+            group.resolve(v2 ? "cpu.max" : "cpu.cfs_quota_us").toString(),
+            LatencyText.significant((double) quota / period) + (quota == period ? " CPU" : " CPUs"),
+            v2 ? "max" : "-1");
+    return Optional.of(new Limit(detail, 0, after(text(group, "cpu.stat"), "", "nr_throttled ")));
+  }
+
+  /** Returns the cgroups of the containers with these IDs, below the top of a hierarchy. */
+  public static List<Path> ofContainers(Path top, List<String> ids) {
+    // With cgroup v1, "cpu" is usually a link to "cpu,cpuacct".
+    return tree(top.resolve(".")).stream()
+        .map(Path::normalize)
+        .filter(each -> {
+          String name = String.valueOf(each.getFileName());
+          String id = Place.of(name).container();
+          // CRI-O's monitor has a cgroup with the same ID.
+          return id != null && ids.contains(id) && !name.contains("conmon");
+        })
+        .toList();
   }
 
   /** Returns how long one of the {@link #cpuLimits} has throttled its cgroup. */

@@ -7,6 +7,8 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.SequencedMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -92,6 +94,15 @@ public final class PodNames {
     if (byContainerId.size() > MAX_CONTAINERS) {
       byContainerId.pollFirstEntry();
     }
+  }
+
+  /** Returns the IDs of the containers with a name, in pods whose namespace/name has a prefix. */
+  public synchronized List<String> containers(String podPrefix, String name) {
+    return byContainerId.entrySet().stream()
+        .filter(each -> each.getValue().container().equals(name))
+        .filter(each -> each.getValue().pod().startsWith(podPrefix))
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
   /**

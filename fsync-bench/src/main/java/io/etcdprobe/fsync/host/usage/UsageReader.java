@@ -43,7 +43,7 @@ public final class UsageReader {
    * The path where the host's cgroups are mounted when etcd-probe runs in a container. There,
    * /sys/fs/cgroup shows only the container's own cgroups.
    */
-  private static final Path HOST_CGROUPS = Path.of("/host/sys/fs/cgroup");
+  public static final Path HOST_CGROUPS = Path.of("/host/sys/fs/cgroup");
 
   private final Path proc;
   private final Path sys;

@@ -118,6 +118,19 @@ public final class WaitSampler implements AutoCloseable {
     }
   }
 
+  /** Returns whether a process has been found to sample. */
+  public boolean follows() {
+    return reader != null;
+  }
+
+  /** Takes a sample from another source, or none, while there is no process to follow. */
+  public void take(@Nullable Wait sample, long nowNanos) {
+    if (sample != null) {
+      add(sample);
+    }
+    forgetBefore(nowNanos - KEPT_NANOS);
+  }
+
   synchronized void add(Wait wait) {
     WaitReason reason = wait.reason();
     if (reason != null) {
