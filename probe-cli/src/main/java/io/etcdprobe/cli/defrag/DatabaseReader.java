@@ -61,6 +61,7 @@ final class DatabaseReader implements AutoCloseable {
 
   private final ClusterProbe probe;
   private final MemberSources sources;
+  private final Map<String, FreeSpace> reported;
   private final CountDownLatch stop;
 
   /** The endpoints and their connections, by member ID. */
@@ -71,7 +72,17 @@ final class DatabaseReader implements AutoCloseable {
   /** The error of the latest attempt, if a request failed. */
   private @Nullable ReadError error;
 
-  DatabaseReader(ClusterProbe probe, MemberSources sources, CountDownLatch stop) {
+  /**
+   * Creates a reader.
+   *
+   * @param reported the free space by member ID, for the volumes that this process cannot see
+   */
+  DatabaseReader(
+      ClusterProbe probe,
+      MemberSources sources,
+      Map<String, FreeSpace> reported,
+      CountDownLatch stop) {
+    this.reported = reported;
     this.probe = probe;
     this.sources = sources;
     this.stop = stop;
@@ -213,7 +224,8 @@ final class DatabaseReader implements AutoCloseable {
     }
     Buckets earlier = metrics == null ? null : metrics.histogram(EtcdMetric.DEFRAG);
     Long quota = status.quotaBytes();
-    FreeSpace free = member.freeSpace();
+    FreeSpace free =
+        member.freeSpace() != null ? member.freeSpace() : reported.get(status.memberId());
     return new Databases.Member(
         member.name(),
         status.memberId(),

@@ -119,7 +119,8 @@ public final class DefragCommand extends ProbeCommand {
             null);
     MemberSources sources = access.sources(target);
     try (ClusterProbe probe = access.probe(target, options, sources).start();
-        DatabaseReader databases = new DatabaseReader(probe, sources, stop)) {
+        DatabaseReader databases =
+            new DatabaseReader(probe, sources, sidecar.freeSpace(target), stop)) {
       access.checkConnection(target, sources, probe.watch()::source);
       access.announce(target);
       DefragReport plan = plan(databases);

@@ -5,6 +5,9 @@ import io.etcdprobe.cli.common.Interrupt;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.settings.HistoryOption;
 import io.etcdprobe.cli.settings.Target;
+import io.etcdprobe.core.availability.ClusterAvailability;
+import io.etcdprobe.core.availability.FreeSpace;
+import io.etcdprobe.core.availability.MemberAvailability;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
@@ -26,7 +29,9 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -192,6 +197,24 @@ public final class NodeSidecar {
   public boolean confirmsSteady(Target target) throws UsageException {
     return target instanceof Target.Running
         && Optional.ofNullable(latest(target).report()).filter(NodeReport::steady).isPresent();
+  }
+
+  /**
+   * Returns the free space that the sidecar sees, by member ID. A command in its pod cannot find
+   * the member's volume itself.
+   */
+  public Map<String, FreeSpace> freeSpace(Target target) throws UsageException {
+    Map<String, FreeSpace> byId = new HashMap<>();
+    NodeReport report = latest(target).report();
+    ClusterAvailability cluster = report == null ? null : report.watch().availability();
+    if (cluster != null) {
+      for (MemberAvailability member : cluster.members()) {
+        if (member.id() != null && member.freeSpace() != null) {
+          byId.put(member.id(), member.freeSpace());
+        }
+      }
+    }
+    return byId;
   }
 
   /**

@@ -319,7 +319,13 @@ public final class DefragText {
           report.status() == Status.OK
               ? List.of(Step.of("To run this plan, remove --dry-run."))
               : makeRoom(report);
-      case UNCONFIRMED -> List.of(Step.of("To run this plan, add --yes."));
+      case UNCONFIRMED ->
+          List.of(
+              Step.of(
+                  report.with(Action.PLANNED).stream()
+                          .anyMatch(each -> each.freeDiskBytes() == null)
+                      ? "To run this plan, add --yes --assume-space."
+                      : "To run this plan, add --yes."));
       case FINISHED -> report.status() == Status.OK ? prevention(report) : makeRoom(report);
       case DECLINED -> List.of();
       case BUSY -> List.of(Step.of("Let it finish, and do not restart it."), AGAIN);
