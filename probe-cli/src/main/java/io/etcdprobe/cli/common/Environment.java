@@ -22,7 +22,9 @@ public record Environment(
 
   private static final Input<Shell> SHELL = Input.of("shell", Shell.class);
 
-  private static final Input<Boolean> PROGRAM = Input.of("has program", Boolean.class);
+  /** A recording has only the programs of its own steps, so a replay assumes any other. */
+  private static final Input<Boolean> PROGRAM =
+      Input.of("has program", Boolean.class).as(Input.Role.OPTIONAL);
 
   private static final Input<String> ZONE = Input.of("time zone", String.class);
 
@@ -66,7 +68,9 @@ public record Environment(
     return inputs()
         .read(SHELL, () -> UserShell.of(variables))
         .withPrograms(program ->
-            inputs().read(PROGRAM.about(program), () -> UserShell.has(program, variables)));
+            !Boolean.FALSE.equals(
+                inputs()
+                    .readOrNull(PROGRAM.about(program), () -> UserShell.has(program, variables))));
   }
 
   /** Returns a description without the variables, which may have a password. */
