@@ -48,7 +48,10 @@ public final class Installations {
    */
   public Installation of(@Nullable LocalEtcd etcd) {
     if (etcd == null || !(etcd.ofNode() || etcd.log() instanceof LogSource.Docker)) {
-      return Installation.without(shell);
+      // A sidecar's pod has the member's certificates, but neither its process nor its data.
+      return etcd == null && shell.controlPlane() != null
+          ? withoutData()
+          : Installation.without(shell);
     }
     EtcdProcess process = etcd.running() ? LocalMembers.serving(etcd.endpoint()) : null;
     boolean stray = process != null && process.isStray();
@@ -100,7 +103,10 @@ public final class Installations {
     }
     String name = Objects.requireNonNullElse(finder.settings(layout).value("name"), "default");
     // A sidecar in a pod does not see the node's logs.
-    LogSource log = shell.user() == Shell.User.SERVICE ? null : finder.installedLog();
+    LogSource log =
+        shell.user() == Shell.User.SERVICE || shell.controlPlane() != null
+            ? null
+            : finder.installedLog();
     return of(layout, null, unit, name, log, finder.futureDataDirectory());
   }
 

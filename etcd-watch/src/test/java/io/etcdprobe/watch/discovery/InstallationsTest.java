@@ -3,6 +3,8 @@ package io.etcdprobe.watch.discovery;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.common.installation.ContainerRuntime;
+import io.etcdprobe.core.common.installation.ControlPlane;
 import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.installation.InstallationKind;
 import io.etcdprobe.core.common.installation.Shell;
@@ -76,6 +78,18 @@ class InstallationsTest {
                 .of(requireNonNull(finder.ofNode()).etcd())
                 .kind())
         .isEqualTo(kind);
+  }
+
+  @Test
+  void recognizesKubeadmInASidecarsPodThatHasOnlyCertificates(@TempDir Path root)
+      throws IOException {
+    Files.createDirectories(root.resolve("etc/kubernetes/pki/etcd"));
+    Shell pod =
+        Shell.UNKNOWN.withControlPlane(
+            ControlPlane.inPod("kube-system", "etcd-probe-x", "cp-1", ContainerRuntime.CONTAINERD));
+
+    assertThat(new Installations(new EtcdFinder(root), pod).of(null).kind())
+        .isEqualTo(InstallationKind.KUBEADM);
   }
 
   @ParameterizedTest

@@ -348,7 +348,7 @@ final class Check {
       report = later.overview().isPresent() ? assess(pods, later) : report;
       outdated = false;
     }
-    report = ClusterProbe.withSteps(report, installation(target));
+    report = ClusterProbe.withSteps(report, report.limit(installation(target)));
     CheckReport present =
         new ClusterChecklist(report, "one node").report(tool(), PodText.place(first));
     PastCheck past = past(target, first);

@@ -139,7 +139,8 @@ public enum Cause implements Keyed {
    */
   NOT_SERVING(
       "not serving clients",
-      Step.of("Wait until % serves requests before you restart, drain or replace another member.")),
+      Step.of("Wait until % serves requests before you restart, drain or replace another member."),
+      Step.readLog("If that takes over a minute, see what it is doing", "%")),
   /** The cluster has no leader. */
   NO_LEADER(
       "no leader",

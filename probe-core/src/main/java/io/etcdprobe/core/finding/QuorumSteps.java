@@ -1,6 +1,7 @@
 package io.etcdprobe.core.finding;
 
 import io.etcdprobe.core.common.installation.Installation;
+import io.etcdprobe.core.common.installation.InstallationKind;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.timeline.Harm;
@@ -34,9 +35,13 @@ public record QuorumSteps(WatchReport report, Installation installation) {
   public List<Step> harmless() {
     List<Step> steps = new ArrayList<>();
     if (!stopped().isEmpty()) {
-      steps.add(start(stopped(), installation));
+      steps.add(
+          // The kubelet starts a static pod by itself, so something keeps this one from running.
+          installation.inKubernetes()
+              ? Step.readLog("See why etcd does not start", names(stopped()))
+              : start(stopped(), installation));
     }
-    List<String> silent = silent();
+    List<String> silent = installation.inKubernetes() && stopped().isEmpty() ? List.of() : silent();
     if (!silent.isEmpty()) {
       steps.add(
           Step.of(
@@ -77,6 +82,9 @@ public record QuorumSteps(WatchReport report, Installation installation) {
     List<String> stopped = stopped();
     String local = installation.member();
     List<Step> steps = new ArrayList<>(harmless());
+    if (installation.inKubernetes()) {
+      return Step.concat(steps, List.of(GONE));
+    }
     if (stopped.contains(local)) {
       if (steps.getFirst().command().isEmpty()) {
         steps.add(1, Step.start("Start it on this node first.", local));
@@ -109,7 +117,7 @@ public record QuorumSteps(WatchReport report, Installation installation) {
   private List<String> missing(Predicate<String> wanted) {
     boolean lost = report.findings().stream().anyMatch(QuorumSteps::lacksQuorum);
     return report.members().stream()
-        .filter(each -> lost && !installation.inKubernetes() && !each.reachable())
+        .filter(each -> lost && installation.kind() != InstallationKind.POD && !each.reachable())
         .map(MemberReport::name)
         .filter(name -> !isLearner(name))
         .filter(wanted)

@@ -33,12 +33,33 @@ record ControlPlaneCall(Installation here, ControlPlane plane) {
 
   /** Returns the steps that replace one whose command only calls etcd-probe. */
   List<Step> fit(Step step) {
-    if (step.action() == Step.Action.READ_LOG) {
-      return readLog(step);
-    }
     if (plane.apiServerDown()) {
-      return List.of(onNode(step));
+      return step.action() == Step.Action.READ_LOG ? readLog(step) : List.of(onNode(step));
     }
+    return Step.concat(
+        step.action() == Step.Action.READ_LOG ? readLog(step) : throughApiServer(step),
+        withoutKubelet(step));
+  }
+
+  /**
+   * Returns the way to the log of a member that may be down. Its node's API server is then down
+   * too. kubeadm's kubelet asks that one to authorize kubectl's requests, so they soon fail.
+   */
+  private List<Step> withoutKubelet(Step step) {
+    boolean looks = step.action() == Step.Action.READ_LOG || step.action() == Step.Action.CHECK;
+    List<String> members = step.node() == null ? List.of(here.member()) : members(step);
+    boolean down =
+        !members.isEmpty()
+            && (plane.absent().containsAll(members)
+                || (step.action() == Step.Action.READ_LOG
+                    && here.traits().contains(Installation.Trait.EXPLAINED)));
+    Step log = Step.of("If the node is up but kubectl cannot reach it, read etcd's log");
+    return looks && down && here.kind() == InstallationKind.KUBEADM
+        ? List.of(onNode(InstallationKind.readPodLog(log).on(step.node())))
+        : List.of();
+  }
+
+  private List<Step> throughApiServer(Step step) {
     List<Step> steps = new ArrayList<>();
     for (String member : members(step)) {
       String node = plane.node(member, here.member()).orElse("");

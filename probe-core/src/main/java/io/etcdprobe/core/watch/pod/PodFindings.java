@@ -415,6 +415,10 @@ public record PodFindings(
       text = "its pod is pending" + (pod.reason().isEmpty() ? "" : " (" + pod.reason() + ")");
     } else if (exit == null || (pod.phase().runs() && age(exit).compareTo(RESTARTING) >= 0)) {
       text = "its pod is not ready, and it does not respond";
+      if (readings.statefulSet().isEmpty()) {
+        // Its kubelet may be unable to report an exit, because it uses its node's API server.
+        steps = List.of(Step.readLog("Find out why", name));
+      }
     } else if (exit.outOfMemory()) {
       cause = Cause.OUT_OF_MEMORY;
       text = killed(pod, exit);

@@ -21,6 +21,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class ControlPlaneCallTest {
 
+  private static final String LOG_ON_NODE =
+      "sudo sh -c tail -n 50 /var/log/pods/kube-system_etcd-*/etcd/*.log on cp-2";
+
   private static final Map<String, String> NODES =
       Map.of("cp-1", "cp-1", "cp-2", "cp-2", "cp-3", "cp-3");
   private static final String EXEC = "kubectl exec -it -n kube-system ";
@@ -121,7 +124,8 @@ class ControlPlaneCallTest {
   @Test
   void looksAtTheNodeOfAMissingMemberFirst() {
     assertThat(commands(IN_POD.during(Set.of("cp-2"), false), Step.check("Look", "cp-2")))
-        .containsExactly("kubectl get node cp-2", EXEC + FIND.formatted("cp-2") + CHECK);
+        .containsExactly(
+            "kubectl get node cp-2", EXEC + FIND.formatted("cp-2") + CHECK, LOG_ON_NODE);
   }
 
   @Test
@@ -132,7 +136,7 @@ class ControlPlaneCallTest {
     assertThat(commands(WITH_CHART, Step.readLog("Look", "cp-2")))
         .containsExactly("kubectl etcd-probe explain");
     assertThat(commands(WITH_CHART.with(Trait.EXPLAINED, true), Step.readLog("Look", "cp-2")))
-        .containsExactly("kubectl describe node cp-2");
+        .containsExactly("kubectl describe node cp-2", LOG_ON_NODE);
   }
 
   @Test

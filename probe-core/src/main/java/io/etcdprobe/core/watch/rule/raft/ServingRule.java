@@ -13,6 +13,7 @@ import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.fact.LaggingMembers;
 import io.etcdprobe.core.watch.fact.Quorum;
+import io.etcdprobe.core.watch.rule.Absence;
 import io.etcdprobe.core.watch.rule.Rule;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.ClusterWindow;
@@ -81,7 +82,7 @@ public final class ServingRule implements Rule {
           facts);
     }
     // From here, a member that is short of CPU looks the same as one that has just started.
-    String silent = ValueText.nanos(Lookback.failing(member.raft(), cluster.nowNanos()));
+    String silent = Absence.length(Lookback.failing(member.raft(), cluster.nowNanos()));
     return suspicion(name, member.learner(), "it runs but has not responded for " + silent, facts)
         .advice(
             Step.of(
