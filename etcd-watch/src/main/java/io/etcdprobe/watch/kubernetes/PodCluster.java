@@ -276,7 +276,12 @@ public final class PodCluster implements Workload {
             shell
                 .connected(shell.options(), PodCredentials.etcdctl(example(), credentials))
                 .withControlPlane(set.name().isEmpty() ? controlPlane() : null))
-        .with(Installation.Trait.NO_CREDENTIALS, !lacking().isEmpty())
+        // explain looks for no credentials, and a static pod has none in a Secret.
+        .with(
+            Installation.Trait.NO_CREDENTIALS,
+            credentials == null
+                ? set.name().isEmpty() && example().needsCertificate()
+                : !lacking().isEmpty())
         .with(Installation.Trait.HAS_ARGUMENTS, example().hasArguments())
         .with(Installation.Trait.AUTO_COMPACTS, example().flags().autoCompacts());
   }

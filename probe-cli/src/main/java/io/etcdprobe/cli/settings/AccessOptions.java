@@ -279,7 +279,11 @@ public final class AccessOptions extends UsesEnvironment implements KubernetesOp
     } else if (!cluster.pods().readings().lacking().isEmpty()) {
       throw new ProbeException(
           cluster.pods().readings().lacking()
-              + " This command needs credentials, so pass --cacert, --cert and --key, or --user.");
+              + " This command needs credentials, so pass --cacert, --cert and --key, or --user."
+              + (cluster.pods().readings().statefulSet().isEmpty()
+                  ? " With the chart, run it in a sidecar instead: kubectl exec -it -n kube-system"
+                      + " daemonset/etcd-probe -c etcd-probe -- etcd-probe ..."
+                  : ""));
     }
   }
 
