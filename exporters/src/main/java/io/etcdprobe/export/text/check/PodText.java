@@ -79,7 +79,7 @@ public final class PodText {
       return full.withNext(next);
     }
     Risk lead = risks.getFirst();
-    return full.withLead(lead.title, lead.impact, List.of(Step.of(lead.remedy)));
+    return full.withLead(lead.title, lead.impact, lead.remedy);
   }
 
   private static boolean blind(PodReadings readings) {
@@ -110,10 +110,32 @@ public final class PodText {
     return WordList.of(readings.secrets().stream().map(name -> "secret/" + name).toList());
   }
 
-  private record Risk(String title, String fact, String impact, String remedy) {}
+  private record Risk(String title, String fact, String impact, List<Step> remedy) {
+    Risk(String title, String fact, String impact, String remedy) {
+      this(title, fact, impact, List.of(Step.of(remedy)));
+    }
+  }
 
   private static List<Risk> risks(PodReadings readings) {
     List<Risk> risks = new ArrayList<>();
+    if (!readings.unreported().isEmpty()) {
+      String nodes = WordList.of(readings.unreported().stream().map(Step::name).toList());
+      risks.add(
+          new Risk(
+              "etcd is healthy, but the kubelet on " + nodes + " has stopped reporting",
+              "",
+              "The API server on that node may be down, and the others then get all requests.",
+              List.of(
+                  Step.run(
+                          "See whether the API server runs, and can connect to etcd",
+                          "sudo sh -c 'tail -n 20"
+                              + " /var/log/pods/kube-system_kube-apiserver-*/kube-apiserver/*.log'")
+                      .on(nodes),
+                  Step.run(
+                          "If etcd rejects its certificate, renew that",
+                          "sudo kubeadm certs renew apiserver-etcd-client")
+                      .on(nodes))));
+    }
     if (readings.ephemeral()) {
       risks.add(
           new Risk(
@@ -147,7 +169,7 @@ public final class PodText {
             parts.add("node " + name + (node.ready() ? " is cordoned" : " is NotReady"));
           }
         });
-    risks.forEach(risk -> parts.add(risk.fact));
+    risks.stream().map(Risk::fact).filter(fact -> !fact.isEmpty()).forEach(parts::add);
     if (readings.singleNode()) {
       parts.add("all on the only node");
     }

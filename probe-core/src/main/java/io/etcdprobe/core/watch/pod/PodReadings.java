@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -200,12 +201,29 @@ public record PodReadings(
     return singleNode ? List.of() : onOneNode(pods);
   }
 
+  /**
+   * Returns the control plane's nodes whose kubelets have stopped reporting. If etcd serves there,
+   * the API server on that node is the usual reason, because the kubelet reports through it.
+   */
+  public List<String> unreported() {
+    return pods.stream()
+        .map(PodState::node)
+        .filter(name -> statefulSet.isEmpty() && nodes.containsKey(name))
+        .filter(name ->
+            Objects.requireNonNull(nodes.get(name)).readiness() == NodeState.Readiness.SILENT)
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
   /** Rates the pods. If the cluster has no problem, an unready pod has just not been probed yet. */
   public Status status(Status cluster) {
     boolean down =
         cluster.atLeast(Status.WARNING)
             && pods.stream().anyMatch(pod -> pod.phase() != PodState.Phase.READY);
-    return down || ephemeral() || !crowded().isEmpty() ? Status.WARNING : Status.OK;
+    return down || !unreported().isEmpty() || ephemeral() || !crowded().isEmpty()
+        ? Status.WARNING
+        : Status.OK;
   }
 
   /**
