@@ -87,6 +87,40 @@ class ReasonRecordingsTest {
   /** See {@code overlaps/README.md} for the truth. */
   @ParameterizedTest
   @CsvSource({
+    "api-server-down, warning, '', apiserver-etcd-client",
+    "cut-after-cpu-limit, critical, cp-2 network-partition, etcd-probe-gq2rh",
+    "quorum-after-nospace, critical, cp-3 member-down;cp-1 member-down, /var/log/pods"
+  })
+  void leadsAUserWithOnlyKubectlToThePresentFault(
+      String fault, String status, String ongoing, String command) throws IOException {
+    Path overlaps = Path.of("overlaps");
+    String name = "kubectl-" + fault;
+    JsonNode result = new ObjectMapper().readTree(replay(overlaps, name, "json"));
+
+    Generated.assertFile(overlaps.resolve(name + ".out"), replay(overlaps, name, "text"));
+    assertThat(result.path("status").asText()).isEqualTo(status);
+    assertThat(
+            result
+                .at("/earlier/ongoing")
+                .valueStream()
+                .map(ReasonRecordingsTest::claim)
+                .collect(Collectors.joining(";")))
+        .isEqualTo(ongoing);
+    assertThat(result.path("next").findValues("command").toString()).contains(command);
+  }
+
+  @Test
+  void doesNotBeginAMembersExitAtAnAlarmThatHasEnded() throws IOException {
+    JsonNode result =
+        new ObjectMapper()
+            .readTree(replay(Path.of("overlaps"), "kubectl-quorum-after-nospace", "json"));
+
+    assertThat(result.at("/earlier/ongoing/1/time/from").asText()).contains("T16:49:17");
+  }
+
+  /** See {@code overlaps/README.md} for the truth. */
+  @ParameterizedTest
+  @CsvSource({
     "slow-and-paused-after, node2 node3",
     "slow-and-paused, node2 node3",
     "cut-and-stopped-after, node3",

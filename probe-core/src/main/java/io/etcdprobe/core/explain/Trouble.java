@@ -426,7 +426,12 @@ final class Trouble {
     return switch (family()) {
       case UNKNOWN -> !onlyTransfers() || empty();
       case DELAY, EXIT -> acute;
-      case STATE -> cause() == Cause.ALARM || !polled();
+      // A database can stay nearly full long after its alarm, and that stops nothing.
+      case STATE ->
+          !polled()
+              || claims.stream()
+                  .filter(each -> cause(each) == Cause.ALARM)
+                  .anyMatch(each -> each.time().gapNanos(when) <= Grouping.NEAR_NANOS);
       case NOTE -> false;
     };
   }

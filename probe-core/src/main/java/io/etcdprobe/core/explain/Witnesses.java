@@ -80,6 +80,9 @@ final class Witnesses {
   }
 
   private Claim weigh(Claim claim) {
+    if (isFailedDialOfIsolatedNode(claim)) {
+      return symptom(claim, observer(claim));
+    }
     if (!isGuess(claim)) {
       return claim;
     }
@@ -102,6 +105,23 @@ final class Witnesses {
             && (finding(claim).cause().ofLink() || recorded(claim).onlySymptom())
         ? symptom(claim, observer)
         : claim;
+  }
+
+  /**
+   * Returns whether only one node cannot connect to a member, while others see that this node is
+   * cut off. For example, m2's firewall drops its peer traffic, so its dials to m3 time out.
+   */
+  private boolean isFailedDialOfIsolatedNode(Claim claim) {
+    if (claim.finding() == null
+        || !isAboutOther(claim)
+        || finding(claim).cause() != Cause.NOT_REACHABLE) {
+      return false;
+    }
+    String observer = observer(claim);
+    return near(finding(claim).member(), claim).allMatch(each -> observer(each).equals(observer))
+        && near(observer, claim)
+            .filter(each -> finding(each).cause() == Cause.NETWORK_PARTITION)
+            .anyMatch(Witnesses::isAboutOther);
   }
 
   /**

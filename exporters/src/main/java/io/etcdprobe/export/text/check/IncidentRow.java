@@ -159,6 +159,7 @@ record IncidentRow(Incident incident, Instant now) {
               incident.suspects().stream()
                   .filter(other -> other.cause() == each.cause() && other.confidence() != null)
                   .map(Suspect::member)
+                  .filter(name -> !name.equals(Finding.CLUSTER))
                   .filter(name -> !missing.contains(each.member()) || missing.contains(name))
                   .distinct()
                   .sorted()
