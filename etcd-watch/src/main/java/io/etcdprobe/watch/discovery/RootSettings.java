@@ -29,6 +29,8 @@ import java.util.stream.Stream;
 record RootSettings(EtcdFinder finder, String unit) {
   private static final List<String> UNIT_DIRECTORIES =
       List.of("/etc/systemd/system/", "/usr/lib/systemd/system/", "/lib/systemd/system/");
+  private static final String ENABLED = "/etc/systemd/system/multi-user.target.wants/";
+
   private static final Pattern ENVIRONMENT_FILE = Pattern.compile("(?m)^EnvironmentFile=-?(/\\S+)");
   private static final Pattern CONFIG_FILE = setting("config-file", "ETCD_CONFIG_FILE");
   private static final Pattern ANY_FILE =
@@ -53,13 +55,14 @@ record RootSettings(EtcdFinder finder, String unit) {
   }
 
   /**
-   * Returns whether the unit may be what the certificates in a directory are for. That is so if its
-   * files name the directory, or if the directory has no server certificate, as with an external
-   * etcd.
+   * Returns whether the unit may be what the certificates in a directory are for. That is so if it
+   * is enabled, if its files name the directory, or if the directory has no server certificate, as
+   * with an external etcd.
    */
   boolean mayUse(String certificates) {
     return !unitText().isEmpty()
         && (withUnit(List.of()).stream().anyMatch(text -> text.contains(certificates))
+            || Files.isSymbolicLink(finder.path(ENABLED + unit + ".service"))
             || !Files.exists(finder.path(certificates + "/server.crt")));
   }
 

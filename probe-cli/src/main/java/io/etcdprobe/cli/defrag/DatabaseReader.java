@@ -35,6 +35,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,7 +62,7 @@ final class DatabaseReader implements AutoCloseable {
 
   private final ClusterProbe probe;
   private final MemberSources sources;
-  private final Map<String, FreeSpace> reported;
+  private final Supplier<Map<String, FreeSpace>> reported;
   private final CountDownLatch stop;
 
   /** The endpoints and their connections, by member ID. */
@@ -75,12 +76,12 @@ final class DatabaseReader implements AutoCloseable {
   /**
    * Creates a reader.
    *
-   * @param reported the free space by member ID, for the volumes that this process cannot see
+   * @param reported returns the free space by member ID, if this process can see no volume
    */
   DatabaseReader(
       ClusterProbe probe,
       MemberSources sources,
-      Map<String, FreeSpace> reported,
+      Supplier<Map<String, FreeSpace>> reported,
       CountDownLatch stop) {
     this.reported = reported;
     this.probe = probe;
@@ -114,6 +115,11 @@ final class DatabaseReader implements AutoCloseable {
     ClusterAvailability cluster = report.availability();
     if (cluster == null || cluster.listError() != null || cluster.members().isEmpty()) {
       return withoutMemberList();
+    }
+    if (cluster.members().stream().allMatch(each -> each.freeSpace() == null)) {
+      for (Map.Entry<String, FreeSpace> each : reported.get().entrySet()) {
+        cluster = cluster.with(each.getKey(), each.getValue());
+      }
     }
     List<Databases.Member> members = new ArrayList<>();
     Databases.Failure failure = null;
@@ -224,8 +230,7 @@ final class DatabaseReader implements AutoCloseable {
     }
     Buckets earlier = metrics == null ? null : metrics.histogram(EtcdMetric.DEFRAG);
     Long quota = status.quotaBytes();
-    FreeSpace free =
-        member.freeSpace() != null ? member.freeSpace() : reported.get(status.memberId());
+    FreeSpace free = member.freeSpace();
     return new Databases.Member(
         member.name(),
         status.memberId(),

@@ -32,8 +32,10 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Command;
@@ -109,10 +111,11 @@ public final class DefragCommand extends ProbeCommand {
     HistoryOption.Reading past = history.start();
     boolean mayRun =
         !dryRun && (yes || (Terminal.STDIN.interactive() && Terminal.STDERR.interactive()));
+    List<URI> endpoints = target.settings().endpoints();
     // Only can-stop needs the test writes, and they can raise NOSPACE.
     WatchOptions options =
         new WatchOptions(
-            environment().machine().localFirst(target.settings().endpoints()),
+            environment().machine().localFirst(endpoints),
             Duration.ofSeconds(1),
             new Canary(Canary.DEFAULT_KEY, mayRun),
             true,
@@ -120,7 +123,7 @@ public final class DefragCommand extends ProbeCommand {
     MemberSources sources = access.sources(target);
     try (ClusterProbe probe = access.probe(target, options, sources).start();
         DatabaseReader databases =
-            new DatabaseReader(probe, sources, sidecar.freeSpace(target), stop)) {
+            new DatabaseReader(probe, sources, () -> sidecar.freeSpace(target, endpoints), stop)) {
       access.checkConnection(target, sources, probe.watch()::source);
       access.announce(target);
       DefragReport plan = plan(databases);

@@ -200,12 +200,13 @@ public final class NodeSidecar {
   }
 
   /**
-   * Returns the free space that the sidecar sees, by member ID. A command in its pod cannot find
-   * the member's volume itself.
+   * Asks for the free space that the sidecar sees now, by member ID. A command in its pod cannot
+   * find the member's volume itself.
    */
-  public Map<String, FreeSpace> freeSpace(Target target) throws UsageException {
+  public Map<String, FreeSpace> freeSpace(Target target, List<URI> endpoints) {
     Map<String, FreeSpace> byId = new HashMap<>();
-    NodeReport report = latest(target).report();
+    request = send();
+    NodeReport report = latest(target, endpoints).report();
     ClusterAvailability cluster = report == null ? null : report.watch().availability();
     if (cluster != null) {
       for (MemberAvailability member : cluster.members()) {

@@ -137,7 +137,8 @@ public sealed interface Target {
     if (options.contains(ClusterOptions.USER.option())
         && !options.contains(ClusterOptions.PASSWORD_FILE.option())
         && password != null
-        && !isKept(password.origin(), shell)) {
+        && !isKept(password.origin(), shell)
+        && !(this instanceof InPods && EtcdctlVariables.isOrigin(password.origin()))) {
       // A password is never printed.
       options.addAll(List.of(ClusterOptions.PASSWORD_FILE.option(), "PASSWORD_FILE"));
     }

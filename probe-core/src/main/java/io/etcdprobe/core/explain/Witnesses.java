@@ -114,14 +114,20 @@ final class Witnesses {
   private boolean isFailedDialOfIsolatedNode(Claim claim) {
     if (claim.finding() == null
         || !isAboutOther(claim)
-        || finding(claim).cause() != Cause.NOT_REACHABLE) {
+        || finding(claim).cause() != Cause.NOT_REACHABLE
+        || finding(claim).severity() == Severity.INFO) {
       return false;
     }
     String observer = observer(claim);
     return near(finding(claim).member(), claim).allMatch(each -> observer(each).equals(observer))
         && near(observer, claim)
             .filter(each -> finding(each).cause() == Cause.NETWORK_PARTITION)
-            .anyMatch(Witnesses::isAboutOther);
+            .anyMatch(cut -> isAboutOther(cut) && covers(cut, claim));
+  }
+
+  private static boolean covers(Claim outer, Claim inner) {
+    return outer.time().fromNanos() - inner.time().fromNanos() <= Grouping.NEAR_NANOS
+        && inner.time().toNanos() - outer.time().toNanos() <= Grouping.NEAR_NANOS;
   }
 
   /**

@@ -116,8 +116,10 @@ public record QuorumSteps(WatchReport report, Installation installation) {
 
   private List<String> missing(Predicate<String> wanted) {
     boolean lost = report.findings().stream().anyMatch(QuorumSteps::lacksQuorum);
+    boolean applies =
+        !installation.inKubernetes() || installation.kind() == InstallationKind.KUBEADM;
     return report.members().stream()
-        .filter(each -> lost && installation.kind() != InstallationKind.POD && !each.reachable())
+        .filter(each -> lost && applies && !each.reachable())
         .map(MemberReport::name)
         .filter(name -> !isLearner(name))
         .filter(wanted)

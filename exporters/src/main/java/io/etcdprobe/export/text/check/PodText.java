@@ -127,12 +127,13 @@ public final class PodText {
               "The API server on that node may be down, and the others then get all requests.",
               List.of(
                   Step.run(
-                          "See whether the API server runs, and can connect to etcd",
+                          "Unless the node has just booted, see whether its kubelet runs. If it"
+                              + " does, read the API server's log",
                           "sudo sh -c 'tail -n 20"
                               + " /var/log/pods/kube-system_kube-apiserver-*/kube-apiserver/*.log'")
                       .on(nodes),
                   Step.run(
-                          "If etcd rejects its certificate, renew that",
+                          "If etcd rejects a certificate from kubeadm, renew it",
                           "sudo kubeadm certs renew apiserver-etcd-client")
                       .on(nodes))));
     }

@@ -324,7 +324,8 @@ public final class DefragText {
               Step.of(
                   report.with(Action.PLANNED).stream()
                           .anyMatch(each -> each.freeDiskBytes() == null)
-                      ? "To run this plan, add --yes --assume-space."
+                      ? "If each member has the free disk space that it needs, add --yes"
+                          + " --assume-space to run this plan."
                       : "To run this plan, add --yes."));
       case FINISHED -> report.status() == Status.OK ? prevention(report) : makeRoom(report);
       case DECLINED -> List.of();

@@ -123,19 +123,40 @@ public record Cgroups(Path process, Path mount) {
         .toList();
   }
 
-  /** Returns how long one of the {@link #cpuLimits} has throttled its cgroup. */
-  public static Throttling throttling(Limit cpu) {
+  /**
+   * The counters of a CPU quota, in nanoseconds.
+   *
+   * @param summed the throttled time, which the kernel adds up for each CPU
+   * @param throttled the periods with any throttling
+   * @param counted the periods in which the cgroup has run
+   */
+  public record CpuCounters(WaitDetail limit, long summed, long throttled, long counted) {
+
+    /** Returns the throttling since an earlier reading. Both counters are upper limits for it. */
+    public Throttling since(CpuCounters earlier) {
+      return new Throttling(
+          limit,
+          Math.min(summed - earlier.summed, throttled - earlier.throttled),
+          counted - earlier.counted);
+    }
+  }
+
+  /** Reads the counters of one of the {@link #cpuLimits}. */
+  public static CpuCounters counters(Limit cpu) {
     Path group = Path.of(cpu.detail().place()).resolveSibling("");
     String stat = text(group, "cpu.stat");
     List<String> max = ProcFs.fields(text(group, "cpu.max"));
     long period = 1000 * number(max.size() == 2 ? max.getLast() : text(group, "cpu.cfs_period_us"));
-    long summed =
-        Math.max(1000 * after(stat, "", "throttled_usec "), after(stat, "", "throttled_time "));
-    // The kernel adds up the time of each CPU, so the throttled periods are an upper limit.
-    return new Throttling(
+    return new CpuCounters(
         cpu.detail(),
-        Math.min(summed, cpu.count() * period),
+        Math.max(1000 * after(stat, "", "throttled_usec "), after(stat, "", "throttled_time ")),
+        cpu.count() * period,
         after(stat, "", "nr_periods ") * period);
+  }
+
+  /** Returns how long one of the {@link #cpuLimits} has throttled its cgroup. */
+  public static Throttling throttling(Limit cpu) {
+    return counters(cpu).since(new CpuCounters(cpu.detail(), 0, 0, 0));
   }
 
   /** Returns the memory limits. */

@@ -1,10 +1,10 @@
 package io.etcdprobe.fsync.host.wait;
 
 import io.etcdprobe.core.common.stall.LimitOwner;
-import io.etcdprobe.core.common.stall.Throttling;
 import io.etcdprobe.core.common.stall.Wait;
 import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.fsync.host.facts.Cgroups;
+import io.etcdprobe.fsync.host.facts.Cgroups.CpuCounters;
 import io.etcdprobe.fsync.host.usage.PodNames;
 import io.etcdprobe.fsync.host.usage.UsageReader;
 import java.nio.file.Files;
@@ -30,7 +30,7 @@ public final class StaticPodThrottling {
   private final PodNames names;
   private @Nullable Path container;
   private @Nullable Long searchedAt;
-  private @Nullable Throttling last;
+  private @Nullable CpuCounters last;
   private long lastAt;
 
   /** Creates a reader for the mounts of the chart. Without them, it finds nothing. */
@@ -50,10 +50,9 @@ public final class StaticPodThrottling {
    *     It is empty if the pod has no CPU limit, or if there is no recent call to compare with
    */
   public Optional<Wait> read(long nowNanos) {
-    Throttling before = last;
+    CpuCounters before = last;
     long from = lastAt;
-    Throttling now =
-        find(nowNanos).flatMap(Cgroups::cpuLimit).map(Cgroups::throttling).orElse(null);
+    CpuCounters now = find(nowNanos).flatMap(Cgroups::cpuLimit).map(Cgroups::counters).orElse(null);
     last = now;
     lastAt = nowNanos;
     if (before == null
@@ -63,7 +62,7 @@ public final class StaticPodThrottling {
       return Optional.empty();
     }
     return Optional.of(
-        2 * (now.throttledNanos() - before.throttledNanos()) < nowNanos - from
+        2 * now.since(before).throttledNanos() < nowNanos - from
             ? new Wait(from, nowNanos, null, null)
             : new Wait(
                 from,

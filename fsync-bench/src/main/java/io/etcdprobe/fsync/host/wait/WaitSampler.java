@@ -123,9 +123,10 @@ public final class WaitSampler implements AutoCloseable {
     return reader != null;
   }
 
-  /** Takes a sample from another source, or none, while there is no process to follow. */
-  public void take(@Nullable Wait sample, long nowNanos) {
+  /** Takes a sample of a CPU limit, or none, while there is no process to follow. */
+  public synchronized void take(@Nullable Wait sample, long nowNanos) {
     if (sample != null) {
+      totals.putIfAbsent(WaitReason.CPU_LIMIT, 0L);
       add(sample);
     }
     forgetBefore(nowNanos - KEPT_NANOS);

@@ -71,6 +71,11 @@ public record ControlPlane(
     return !home.isEmpty();
   }
 
+  /** Returns whether we run in a pod whose own member does not respond. */
+  boolean lacksHome(String local) {
+    return inPod() && (UNKNOWN.contains(local) || absent.contains(local));
+  }
+
   /** Returns a copy for the state of etcd. The plugin knows better whether kubectl works. */
   ControlPlane during(Set<String> missing, boolean outage) {
     return new ControlPlane(

@@ -94,7 +94,7 @@ record EtcdctlCall(Installation here) {
       // Root would have found etcdctl in the container, unless that is down.
       case KUBEADM ->
           here.controlPlane()
-              .map(plane -> !plane.apiServerDown())
+              .map(plane -> !plane.apiServerDown() && !plane.lacksHome(here.member()))
               .orElse(!here.shell().privileged() && here.shell().has().test("kubectl"));
       case K3S, RKE2, SYSTEMD, OTHER -> false;
     };

@@ -29,6 +29,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The sidecar of m2 concludes from its own findings and those of its peers. Times are seconds. */
@@ -116,6 +117,19 @@ class PeerRecordsTest {
     assertThat(report().incidents())
         .extracting(OngoingIncident::cause)
         .containsExactlyInAnyOrder(Cause.NETWORK_LOSS, Cause.CPU_STARVED);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100, m2", "140, m2 m3"})
+  void blamesNoPeerForConnectionsThatFailOnlyWhileThisNodeIsCutOff(int cutAt, String blamed) {
+    Finding cut = found("m2", Cause.NETWORK_PARTITION, Severity.CRITICAL);
+    own.add(found("m3", Cause.NOT_REACHABLE, Severity.WARNING));
+    receive("m1", NOW, record("m1", cutAt, NOW, List.of(), List.of(cut)));
+    receive("m3", NOW, record("m3", cutAt, NOW, List.of(), List.of(cut)));
+
+    assertThat(report().incidents())
+        .extracting(OngoingIncident::member)
+        .containsOnly(blamed.split(" "));
   }
 
   @Test

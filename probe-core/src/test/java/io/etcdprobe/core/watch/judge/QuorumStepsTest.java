@@ -2,6 +2,10 @@ package io.etcdprobe.core.watch.judge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.common.installation.ContainerRuntime;
+import io.etcdprobe.core.common.installation.ControlPlane;
+import io.etcdprobe.core.common.installation.Installation;
+import io.etcdprobe.core.common.installation.Shell;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.Where;
 import io.etcdprobe.core.finding.Evidence;
@@ -39,6 +43,21 @@ class QuorumStepsTest {
     assertThat(firstSteps(Outages.of(Kind.NO_CONNECTION, Kind.NO_CONNECTION), "etcd"))
         .isNotEmpty()
         .allMatch(step -> step.command().isEmpty() && step.text().contains("m2 and m3"));
+  }
+
+  @Test
+  void readsTheLogOfAStaticPodThatItsKubeletShouldHaveStarted() {
+    Installation kubectl =
+        Installation.throughKubectl(
+            "",
+            "",
+            Shell.UNKNOWN.withControlPlane(
+                ControlPlane.withoutApiServer(ContainerRuntime.CONTAINERD)));
+
+    assertThat(new QuorumSteps(Outages.of(Kind.NO_CONNECTION, Kind.REFUSED), kubectl).findings())
+        .isNotEmpty()
+        .extracting(each -> each.advice().getFirst())
+        .allMatch(step -> step.action() == Step.Action.READ_LOG && step.isOn("m3"));
   }
 
   @Test
