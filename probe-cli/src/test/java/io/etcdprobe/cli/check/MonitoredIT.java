@@ -131,7 +131,8 @@ class MonitoredIT {
                 "availability",
                 "certificates",
                 "protection",
-                "machine");
+                "machine",
+                "incidents");
         assertThat(report.at("/peers/paths").isArray()).isTrue();
         assertThat(nagios.out())
             .startsWith("OK: m1 is healthy; m1 leads in term ")
