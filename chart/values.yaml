@@ -72,9 +72,10 @@ protection:
 settings: {}
 
 # The sidecar's resources. Don't set a CPU limit, because a throttled sidecar does not measure the disk.
+# The memory limit also has to fit a command that you run in its pod. With defrag, the two use about 340 MB.
 resources:
   requests: {cpu: 50m, memory: 128Mi}
-  limits: {memory: 256Mi}
+  limits: {memory: 512Mi}
 
 # The sidecar runs as root without capabilities, because only root can read the keys of kubeadm, k3s and RKE2.
 # Another user needs etcd.probeDir, a stateDir that it owns, and access to the keys, usually through etcd.tls.secretName.

@@ -55,7 +55,7 @@ spec:
             - --probe-dir=/probe
           resources:
             limits:
-              memory: 256Mi
+              memory: 512Mi
             requests:
               cpu: 50m
               memory: 128Mi
@@ -114,7 +114,7 @@ spec:
             failureThreshold: 30
           resources:
             limits:
-              memory: 256Mi
+              memory: 512Mi
             requests:
               cpu: 50m
               memory: 128Mi

@@ -48,7 +48,7 @@ spec:
         failureThreshold: 30
       resources:
         limits:
-          memory: 256Mi
+          memory: 512Mi
         requests:
           cpu: 50m
           memory: 128Mi

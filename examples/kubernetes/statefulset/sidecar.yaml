@@ -20,7 +20,7 @@ spec:
           resources:
             requests: {cpu: 50m, memory: 128Mi}
             # Don't set a CPU limit, because a throttled sidecar does not measure the disk.
-            limits: {memory: 256Mi}
+            limits: {memory: 512Mi}
           terminationMessagePolicy: FallbackToLogsOnError
           securityContext:
             runAsNonRoot: true

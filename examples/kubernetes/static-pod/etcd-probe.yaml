@@ -31,7 +31,7 @@ spec:
         - --probe-dir=/probe
       resources:
         limits:
-          memory: 256Mi
+          memory: 512Mi
         requests:
           cpu: 50m
           memory: 128Mi
@@ -89,7 +89,7 @@ spec:
         failureThreshold: 30
       resources:
         limits:
-          memory: 256Mi
+          memory: 512Mi
         requests:
           cpu: 50m
           memory: 128Mi
