@@ -88,11 +88,12 @@ class ReasonRecordingsTest {
   @ParameterizedTest
   @CsvSource({
     "api-server-down, warning, '', apiserver-etcd-client",
+    "cpu-limit, critical, cp-3 cpu-starved, manifest on cp-3",
     "cut-after-cpu-limit, critical, cp-2 network-partition, etcd-probe-gq2rh",
     "quorum-after-nospace, critical, cp-3 member-down;cp-1 member-down, /var/log/pods"
   })
   void leadsAUserWithOnlyKubectlToThePresentFault(
-      String fault, String status, String ongoing, String command) throws IOException {
+      String fault, String status, String ongoing, String step) throws IOException {
     Path overlaps = Path.of("overlaps");
     String name = "kubectl-" + fault;
     JsonNode result = new ObjectMapper().readTree(replay(overlaps, name, "json"));
@@ -106,7 +107,7 @@ class ReasonRecordingsTest {
                 .map(ReasonRecordingsTest::claim)
                 .collect(Collectors.joining(";")))
         .isEqualTo(ongoing);
-    assertThat(result.path("next").findValues("command").toString()).contains(command);
+    assertThat(result.path("next").toString()).contains(step);
   }
 
   @Test

@@ -45,6 +45,11 @@ record PodAdvice(PodReadings readings, PodState pod) {
           Step.concat(
               leaderMoves(finding), Remedies.load(finding.member(), finding.contributors())));
     }
+    StallReason reason = finding.reason();
+    boolean shared = reason != null && reason.detail() != null && reason.detail().shared();
+    if (reason != null && reason.kind() == WaitReason.CPU_LIMIT && !shared) {
+      return finding.withAdvice(moreCpu());
+    }
     boolean disk = finding.cause() == Cause.DISK_SLOW || finding.cause() == Cause.DISK_STALL;
     if (readings.statefulSet().isEmpty()) {
       return disk && !readings.sidecars().containsKey(pod.name())
@@ -57,15 +62,11 @@ record PodAdvice(PodReadings readings, PodState pod) {
                       neighbors())))
           : finding;
     }
-    StallReason reason = finding.reason();
-    if (reason != null && reason.detail() != null && reason.detail().shared()) {
+    if (reason != null && shared) {
       return finding.withAdvice(Remedies.of(finding.member(), reason));
     }
     if (finding.cause() == Cause.DISK_FULL && !Measure.READ_ONLY.isIn(finding.evidence())) {
       return finding.withAdvice(expand().orElse(finding.advice()));
-    }
-    if (reason != null && reason.kind() == WaitReason.CPU_LIMIT) {
-      return finding.withAdvice(moreCpu());
     }
     if (reason != null && reason.kind() == WaitReason.MEMORY_LIMIT) {
       return finding.withAdvice(moreMemory());
