@@ -61,11 +61,18 @@ public final class WatchHistory {
     }
     List<Event> all = new ArrayList<>(events);
     if (last != null) {
-      WatchLine.between(last, report).stream()
-          .filter(WatchLine.Change::notable)
-          .forEach(change -> all.add(new Event(report.time(), change)));
+      for (WatchLine.Change change : WatchLine.between(last, report)) {
+        if (change.notable() && (all.isEmpty() || !looksLike(change, all.getLast().change()))) {
+          all.add(new Event(report.time(), change));
+        }
+      }
     }
     return new WatchHistory(report, next, newest(all, EVENTS));
+  }
+
+  /** The screen shows no details, so a change of only those would repeat the previous line. */
+  private static boolean looksLike(WatchLine.Change one, WatchLine.Change other) {
+    return one.label().equals(other.label()) && one.title().equals(other.title());
   }
 
   private static long sample(MemberReport member) {
