@@ -3,6 +3,7 @@ package io.etcdprobe.export.text.check;
 import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.check.CheckReport.Item;
 import io.etcdprobe.core.check.Topic;
+import io.etcdprobe.core.common.installation.InstallationKind;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.text.Plural;
 import io.etcdprobe.core.common.text.Step;
@@ -126,15 +127,13 @@ public final class PodText {
               "",
               "The API server on that node may be down, and the others then get all requests.",
               List.of(
-                  Step.run(
-                          "Unless the node has just booted, see whether its kubelet runs. If it"
-                              + " does, read the API server's log",
-                          "sudo sh -c 'tail -n 20"
-                              + " /var/log/pods/kube-system_kube-apiserver-*/kube-apiserver/*.log'")
+                  InstallationKind.readApiServerLog(
+                          Step.of(
+                              "Unless the node has just booted, see whether its kubelet runs. If it"
+                                  + " does, read the API server's log"))
                       .on(nodes),
-                  Step.run(
-                          "If etcd rejects a certificate from kubeadm, renew it",
-                          "sudo kubeadm certs renew apiserver-etcd-client")
+                  InstallationKind.renewApiServerCertificate(
+                          Step.of("If etcd rejects a certificate from kubeadm, renew it"))
                       .on(nodes))));
     }
     if (readings.ephemeral()) {

@@ -62,6 +62,17 @@ public enum InstallationKind {
     return step.words("sudo sh -c 'tail -n 50 /var/log/pods/kube-system_etcd-*/etcd/*.log'");
   }
 
+  /** Appends the command that prints the log of the API server's static pod on its node. */
+  public static Step readApiServerLog(Step step) {
+    return step.words(
+        "sudo sh -c 'tail -n 20 /var/log/pods/kube-system_kube-apiserver-*/kube-apiserver/*.log'");
+  }
+
+  /** Appends kubeadm's command that renews the API server's client certificate for etcd. */
+  public static Step renewApiServerCertificate(Step step) {
+    return step.words("sudo kubeadm certs renew apiserver-etcd-client");
+  }
+
   /** Returns the command that starts a member, or restarts it with its current settings. */
   String restart() {
     return restart;
