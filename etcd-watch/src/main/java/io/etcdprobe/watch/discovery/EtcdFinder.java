@@ -277,10 +277,18 @@ public final class EtcdFinder {
   private static boolean isAnother(LocalEtcd installed, LocalEtcd running) {
     return running.dataDirectory() != null
         && !running.dataDirectory().equals(installed.dataDirectory())
-        && running.distribution().isEmpty()
+        && (running.distribution().isEmpty() || isPackageBesidePod(installed, running))
         && (running.endpoint().getPort() != installed.endpoint().getPort()
             || (ClientUrl.of(installed.endpoint()).secure()
                 && !ClientUrl.of(running.endpoint()).secure()));
+  }
+
+  /**
+   * A package's unit starts an empty etcd at boot, if a stopped static pod has left the port free.
+   */
+  private static boolean isPackageBesidePod(LocalEtcd installed, LocalEtcd running) {
+    return Layout.named(installed.distribution()).kind() == InstallationKind.KUBEADM
+        && Layout.named(running.distribution()).kind() == InstallationKind.SYSTEMD;
   }
 
   /** Returns the current state of a member, or its earlier state if it is not running. */
@@ -798,7 +806,7 @@ public final class EtcdFinder {
     // A static pod may keep its certificates elsewhere, and a unit may keep its own there. But a
     // package can install a unit that nobody uses, so the unit alone proves nothing.
     return Files.exists(path(settingsFile(layout)))
-        || (marked && (hasPodLog().orElse(false) || !unit.mayUse(layout.marker())));
+        || (marked && (hasPodLog().orElse(false) || !unit.mayUse(layout)));
   }
 
   /** Returns the file with a layout's settings. A stopped static pod's manifest may be moved. */

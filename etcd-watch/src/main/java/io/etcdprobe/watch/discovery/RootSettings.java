@@ -55,14 +55,20 @@ record RootSettings(EtcdFinder finder, String unit) {
   }
 
   /**
-   * Returns whether the unit may be what the certificates in a directory are for. That is so if it
-   * is enabled, if its files name the directory, or if the directory has no server certificate, as
-   * with an external etcd.
+   * Returns whether the unit may be what a layout's certificates are for. That is so if its files
+   * name their directory, if there is no server certificate, as with an external etcd, or if it is
+   * enabled for the layout's data. Debian enables its unit on installation, but for other data.
    */
-  boolean mayUse(String certificates) {
+  boolean mayUse(Layout layout) {
+    String certificates = layout.marker();
+    List<String> texts = withUnit(List.of());
+    String data = layout.defaults().get("data-dir");
+    boolean sameData =
+        values(DATA_DIR, texts).reduce((_, last) -> last).stream()
+            .allMatch(each -> each.equals(data));
     return !unitText().isEmpty()
-        && (withUnit(List.of()).stream().anyMatch(text -> text.contains(certificates))
-            || Files.isSymbolicLink(finder.path(ENABLED + unit + ".service"))
+        && (texts.stream().anyMatch(text -> text.contains(certificates))
+            || (sameData && Files.isSymbolicLink(finder.path(ENABLED + unit + ".service")))
             || !Files.exists(finder.path(certificates + "/server.crt")));
   }
 

@@ -59,18 +59,24 @@ class InstallationsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "server.crt, ExecStart=etcd --cert-file=/etc/kubernetes/pki/etcd/server.crt, SYSTEMD",
-    "ca.crt, ExecStart=etcd --cert-file=/etc/etcd/server.crt, SYSTEMD",
-    "server.crt, ExecStart=etcd, KUBEADM"
+    "server.crt, ExecStart=etcd --cert-file=/etc/kubernetes/pki/etcd/server.crt, false, SYSTEMD",
+    "ca.crt, ExecStart=etcd --cert-file=/etc/etcd/server.crt, false, SYSTEMD",
+    "server.crt, ExecStart=etcd, false, KUBEADM",
+    "server.crt, ExecStart=etcd --data-dir=/var/lib/etcd, true, SYSTEMD",
+    "server.crt, Environment=ETCD_DATA_DIR=/var/lib/etcd/default, true, KUBEADM"
   })
   void tellsAUnitFromAStaticPodThatHasLeftOnlyItsCertificates(
-      String certificate, String start, InstallationKind kind, @TempDir Path root)
+      String certificate, String start, boolean enabled, InstallationKind kind, @TempDir Path root)
       throws IOException {
     Files.createDirectories(root.resolve("var/lib/etcd/member"));
     Files.createFile(
         Files.createDirectories(root.resolve("etc/kubernetes/pki/etcd")).resolve(certificate));
     Path units = Files.createDirectories(root.resolve("etc/systemd/system"));
     Files.writeString(units.resolve("etcd.service"), "[Service]\n" + start + "\n");
+    if (enabled) {
+      Path wanted = Files.createDirectories(units.resolve("multi-user.target.wants"));
+      Files.createSymbolicLink(wanted.resolve("etcd.service"), Path.of("../etcd.service"));
+    }
     EtcdFinder finder = new EtcdFinder(root);
 
     assertThat(

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests how etcd is found on a machine, using a fake root directory with a fake /proc. The tests
@@ -142,11 +143,12 @@ class EtcdFinderIT {
     assertThat(etcd.access().key()).isEqualTo(at("/etc/ssl/etcd/ssl/member-n1-key.pem"));
   }
 
-  @Test
-  void doesNotTakeAScratchEtcdForTheStoppedMember() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"/tmp/scratch", "/var/lib/etcd/default"})
+  void doesNotTakeAScratchEtcdOrDebiansForTheStoppedMember(String data) throws Exception {
     kubeadmFiles();
     Files.createDirectories(at("/var/lib/etcd/member"));
-    process(50, 0, "etcd --data-dir=/tmp/scratch", "", "/tmp/scratch");
+    process(50, 0, "etcd --data-dir=" + data, "", data);
 
     assertThatThrownBy(this::find)
         .hasMessageStartingWith("etcd (kubeadm) is stopped, and another etcd runs here.");
