@@ -48,7 +48,9 @@ final class StallReasons {
   /** Returns the finding with its measured reason, or unchanged if the reason does not fit it. */
   static Finding apply(Finding finding, StallReason reason) {
     Cause cause = cause(finding.cause(), reason.kind());
-    if (cause != finding.cause() && !mayReplace(finding, reason.kind())) {
+    if (cause == finding.cause()
+        ? !fits(finding, reason.kind())
+        : !mayReplace(finding, reason.kind())) {
       return finding;
     }
     List<Step> remedy = Remedies.of(finding.member(), reason);
@@ -110,6 +112,14 @@ final class StallReasons {
 
   private static Cause cause(Cause suspected, WaitReason reason) {
     return reason.ofDisk() && suspected == Cause.DISK_SLOW ? suspected : Cause.implied(reason);
+  }
+
+  /** Returns whether a reason can explain a finding with its cause. No CPU limit takes memory. */
+  private static boolean fits(Finding finding, WaitReason reason) {
+    return !Measure.MEMORY_PRESSURE_RATIO.isIn(finding.evidence())
+        || reason == WaitReason.MEMORY_LIMIT
+        || reason == WaitReason.PAGE_FAULT
+        || reason == WaitReason.SWAP;
   }
 
   /**

@@ -30,6 +30,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StallReasonsTest {
   private static final WaitDetail QUOTA =
@@ -167,6 +169,25 @@ class StallReasonsTest {
                     Samples.leader().healthy(25), member, Samples.follower("m3").healthy(25))))
         .extracting(Suspicion::cause)
         .containsExactlyInAnyOrder(Cause.CPU_STARVED, Cause.UNRESPONSIVE);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"CPU_LIMIT, false", "CPU_WAIT, false", "STOPPED, false", "PAGE_FAULT, true"})
+  void memoryPressureGetsOnlyAReasonAboutMemory(WaitReason kind, boolean explains) {
+    Finding pressure =
+        new Finding(
+            "m2",
+            Cause.CPU_STARVED,
+            Severity.WARNING,
+            Instant.EPOCH,
+            "",
+            List.of(new Evidence(Measure.MEMORY_PRESSURE_RATIO, 0.9, "memory.pressure")),
+            List.of());
+
+    assertThat(
+            StallReasons.apply(pressure, new StallReason(kind, null, 10, Map.of())).reason()
+                != null)
+        .isEqualTo(explains);
   }
 
   private static HostReading onIscsi(boolean lost, @Nullable LayerFault stopped) {
