@@ -5,6 +5,7 @@ import io.etcdprobe.core.attribution.keys.KeyWrites;
 import io.etcdprobe.core.attribution.keys.MemberLoad;
 import io.etcdprobe.core.attribution.keys.TopReport;
 import io.etcdprobe.core.common.json.Tool;
+import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.member.Alarm;
 import io.etcdprobe.core.member.ClientLoad;
 import io.etcdprobe.core.member.MetricsReading;
@@ -21,6 +22,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -93,7 +95,13 @@ public final class TopReader implements AutoCloseable {
         boolean alarm =
             status != null
                 && status.errors().stream().anyMatch(error -> error.contains(Alarm.NOSPACE));
-        SpaceAdvice advice = new SpaceAdvice(space, alarm, false, largestQuota(after));
+        SpaceAdvice advice =
+            new SpaceAdvice(
+                withSmallestQuota(space, after),
+                alarm,
+                false,
+                largestQuota(after),
+                Finding.CLUSTER);
         return new TopReport(
             tool,
             Instant.now(),
@@ -106,6 +114,20 @@ public final class TopReader implements AutoCloseable {
             prefix.isEmpty() && advice.needed() ? advice.steps(stored) : List.of());
       }
     }
+  }
+
+  /**
+   * Returns the sizes of the member that fills first. With equal quotas, they are the given ones.
+   */
+  private static @Nullable DatabaseSpace withSmallestQuota(
+      @Nullable DatabaseSpace read, Map<URI, ReadResult<MetricsReading>> pages) {
+    return Stream.concat(
+            Stream.ofNullable(read),
+            pages.values().stream().flatMap(page -> Stream.ofNullable(space(page.answer(), null))))
+        .min(
+            Comparator.comparing(
+                DatabaseSpace::quotaBytes, Comparator.nullsLast(Comparator.naturalOrder())))
+        .orElse(null);
   }
 
   private static long largestQuota(Map<URI, ReadResult<MetricsReading>> pages) {

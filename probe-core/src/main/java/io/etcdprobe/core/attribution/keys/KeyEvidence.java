@@ -37,12 +37,12 @@ public final class KeyEvidence {
     StoredData stored = counted.answer();
     DatabaseSpace sizes = DatabaseSpace.of(finding.evidence());
     if (stored == null || sizes == null) {
-      Finding blind = finding.withAdvice(SpaceAdvice.of(finding.evidence()).stepsWithoutAccess());
+      Finding blind = finding.withAdvice(SpaceAdvice.of(finding).stepsWithoutAccess());
       ReadError error = counted.error();
       return error != null && error.refusal() ? addPermissionAdvice(blind) : blind;
     }
     if (!stored.grouped()) {
-      return finding.withAdvice(SpaceAdvice.of(finding.evidence()).steps(stored));
+      return finding.withAdvice(SpaceAdvice.of(finding).steps(stored));
     }
     double live = sizes.liveBytes(stored);
     double history = sizes.inUseBytes() - live;
@@ -64,7 +64,7 @@ public final class KeyEvidence {
             List.of(
                 new Evidence(Measure.DB_LIVE_BYTES, live, "KV.Range"),
                 new Evidence("db_history_bytes", history, "KV.Range")))
-        .withAdvice(SpaceAdvice.of(finding.evidence()).steps(stored));
+        .withAdvice(SpaceAdvice.of(finding).steps(stored));
   }
 
   private static Finding addPermissionAdvice(Finding finding) {

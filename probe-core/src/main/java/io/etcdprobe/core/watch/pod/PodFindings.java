@@ -262,7 +262,7 @@ public record PodFindings(
         || finding.advice().stream().noneMatch(step -> step.action() == Step.Action.CHECK)) {
       return finding;
     }
-    SpaceAdvice space = SpaceAdvice.of(finding.evidence());
+    SpaceAdvice space = SpaceAdvice.of(finding);
     return finding.withAdvice(
         space.alarm()
             ? space.steps()
@@ -274,7 +274,7 @@ public record PodFindings(
 
   /** Gives the steps for NOSPACE that need no count of the keys, if we have no credentials. */
   private Finding withoutKeys(Finding finding) {
-    SpaceAdvice space = SpaceAdvice.of(finding.evidence());
+    SpaceAdvice space = SpaceAdvice.of(finding);
     return space.alarm() && !readings.lacking().isEmpty()
         ? finding.withAdvice(space.stepsWithoutAccess())
         : finding;

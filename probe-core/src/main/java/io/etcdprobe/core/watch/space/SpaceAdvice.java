@@ -3,6 +3,7 @@ package io.etcdprobe.core.watch.space;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.Where.Role;
 import io.etcdprobe.core.finding.Evidence;
+import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.Remedies;
 import io.etcdprobe.core.watch.Thresholds;
@@ -20,9 +21,14 @@ import org.jspecify.annotations.Nullable;
  * @param alarm whether NOSPACE is raised
  * @param growing whether the database is forecast to reach its quota
  * @param largestQuotaBytes the largest quota of any member, which no step may lower; 0 if unknown
+ * @param member the member that has these sizes, or {@link Finding#CLUSTER} if it is unknown
  */
 public record SpaceAdvice(
-    @Nullable DatabaseSpace space, boolean alarm, boolean growing, long largestQuotaBytes) {
+    @Nullable DatabaseSpace space,
+    boolean alarm,
+    boolean growing,
+    long largestQuotaBytes,
+    String member) {
 
   /** A remedy is enough if it leaves this share of the quota, which is well below the warning. */
   private static final double ENOUGH = Thresholds.QUOTA_RATIO - 0.1;
@@ -38,13 +44,19 @@ public record SpaceAdvice(
   private static final String DEFRAG = "sudo etcd-probe defrag";
   private static final String COMPACT = DEFRAG + " --compact";
 
-  /** Returns the advice for a finding about the quota or NOSPACE, from its evidence. */
-  public static SpaceAdvice of(List<Evidence> evidence) {
+  /** Returns the advice for a finding about the quota or NOSPACE. */
+  public static SpaceAdvice of(Finding finding) {
+    return of(finding.member(), finding.evidence());
+  }
+
+  /** Returns the advice for the evidence of such a finding. */
+  public static SpaceAdvice of(String member, List<Evidence> evidence) {
     return new SpaceAdvice(
         DatabaseSpace.of(evidence),
         Measure.NOSPACE_ALARMS.of(evidence) > 0,
         Measure.GROWTH_BYTES_PER_SECOND.of(evidence) > 0,
-        (long) Measure.LARGEST_QUOTA_BYTES.of(evidence));
+        (long) Measure.LARGEST_QUOTA_BYTES.of(evidence),
+        member);
   }
 
   /** Returns whether there is a reason to make room. */
@@ -98,7 +110,24 @@ public record SpaceAdvice(
     if (alarm && !nearlyFull(space)) {
       return Optional.of(List.of(Step.run("There is room again, so disarm the alarm", DEFRAG)));
     }
-    return space.inUseBytes() <= quota(space) / 2 ? Optional.of(defragment()) : Optional.empty();
+    if (space.inUseBytes() <= quota(space) / 2) {
+      return Optional.of(defragment());
+    }
+    return quota(space) < largestQuotaBytes && space.bytes() <= ENOUGH * largestQuotaBytes
+        ? Optional.of(matchQuota())
+        : Optional.empty();
+  }
+
+  /** Returns the steps for a member that is full only because its quota is smaller. */
+  private List<Step> matchQuota() {
+    Step raise =
+        Step.changeFlags(
+            "Another member has a larger quota, so use the same",
+            null,
+            List.of("--quota-backend-bytes=" + largestQuotaBytes));
+    return Step.concat(
+        List.of(member.equals(Finding.CLUSTER) ? raise.on(Role.EACH_IN_TURN) : raise.on(member)),
+        alarm ? List.of(Step.run("Then disarm the alarm", DEFRAG)) : List.of());
   }
 
   private List<Step> withKeys(DatabaseSpace sizes, StoredData stored) {

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.common.text.Where;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -17,7 +18,7 @@ class SpaceAdviceTest {
   }
 
   private static SpaceAdvice alarm(long file, long inUse) {
-    return new SpaceAdvice(space(file, inUse), true, false, 0);
+    return new SpaceAdvice(space(file, inUse), true, false, 0, "m1");
   }
 
   private static StoredData stored(@Nullable String kubernetes, long live, StoredGroup... groups) {
@@ -48,12 +49,21 @@ class SpaceAdviceTest {
   void advisesNoQuotaBelowTheDataOrBelowThatOfAnotherMember() {
     assertThat(alarm(270, 260).stepsWithoutAccess().getLast().command())
         .containsExactly("--quota-backend-bytes=" + 400 * MB);
-    assertThat(
-            new SpaceAdvice(space(100, 99), true, false, 900 * MB)
-                .stepsWithoutAccess()
-                .getLast()
-                .command())
-        .containsExactly("--quota-backend-bytes=" + 900 * MB);
+    assertThat(new SpaceAdvice(space(100, 99), true, false, 900 * MB, "m1").stepsWithoutAccess())
+        .flatExtracting(Step::command)
+        .contains("--quota-backend-bytes=" + 900 * MB);
+  }
+
+  @Test
+  void raisesOnlyTheSmallerQuotaWhetherOrNotTheKeysWereCounted() {
+    SpaceAdvice advice = new SpaceAdvice(space(100, 90), true, false, 900 * MB, "m1");
+
+    assertThat(advice.steps())
+        .isEqualTo(advice.stepsWithoutAccess())
+        .isEqualTo(advice.steps(stored(null, 85)));
+    assertThat(advice.steps().getFirst().node()).isEqualTo(Where.of("m1"));
+    assertThat(text(advice.steps()))
+        .containsSubsequence("--quota-backend-bytes=" + 900 * MB, "etcd-probe defrag]");
   }
 
   @Test
@@ -111,7 +121,7 @@ class SpaceAdviceTest {
 
   @Test
   void stopsTheWriterOfAFloodFirst() {
-    SpaceAdvice flood = new SpaceAdvice(space(20, 20), false, true, 0);
+    SpaceAdvice flood = new SpaceAdvice(space(20, 20), false, true, 0, "m1");
 
     assertThat(text(flood.steps(stored(null, 19))))
         .startsWith("Find the client that writes")

@@ -26,7 +26,10 @@ import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -75,7 +78,7 @@ public final class QuotaRule implements Rule {
   public List<Suspicion> suspect(Facts facts) {
     ClusterWindow cluster = facts.window();
     List<Suspicion> suspicions = new ArrayList<>();
-    List<Space> spaces = new ArrayList<>();
+    Map<String, Space> spaces = new LinkedHashMap<>();
     double largest =
         cluster.members().stream()
             .flatMap(member -> Stream.ofNullable(Lookback.last(member.metrics())))
@@ -88,28 +91,37 @@ public final class QuotaRule implements Rule {
       StatusReading status = metrics == null ? recentStatus(member, cluster) : null;
       if (metrics != null) {
         Space space = Space.of(metrics, largest);
-        spaces.add(space);
+        spaces.put(member.id(), space);
         space(
             member,
             space,
             QuotaForecast.of(member.sizes(), space.quota()).orElse(null),
             suspicions);
       } else if (status != null) {
-        spaces.add(Space.of(status, largest));
-        space(member, spaces.getLast(), null, suspicions);
+        Space space = Space.of(status, largest);
+        spaces.put(member.id(), space);
+        space(member, space, null, suspicions);
       }
     }
     // NOSPACE returns as long as any member is full, whichever member raised it.
-    List<Evidence> fullest =
-        spaces.stream()
-            .filter(space -> space.size() > 0)
+    Optional<Map.Entry<String, Space>> fullest =
+        spaces.entrySet().stream()
+            .filter(each -> each.getValue().size() > 0)
             .max(
-                Comparator.comparingDouble((Space space) -> space.size() / space.quota())
-                    .thenComparingDouble(Space::size))
-            .map(space -> space.evidence(null))
-            .orElse(List.of());
+                Map.Entry.comparingByValue(
+                    Comparator.comparingDouble((Space space) -> space.size() / space.quota())
+                        .thenComparingDouble(Space::size)));
+    List<Evidence> sizes = fullest.map(each -> each.getValue().evidence(null)).orElse(List.of());
+    // If its quota is smaller than the others, the step must restart that member and no other.
+    Optional<Alarm> ofSmallest =
+        fullest
+            .filter(each -> each.getValue().quota() < largest)
+            .map(each -> new Alarm(each.getKey(), Alarm.NOSPACE));
     RaisedAlarms.of(cluster)
-        .forEach((alarm, source) -> suspicions.add(alarm(alarm, source, fullest, cluster)));
+        .forEach((raised, source) -> {
+          Alarm alarm = raised.type().equals(Alarm.NOSPACE) ? ofSmallest.orElse(raised) : raised;
+          suspicions.add(alarm(alarm, source, sizes, cluster));
+        });
     return suspicions;
   }
 
@@ -217,7 +229,7 @@ public final class QuotaRule implements Rule {
                                   + " would fill it"
                               : growth == null ? "" : ", and " + growth.text()))
               .evidence(evidence)
-              .advice(SpaceAdvice.of(evidence).steps())
+              .advice(SpaceAdvice.of(member.name(), evidence).steps())
               .after(Thresholds.LASTING_NANOS));
     }
     if (!nearlyFull && growth != null && growth.secondsLeft() < Growth.HORIZON_SECONDS) {
@@ -265,7 +277,7 @@ public final class QuotaRule implements Rule {
                 + growth.text())
         .evidence(space.evidence(growth))
         .evidence(Measure.SECONDS_UNTIL_QUOTA, growth.secondsLeft(), space.inUseSource())
-        .advice(SpaceAdvice.of(space.evidence(growth)).steps())
+        .advice(SpaceAdvice.of(member.name(), space.evidence(growth)).steps())
         .after(GROWS_AFTER_NANOS);
   }
 
@@ -294,7 +306,7 @@ public final class QuotaRule implements Rule {
         .evidence(evidence)
         .advice(
             space
-                ? SpaceAdvice.of(evidence).steps()
+                ? SpaceAdvice.of(member(alarm, cluster), evidence).steps()
                 : List.of(
                     ClusterSteps.etcdctl(
                         "Compare the members", cluster, "endpoint hashkv --cluster"),
