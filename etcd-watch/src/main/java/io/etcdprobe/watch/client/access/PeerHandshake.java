@@ -1,10 +1,12 @@
 package io.etcdprobe.watch.client.access;
 
 import io.etcdprobe.core.member.PeerCertificate;
+import io.etcdprobe.watch.timer.Timer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.security.Principal;
 import java.security.PrivateKey;
@@ -15,6 +17,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import javax.net.ssl.SNIHostName;
@@ -69,6 +72,7 @@ public final class PeerHandshake {
    *
    * @param verify whether to verify the server's certificate. If false, send nothing afterward
    * @throws SSLHandshakeException if either side's certificate is not acceptable
+   * @throws SocketTimeoutException if the whole handshake takes longer than the timeout
    */
   public SSLSocket handshake(ClientUrl url, boolean verify) throws IOException {
     X509ExtendedTrustManager trust = verify ? identity.trustManager() : new InsecureTrustManager();
@@ -84,13 +88,28 @@ public final class PeerHandshake {
       parameters.setServerNames(List.of(new SNIHostName(PeerCertificate.PROBE_SERVER_NAME)));
     }
     tls.setSSLParameters(parameters);
+    // The socket's own timeout is for each read, so it does not limit a server that is only slow.
+    Future<?> expiry = Timer.after(deadline - System.nanoTime(), this::abort);
     try {
       tls.startHandshake();
       return tls;
     } catch (IOException failed) {
-      throw unwelcome
-          ? new SSLHandshakeException("the peer port accepts only members' certificates", failed)
-          : failed;
+      if (unwelcome) {
+        throw new SSLHandshakeException("the peer port accepts only members' certificates", failed);
+      }
+      throw deadline - System.nanoTime() > 0
+          ? failed
+          : new SocketTimeoutException("the TLS handshake timed out");
+    } finally {
+      expiry.cancel(false);
+    }
+  }
+
+  private void abort() {
+    try {
+      socket.close();
+    } catch (IOException closedAnyway) {
+      return;
     }
   }
 

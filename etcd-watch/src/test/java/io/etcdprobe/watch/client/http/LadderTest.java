@@ -12,8 +12,10 @@ import io.etcdprobe.testing.SilentEndpoint;
 import io.etcdprobe.watch.client.access.Access;
 import io.etcdprobe.watch.client.access.Credentials;
 import io.etcdprobe.watch.client.access.NameService;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -21,6 +23,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -85,6 +88,33 @@ class LadderTest {
     Climb climb = ladder(url, NameService.SYSTEM, Duration.ofSeconds(1)).climb(Rung.SERVING, "a");
 
     assertThat(climb.failedAt(Rung.SERVING)).as("%s", climb).isTrue();
+  }
+
+  @Test
+  void limitsTheWholeHandshakeIfTheServerKeepsSending() throws Exception {
+    try (ServerSocket server = new ServerSocket(0, 1, LOOPBACK)) {
+      Thread.startVirtualThread(() -> sendSlowly(server));
+      String url = "https://127.0.0.1:" + server.getLocalPort();
+
+      Climb climb = ladder(url, NameService.SYSTEM, Duration.ofSeconds(1)).climb(Rung.SERVING, "a");
+
+      assertThat(climb.failedAt(Rung.SERVING) && climb.failedWith(Kind.TIMEOUT))
+          .as("%s", climb)
+          .isTrue();
+    }
+  }
+
+  /** Sends a TLS record of 256 bytes at 20 bytes per second, until the client leaves. */
+  private static void sendSlowly(ServerSocket server) {
+    try (Socket client = server.accept()) {
+      client.getOutputStream().write(new byte[] {22, 3, 3, 1, 0});
+      for (int sent = 0; sent < 256; sent++) {
+        client.getOutputStream().write(0);
+        LockSupport.parkNanos(50_000_000);
+      }
+    } catch (IOException left) {
+      return;
+    }
   }
 
   @ParameterizedTest
