@@ -19,6 +19,7 @@ import io.etcdprobe.export.SidecarReports;
 import io.etcdprobe.export.WatchReports;
 import io.etcdprobe.export.html.StatusPage;
 import io.etcdprobe.export.text.Style;
+import io.etcdprobe.export.text.watch.WatchHistory;
 import io.etcdprobe.export.text.watch.WatchLine;
 import io.etcdprobe.export.text.watch.WatchText;
 import java.io.IOException;
@@ -130,7 +131,9 @@ class CauseEverywhereTest {
     SidecarReport report = reported(cause, Severity.WARNING);
     StringBuilder text = new StringBuilder();
 
-    WatchText.render(report.watch(), new Style(false, true, 120), ZoneOffset.UTC, text);
+    text.append(
+        WatchText.view(report.watch(), WatchHistory.EMPTY, "", ZoneOffset.UTC)
+            .summary(new Style(false, true, 120)));
     String page =
         new StatusPage(
                 report,

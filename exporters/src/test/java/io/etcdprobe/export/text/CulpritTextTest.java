@@ -15,6 +15,7 @@ import io.etcdprobe.export.Golden;
 import io.etcdprobe.export.WatchReports;
 import io.etcdprobe.export.text.check.CheckText;
 import io.etcdprobe.export.text.check.ClusterChecklist;
+import io.etcdprobe.export.text.watch.WatchHistory;
 import io.etcdprobe.export.text.watch.WatchText;
 import io.etcdprobe.testing.RecordBuilder;
 import java.time.Instant;
@@ -64,7 +65,7 @@ class CulpritTextTest {
 
     CheckText.render(
         new ClusterChecklist(report).report(Tool.version("1"), ""), screen, ZoneOffset.UTC, check);
-    WatchText.render(report, screen, ZoneOffset.UTC, watch);
+    watch.append(WatchText.view(report, WatchHistory.EMPTY, "", ZoneOffset.UTC).summary(screen));
 
     assertThat(check).startsWith("CRITICAL  m1: disk stalls, while tar (pod jobs/nightly-1) wrote");
     assertThat(check.toString().replaceAll("\\s+", " "))

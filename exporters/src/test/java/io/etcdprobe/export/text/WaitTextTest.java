@@ -8,6 +8,7 @@ import io.etcdprobe.export.Golden;
 import io.etcdprobe.export.WatchReports;
 import io.etcdprobe.export.text.check.CheckText;
 import io.etcdprobe.export.text.check.ClusterChecklist;
+import io.etcdprobe.export.text.watch.WatchHistory;
 import io.etcdprobe.export.text.watch.WatchText;
 import java.time.ZoneOffset;
 import org.junit.jupiter.api.Test;
@@ -68,8 +69,6 @@ class WaitTextTest {
   }
 
   private String watch(Style style) {
-    StringBuilder text = new StringBuilder();
-    WatchText.render(limited, style, ZoneOffset.UTC, text);
-    return text.toString();
+    return WatchText.view(limited, WatchHistory.EMPTY, "", ZoneOffset.UTC).summary(style);
   }
 }

@@ -27,6 +27,7 @@ import io.etcdprobe.export.text.check.CheckText;
 import io.etcdprobe.export.text.check.ClusterChecklist;
 import io.etcdprobe.export.text.check.PastText;
 import io.etcdprobe.export.text.explain.ExplainText;
+import io.etcdprobe.export.text.watch.WatchHistory;
 import io.etcdprobe.export.text.watch.WatchText;
 import io.etcdprobe.logs.log.EvidenceReader;
 import io.etcdprobe.testing.RecordBuilder;
@@ -77,9 +78,10 @@ record NodeOutputs(WatchReport report, History history, String local) {
   }
 
   List<String> watch() {
-    StringBuilder out = new StringBuilder();
-    WatchText.render(report, WIDE, ZoneOffset.UTC, out);
-    return out.toString().lines().toList();
+    return WatchText.view(report, WatchHistory.EMPTY, "", ZoneOffset.UTC)
+        .summary(WIDE)
+        .lines()
+        .toList();
   }
 
   /** Returns the text of the heading in the page's banner. */

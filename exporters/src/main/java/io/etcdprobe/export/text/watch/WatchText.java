@@ -59,19 +59,6 @@ public final class WatchText {
   }
 
   /**
-   * Writes the report. The advice on what to do next is shown only for the first finding, or for
-   * all findings if the style is verbose.
-   *
-   * @param zone the reader's time zone
-   * @throws java.io.UncheckedIOException if {@code out} fails
-   */
-  public static void render(WatchReport report, Style style, ZoneId zone, Appendable out) {
-    WatchText text = new WatchText(report, new Page(out, style), zone);
-    text.head(null, "");
-    text.body(style.verbose());
-  }
-
-  /**
    * Writes the table of members and all findings, but no verdict. The caller has already written
    * the verdict.
    */

@@ -220,7 +220,9 @@ class WatchTextTest {
   @Test
   void printsTimesInTheGivenTimeZone() {
     StringBuilder out = new StringBuilder();
-    WatchText.render(WatchReports.troubled(), VERBOSE, ZoneId.of("Asia/Kathmandu"), out);
+    out.append(
+        WatchText.view(WatchReports.troubled(), WatchHistory.EMPTY, "", ZoneId.of("Asia/Kathmandu"))
+            .summary(VERBOSE));
 
     assertThat(out).contains("Read at 2026-01-02 08:49:05+05:45");
   }
@@ -314,9 +316,7 @@ class WatchTextTest {
   }
 
   private static String text(WatchReport report, Style style) {
-    StringBuilder out = new StringBuilder();
-    WatchText.render(report, style, ZoneOffset.UTC, out);
-    return out.toString();
+    return WatchText.view(report, WatchHistory.EMPTY, "", ZoneOffset.UTC).summary(style);
   }
 
   /** Returns the live screen after ten healthy reports and five copies of the given report. */
