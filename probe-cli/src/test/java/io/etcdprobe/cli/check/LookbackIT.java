@@ -341,7 +341,9 @@ class LookbackIT {
       awaitRecovery(cluster);
 
       assertThat(afterward(List.of(), "check", endpoints).text())
-          .containsPattern("^WARNING Leader lost \\S+ ago, cause unknown")
+          // The log names the peers only if they hung for long enough to lose their connections.
+          .containsPattern(
+              "^WARNING Leader lost \\S+ ago(, cause unknown|\\. m1: [a-z ]+, or they hung)")
           .contains("or its peers hung");
     }
   }

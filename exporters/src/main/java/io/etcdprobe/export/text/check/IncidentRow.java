@@ -167,7 +167,7 @@ record IncidentRow(Incident incident, Instant now) {
           return (each.member().equals(Finding.CLUSTER) ? "Cluster" : String.join(", ", same))
               + ": "
               + (same.size() > 1 ? each.why() : incident.why(each))
-              + (isGuess(each) ? " (best guess)" : "");
+              + doubt(each);
         });
   }
 
@@ -306,8 +306,16 @@ record IncidentRow(Incident incident, Instant now) {
     return !incident.ongoing() && incident.statusAfterward() == Status.UNKNOWN;
   }
 
-  private boolean isGuess(Culprit culprit) {
-    return culprit.confidence() == Confidence.LOW || culprit.mayBePeers(incident.events());
+  /** Returns the words that follow an uncertain cause, or an empty string. */
+  private String doubt(Culprit culprit) {
+    boolean mayBePeers = culprit.mayBePeers(incident.events());
+    boolean ownView =
+        !culprit.evidence().isEmpty()
+            && culprit.evidence().stream().allMatch(each -> each.member().equals(culprit.member()));
+    if (mayBePeers && ownView) {
+      return ", or they hung";
+    }
+    return mayBePeers || culprit.confidence() == Confidence.LOW ? " (best guess)" : "";
   }
 
   private Optional<Culprit> culprit() {
