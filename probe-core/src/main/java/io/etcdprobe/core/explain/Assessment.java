@@ -27,7 +27,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -278,16 +277,20 @@ public record Assessment(
             .filter(main::isSameAs)
             .findFirst()
             .orElseGet(() -> main.withSeverity(Severity.WARNING));
-    // If m1's node has measured a CPU limit, it adds nothing that m1 responds slowly.
-    Predicate<Finding> implied =
-        each ->
-            each.isSameAs(first)
-                || (each.cause() == Cause.UNRESPONSIVE
-                    && each.reason() == null
-                    && each.member().equals(first.member())
-                    && first.cause().delays());
-    return Stream.concat(Stream.of(first), open.stream().filter(implied.negate()))
+    return Stream.concat(Stream.of(first), open.stream().filter(each -> !implies(first, each)))
         .map(each -> each.advice().isEmpty() ? each.withAdvice(Remedies.usual(each)) : each);
+  }
+
+  /**
+   * Returns whether another finding adds nothing to an incident's cause. A member with a CPU limit
+   * responds slowly, and one that is down cannot be reached.
+   */
+  private static boolean implies(Finding cause, Finding other) {
+    return other.isSameAs(cause)
+        || (other.member().equals(cause.member())
+            && (cause.cause().delays()
+                ? other.cause() == Cause.UNRESPONSIVE && other.reason() == null
+                : cause.cause() == Cause.MEMBER_DOWN && other.cause() == Cause.NOT_REACHABLE));
   }
 
   private static Finding harmOnly(Incident incident) {

@@ -79,6 +79,7 @@ final class Trouble {
   private static final Comparator<Claim> BY_EVIDENCE =
       Comparator.comparing((Claim each) -> family(each) != Family.NOTE)
           .thenComparing(Ranked.by(Trouble::support))
+          .thenComparing(each -> cause(each) != Cause.NOT_REACHABLE)
           .thenComparing(each -> cause(each) != Cause.MEMBER_DOWN || statesFailure(each))
           .thenComparing(Claim::lasts)
           .thenComparing(Claim::firstHand)
@@ -312,7 +313,9 @@ final class Trouble {
       return true;
     }
     // Only m2's own node sees why m2 refuses our connections.
-    if (sameMember && other.cause() == Cause.NOT_REACHABLE && lacksListener()) {
+    if (sameMember
+        && other.cause() == Cause.NOT_REACHABLE
+        && (lacksListener() || isDownDuring(other))) {
       return true;
     }
     if (!disrupts(other.time) || !support().atLeast(other.support())) {
@@ -336,6 +339,13 @@ final class Trouble {
                   && (sameMember || other.support() == Support.GUESS || support() != Support.LOG)
                   && (sameMember || !other.stated());
     };
+  }
+
+  /** A member that shuts down closes its client port some seconds before it leaves its peers. */
+  private boolean isDownDuring(Trouble other) {
+    return family() == Family.EXIT
+        && time.fromNanos() - other.time.fromNanos() <= Grouping.NEAR_NANOS
+        && other.time.toNanos() - time.toNanos() <= Grouping.NEAR_NANOS;
   }
 
   private boolean lacksListener() {

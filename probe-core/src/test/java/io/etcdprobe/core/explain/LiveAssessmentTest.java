@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** m1's disk is slow for 30s of every minute, for hours. */
@@ -63,6 +64,21 @@ class LiveAssessmentTest {
     }
 
     assertThat(ongoing(180).findings()).hasSizeLessThan(80);
+  }
+
+  @Test
+  void doesNotAddThatAMemberWhichIsDownCannotBeReached() {
+    List<Finding> findings =
+        Stream.of(Cause.MEMBER_DOWN, Cause.NOT_REACHABLE)
+            .map(cause ->
+                new Finding(
+                    "m1", cause, Severity.WARNING, at(0), "no response", List.of(), List.of()))
+            .toList();
+    WatchReport report = WatchReport.unknown(at(1)).judgedAgain(findings, List.of());
+
+    assertThat(live.of(report).ongoing().stream().flatMap(Assessment::shown))
+        .extracting(Finding::cause)
+        .containsExactly(Cause.MEMBER_DOWN);
   }
 
   @Test
