@@ -37,7 +37,7 @@ public final class CounterText {
               " lost its connection to " + problem.peer() + " " + times(count) + during;
           case FAILED_REQUESTS -> " failed " + Plural.of(count, "client request") + during;
           case SLOW_READS -> ": reads waited for the leader " + times(count) + during;
-          case LATE_START -> " started only " + age + " ago (check its log for a crash)";
+          case LATE_START -> " started only " + age + " ago (its log says why)";
         };
   }
 
