@@ -111,22 +111,24 @@ class StackReaderTest {
 
   @ParameterizedTest
   @CsvSource({
-    "dm-4, Live Live, sudo lvchange --refresh my-vg/etcd",
-    "dm-1 dm-2 dm-4, Live Live, sudo lvchange --refresh my-vg/etcd",
-    "dm-1, Live Live, sudo dmsetup resume my--vg-pool_tdata",
-    "dm-5, Live Live, sudo dmsetup resume secret",
-    "dm-4, Live Both, sudo dmsetup info",
-    "dm-5, Both Live, sudo dmsetup info",
-    "dm-4, '', sudo dmsetup info"
+    "dm-4, dm-4, Live Live, sudo lvchange --refresh my-vg/etcd",
+    "dm-4, dm-1 dm-2 dm-4, Live Live, sudo lvchange --refresh my-vg/etcd",
+    "dm-5, dm-4, Live Live, sudo dmsetup resume my--vg-etcd",
+    "dm-5, dm-1 dm-2 dm-4, Live Live, sudo dmsetup resume my--vg-pool_tdata",
+    "dm-5, dm-1, Live Live, sudo dmsetup resume my--vg-pool_tdata",
+    "dm-5, dm-5, Live Live, sudo dmsetup resume secret",
+    "dm-5, dm-4, Live Both, sudo dmsetup info",
+    "dm-5, dm-5, Both Live, sudo dmsetup info",
+    "dm-5, dm-4, '', sudo dmsetup info"
   })
-  void resumesADeviceOnlyIfThatActivatesNoOtherTable(String devices, String loaded, String command)
-      throws IOException {
+  void resumesADeviceOnlyIfThatActivatesNoOtherTableAndCannotHang(
+      String top, String devices, String loaded, String command) throws IOException {
     for (String device : devices.split(" ", -1)) {
       write(device + "/dm/suspended", "1");
     }
     tables = loaded.replace(' ', '\n');
 
-    assertThat(LayerSteps.MEASURED.of(new StackFaults(read("dm-5")).blocking().orElseThrow()))
+    assertThat(LayerSteps.MEASURED.of(new StackFaults(read(top)).blocking().orElseThrow()))
         .map(step -> String.join(" ", step.command()))
         .singleElement()
         .asString()

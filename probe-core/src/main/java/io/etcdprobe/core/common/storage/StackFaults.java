@@ -122,11 +122,14 @@ public record StackFaults(StorageStack stack) {
 
   /**
    * Returns the highest suspended logical volume on or above a layer of LVM, or null. LVM suspends
-   * a volume together with its hidden parts, and its commands take only the volume.
+   * a volume together with its hidden parts, and its commands take only the volume. It is null too
+   * if a layer above is not suspended, because LVM may wait for that layer (decision 0087).
    */
   private @Nullable String suspendedVolume(Layer layer) {
+    boolean mayWait =
+        stack.layers().stream().anyMatch(each -> !each.suspended() && restsOn(each, layer));
     // Only LVM's names differ from those of dmsetup.
-    return layer.name().equals(layer.mapping())
+    return mayWait || layer.name().equals(layer.mapping())
         ? null
         : stack.layers().stream()
             .filter(each -> each.suspended() && VOLUMES.contains(each.kind()))
