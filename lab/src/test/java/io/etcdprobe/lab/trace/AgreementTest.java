@@ -274,6 +274,7 @@ class AgreementTest {
     CheckReport check = node.check();
     List<String> screen = NodeOutputs.screen(check);
     expect("check", lead.leads(screen.getFirst()), screen.getFirst());
+    expectNoDiskTestDuringHang("check", node, screen);
 
     Cause cause = lead.cause();
     if (cause != null) {
@@ -332,8 +333,17 @@ class AgreementTest {
     expect(
         "explain's status", screen.getFirst().startsWith(lead.status().name()), screen.getFirst());
     expect("explain", lead.isNamedBy(screen.getFirst().split(" +", 2)[1]), screen.getFirst());
+    expectNoDiskTestDuringHang("explain", node, screen);
     String time = first(screen, "when  ");
     expect("explain's start", time.split(" to ", 2)[0].contains(CLOCK.format(lead.start())), time);
+  }
+
+  /** That test would hang too, and keep the user from the steps after it. */
+  private void expectNoDiskTestDuringHang(String output, NodeOutputs node, List<String> screen) {
+    if (node.report().lead().filter(each -> each.text().contains(" has hung for ")).isPresent()) {
+      String step = first(screen, "etcd-probe disk");
+      expect(output + "'s steps", step.isEmpty(), step);
+    }
   }
 
   private void compareMetrics(Map<String, List<Series>> series, Told lead) {

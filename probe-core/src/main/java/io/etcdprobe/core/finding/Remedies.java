@@ -61,6 +61,9 @@ public final class Remedies {
     if (!finding.contributors().isEmpty()) {
       return List.of(load(member, finding.contributors()).getFirst(), exactStep(member));
     }
+    if (Measure.HANGING_SECONDS.isIn(finding.evidence())) {
+      return hangingDisk(member, false);
+    }
     // A member that reaches no quorum may be the only survivor.
     Step others =
         Step.of("Check whether the other members' nodes are up, and start those that are down.");
@@ -70,6 +73,19 @@ public final class Remedies {
 
   private static Step exactStep(String member) {
     return Step.check("Get the exact step that fixes this", member);
+  }
+
+  /**
+   * Returns the first steps for a disk that hangs now. A measurement would hang too.
+   *
+   * @param onNetwork whether the disk is known to be on the network
+   */
+  public static List<Step> hangingDisk(String member, boolean onNetwork) {
+    return List.of(
+        Step.check("See what the write is waiting for", member),
+        (onNetwork ? LayerSteps.CHECK_TARGET : Step.of("Check the disk and its storage."))
+            .then(Step.run("To see errors", HostCommand.KERNEL_ERRORS))
+            .on(member));
   }
 
   /** Returns the step for a node whose tasks wait for memory. */

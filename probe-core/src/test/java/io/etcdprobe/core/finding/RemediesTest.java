@@ -34,4 +34,15 @@ class RemediesTest {
     assertThat(steps.getFirst().text()).contains("batch/job");
     assertThat(steps).noneMatch(step -> step.command().contains("job"));
   }
+
+  @Test
+  void doesNotAdviseADiskTestWhileAWriteHangs() {
+    List<Evidence> hang = List.of(new Evidence(Measure.HANGING_SECONDS, 8, "etcd"));
+    Finding told =
+        new Finding("m3", Cause.DISK_STALL, Severity.CRITICAL, Instant.EPOCH, "", hang, List.of());
+
+    assertThat(Remedies.usual(told))
+        .isNotEmpty()
+        .noneMatch(step -> step.command().contains("disk"));
+  }
 }

@@ -178,6 +178,16 @@ public final class IncidentSummary {
 
   /** Returns what to do about an incident's culprit. For a recorded stall, check says the same. */
   public static List<Step> advice(Incident incident, Culprit culprit) {
+    List<Step> steps = steps(incident, culprit);
+    boolean testsDisk =
+        steps.stream().anyMatch(each -> each.command().containsAll(List.of("etcd-probe", "disk")));
+    // A history does not show whether a write hangs at this moment.
+    return testsDisk && incident.ongoing() && culprit.cause() == Cause.DISK_STALL
+        ? Remedies.hangingDisk(culprit.member(), false)
+        : steps;
+  }
+
+  private static List<Step> steps(Incident incident, Culprit culprit) {
     RecordedFinding main = incident.main().orElse(null);
     if (main == null || !main.disrupted()) {
       return general(incident, culprit);

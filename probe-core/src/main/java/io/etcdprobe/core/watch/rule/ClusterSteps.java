@@ -6,6 +6,7 @@ import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.finding.Remedies;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.fact.PeerReachability;
 import io.etcdprobe.core.watch.fact.Reach;
@@ -54,7 +55,7 @@ public final class ClusterSteps {
    * Returns a step that moves the leadership, if the member leads. {@code SafeSteps} removes it if
    * no other voter is fit.
    */
-  private static List<Step> moveLeader(MemberWindow member, Facts facts) {
+  public static List<Step> moveLeader(MemberWindow member, Facts facts) {
     return facts.window().leads(member) && facts.window().voters() > 1
         ? List.of(
             canStop(
@@ -85,13 +86,9 @@ public final class ClusterSteps {
         moveLeader(member, facts), hopeless ? List.of(usual.getFirst(), replace) : usual);
   }
 
-  /** Returns the first steps for a disk that hangs now. A measurement would hang too. */
+  /** Returns the first steps for a disk that hangs now. */
   public static List<Step> hangingDisk(MemberWindow member) {
-    return List.of(
-        Step.check("See what the write is waiting for", member.name()),
-        (onNetwork(member) ? LayerSteps.CHECK_TARGET : Step.of("Check the disk and its storage."))
-            .then(Step.run("To see errors", HostCommand.KERNEL_ERRORS))
-            .on(member.name()));
+    return Remedies.hangingDisk(member.name(), onNetwork(member));
   }
 
   private static boolean onNetwork(MemberWindow member) {

@@ -30,7 +30,6 @@ import io.etcdprobe.core.watch.window.MemberWindow;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -152,10 +151,6 @@ public final class DiskStallRule implements MemberRule {
     DiskProbeReport probe = member.local().probe();
     boolean hangs = byProbe && probe != null && probe.underWayNanos() >= longest * 1e9;
     long now = cluster.nowNanos();
-    Optional<List<Step>> failover =
-        hangs && scale.risky(longest)
-            ? Failover.advice(member, facts, now - Math.round(longest * 1e9), now)
-            : Optional.empty();
     StallRole role =
         StallRole.of(member, cluster, now - Math.max(agoNanos, Math.round(longest * 1e9)));
     boolean hopeless = lateStalls >= Thresholds.MANY_EVENTS && scale.risky(longest);
@@ -187,12 +182,22 @@ public final class DiskStallRule implements MemberRule {
                 "election timeout minus one heartbeat interval")
             .evidence(Measure.LATE_HEARTBEATS, failures, EtcdMetric.HEARTBEAT_SEND_FAILURES)
             .advice(
-                failover
-                    .map(steps -> Step.concat(ClusterSteps.hangingDisk(member), steps))
-                    .orElseGet(() -> ClusterSteps.disk(member, facts, hopeless)));
+                hangs
+                    ? hangSteps(
+                        member, facts, now - Math.round(longest * 1e9), scale.risky(longest))
+                    : ClusterSteps.disk(member, facts, hopeless));
     // Mark the stall as measured only if the member really waited for its disk. etcd's histogram
     // alone does not prove that, because it also includes waits for a CPU.
     return facts.waitedForDisk(facts.of(member)) ? stall.asMeasured() : stall;
+  }
+
+  private static List<Step> hangSteps(
+      MemberWindow member, Facts facts, long fromNanos, boolean risky) {
+    List<Step> look = ClusterSteps.hangingDisk(member);
+    return Failover.advice(member, facts, fromNanos, facts.window().nowNanos())
+        .filter(_ -> risky)
+        .map(failover -> Step.concat(look, failover))
+        .orElseGet(() -> Step.concat(ClusterSteps.moveLeader(member, facts), look));
   }
 
   private static String what(boolean byProbe, boolean hangs) {
