@@ -307,13 +307,24 @@ public record Retrospect(
     boolean ownLog = log != null && log.isOf(problem.member()) && logged().isPositive();
     if (problem.kind() == CountedProblem.Kind.LATE_START) {
       // A leader's crash and its planned restart can leave the same counters.
-      boolean mayBeCrash = logged().isZero() && has(all, CountedProblem.Kind.FAILED_REQUESTS);
+      boolean mayBeCrash =
+          logged().isZero() && all.stream().anyMatch(each -> failedWithout(each, problem));
       return ownLog ? Optional.empty() : Optional.of(problem.withRecent(mayBeCrash));
     }
     if (warnings.stream().anyMatch(each -> accountsFor(each, problem))) {
       return Optional.empty();
     }
     return Optional.of(wouldBeDated(problem, ownLog) ? problem.withRecent(false) : problem);
+  }
+
+  /**
+   * Returns whether a member has failed requests, and has lost the one that started late. Nobody
+   * has lost a member that joined.
+   */
+  private static boolean failedWithout(CountedProblem count, CountedProblem lateStart) {
+    String id = lateStart.totals().id();
+    return count.kind() == CountedProblem.Kind.FAILED_REQUESTS
+        && (id == null || count.totals().disconnects().getOrDefault(id, 0L) > 0);
   }
 
   /** Returns whether an incident did as much harm as was counted, on the member that it blames. */
