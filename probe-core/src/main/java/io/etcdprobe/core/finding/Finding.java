@@ -136,6 +136,12 @@ public record Finding(
     return Measure.QUORUM_UNSEEN.isIn(evidence);
   }
 
+  /** Returns whether it is about a write of etcd, or a test write, that may still hang. */
+  public boolean mayHang() {
+    return Measure.HANGING_SECONDS.isIn(evidence)
+        || Measure.PROBE_LONGEST_FSYNC_SECONDS.isIn(evidence);
+  }
+
   /** Returns whether it is a hung write that no fsync and no thread has confirmed. */
   public boolean inferredHang() {
     return reason == null

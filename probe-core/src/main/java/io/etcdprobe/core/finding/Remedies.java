@@ -61,7 +61,7 @@ public final class Remedies {
     if (!finding.contributors().isEmpty()) {
       return List.of(load(member, finding.contributors()).getFirst(), exactStep(member));
     }
-    if (Measure.HANGING_SECONDS.isIn(finding.evidence())) {
+    if (finding.mayHang()) {
       return hangingDisk(member, false);
     }
     // A member that reaches no quorum may be the only survivor.

@@ -340,14 +340,11 @@ public final class FindingUsers {
     if (reason == null || reason.kind() != WaitReason.DEVICE) {
       return finding;
     }
-    boolean hangs =
-        Measure.HANGING_SECONDS.isIn(finding.evidence())
-            || Measure.PROBE_LONGEST_FSYNC_SECONDS.isIn(finding.evidence());
     return finding
         .withReason(finding.cause(), reason.withPossibleLoad())
         .withAdvice(
             Step.leastDrasticFirst(
-                hangs
+                finding.mayHang()
                     ? Remedies.hangingDisk(finding.member(), false)
                     : Cause.DISK_SLOW.advice(finding.member()),
                 finding.advice().stream().filter(Step::protectsClients).toList()));
