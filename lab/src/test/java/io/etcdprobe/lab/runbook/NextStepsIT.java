@@ -116,6 +116,59 @@ class NextStepsIT extends ThreeNodes {
 
   @Concurrent
   @Test
+  void raisesOnlyTheQuotaThatIsSmaller() throws Exception {
+    m1.configure("ETCD_QUOTA_BACKEND_BYTES=" + QUOTA / 4);
+    start();
+    m1.eventually(
+        "while printf %200000s | etcdctl put big$((++n)); do :; done; etcdctl alarm list | grep"
+            + " NOSPACE");
+    String process = "systemctl show --value etcd -p MainPID";
+    String other = m2.run(process);
+
+    follow("", _ -> {}, this::assertHealthy);
+
+    assertThat(m2.run(process)).isEqualTo(other);
+  }
+
+  @Concurrent
+  @Test
+  void addsTheAdvertisedClientUrlThatAMemberDoesNotListenAt() throws Exception {
+    start();
+    m1.configure("ETCD_LISTEN_CLIENT_URLS=https://127.0.0.1:2379");
+    m1.run("systemctl restart etcd");
+
+    follow("should connect there", _ -> {}, this::assertHealthy);
+  }
+
+  /** Only the user's own CA can issue this certificate, so Next has to name the file. */
+  @Concurrent
+  @Test
+  void namesAPeerCertificateThatLacksAUsage() throws Exception {
+    start();
+    host(
+        "openssl req -x509 -new -key m1/pki/etcd/peer.key -CA ca.crt -CAkey ca.key -days 300 -subj"
+            + " /CN=m1 -addext subjectAltName=IP:10.99.1.2 -addext extendedKeyUsage=clientAuth"
+            + " -addext basicConstraints=CA:false -out m1/pki/etcd/peer.crt");
+    m1.run("systemctl stop etcd && systemctl start --no-block etcd");
+    m2.eventually("journalctl | grep 'incompatible key usage'");
+    String accepted =
+        "openssl x509 -noout -ext extendedKeyUsage -in /var/pki/etcd/peer.crt | grep Server";
+
+    follow(
+        "",
+        screen -> {
+          if (screen.tells("/var/pki/etcd/peer.crt lacks the usage")) {
+            issue(m1, "etcd/peer", 8000);
+          }
+        },
+        () -> {
+          m1.run(accepted);
+          assertHealthy();
+        });
+  }
+
+  @Concurrent
+  @Test
   void shrinksAFragmentedDatabaseNearItsQuota() throws Exception {
     start();
     m1.eventually(
