@@ -288,7 +288,11 @@ final class MemberSampler implements AutoCloseable {
       clock.sleep(member.heartbeatNanos() / 4);
     }
     MetricsReading page = member.metrics.last();
-    if (page == null || page.value(EtcdMetric.HAS_LEADER) != 0) {
+    // The metrics can take long on a busy node, and the Raft state is much smaller.
+    RaftReading state = member.raft.last();
+    if (page == null
+        ? state == null || state.hasLeader()
+        : page.value(EtcdMetric.HAS_LEADER) != 0) {
       poll(member.health, source::health);
     }
   }

@@ -55,6 +55,9 @@ class MemberSamplerTest {
     private volatile @Nullable ElectionTiming timing;
     private volatile boolean raftAnswers = true;
     private volatile boolean statusAnswers = true;
+    private final AtomicInteger health = new AtomicInteger();
+    private volatile boolean metricsAnswer = true;
+    private volatile String leader = "8";
 
     private <T> ReadResult<T> outcome(boolean answers, T answer) {
       long now = clock.nanoTime();
@@ -71,7 +74,8 @@ class MemberSamplerTest {
         return ReadResult.failed(now, now, new ReadError(ReadError.Kind.FORBIDDEN, "not here"));
       }
       return outcome(
-          raftAnswers, new RaftReading("8", 1, 1, 1, "8", "StateLeader", Map.of(), timing, false));
+          raftAnswers,
+          new RaftReading("8", 1, 1, 1, leader, "StateLeader", Map.of(), timing, false));
     }
 
     @Override
@@ -85,11 +89,13 @@ class MemberSamplerTest {
 
     @Override
     public ReadResult<MetricsReading> metrics() {
-      return outcome(true, new MetricsReading(Map.of(), Map.of(), Map.of(), Map.of(), null));
+      return outcome(
+          metricsAnswer, new MetricsReading(Map.of(), Map.of(), Map.of(), Map.of(), null));
     }
 
     @Override
     public ReadResult<HealthReading> health() {
+      health.incrementAndGet();
       return outcome(true, new HealthReading(true, ""));
     }
 
@@ -344,6 +350,22 @@ class MemberSamplerTest {
       assertThat(member.status.get() - status).isBetween(50, 90);
       assertThat(member.raft.get() - raft).isBetween(10, 30);
       assertThat(leaders.term()).as("the member's leader and term are recorded").isEqualTo(1);
+    }
+  }
+
+  @Test
+  void doesNotAskAMemberWithoutALeaderForItsHealthIfItsMetricsAreMissing() {
+    Counting member = new Counting();
+    member.metricsAnswer = false;
+    member.leader = "0";
+    try (MemberSampler sampler =
+        sampler("http://m1:1", member, new QuietPeriod(clock, QuietPeriod.NEVER))) {
+      sampler.start(MemberIntervals.of(OFTEN, OFTEN), READ_ONLY, new WriteGate());
+      clock.runUntil("many polls", MINUTE, () -> member.raft.get() > 50);
+      assertThat(member.health).hasValue(0);
+
+      member.leader = "8";
+      clock.runUntil("it is asked for its health", 2 * MINUTE, () -> member.health.get() > 0);
     }
   }
 
