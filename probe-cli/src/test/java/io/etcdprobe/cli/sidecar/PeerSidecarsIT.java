@@ -59,6 +59,10 @@ class PeerSidecarsIT {
     Pki etcd = Pki.make(scratch, "etcd");
     start(etcd, web.issue("listener", ADDRESSES));
     ProbeProcess first = sidecars.getFirst();
+    // On a busy machine, three JVMs can need most of one wait just to start.
+    for (ProbeProcess sidecar : sidecars) {
+      sidecar.until("it has started", () -> sidecar.stderr().contains("listening on"));
+    }
     for (ProbeProcess sidecar : sidecars) {
       sidecar.until(
           "it has both views", () -> sidecar.stderr().split("exchanging views", -1).length > 2);
