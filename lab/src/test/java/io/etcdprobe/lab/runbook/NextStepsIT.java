@@ -157,6 +157,8 @@ class NextStepsIT extends ThreeNodes {
     follow(
         "",
         screen -> {
+          assertThat(screen.text()).containsPattern("(WARNING|CRITICAL) +Certificates +m1");
+          assertThat(screen.tells("firewall")).isFalse();
           if (screen.tells("/var/pki/etcd/peer.crt lacks the usage")) {
             issue(m1, "etcd/peer", 8000);
           }

@@ -135,7 +135,8 @@ public enum PeerReachability {
 
   /**
    * Returns whether a member has no connection to a peer that responds to us, or shows no leader
-   * while that peer has one.
+   * while that peer has one. Either end of a link may be the only one that misses it, because each
+   * opens its own connections.
    */
   public static boolean missesPeer(MemberWindow member, List<MemberWindow> all, long now) {
     RaftReading own = Lookback.fresh(member.raft(), now);
@@ -145,7 +146,10 @@ public enum PeerReachability {
         .anyMatch(peer -> {
           RaftReading raft = Lookback.fresh(peer.raft(), now);
           return raft != null
-              && (left ? raft.hasLeader() : LinkHeartbeats.disconnected(member, peer.id()));
+              && (left
+                  ? raft.hasLeader()
+                  : LinkHeartbeats.disconnected(member, peer.id())
+                      || LinkHeartbeats.disconnected(peer, member.id()));
         });
   }
 

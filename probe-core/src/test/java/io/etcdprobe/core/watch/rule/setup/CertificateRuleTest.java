@@ -57,9 +57,9 @@ class CertificateRuleTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1, 0, false", "0, 0, true", "0, 15, false"})
+  @CsvSource({"1, 1, 0, false", "0, 1, 0, true", "1, 0, 0, true", "0, 0, 15, false"})
   void blamesAFaultOnlyWhileTheMemberMissesAPeerThatResponds(
-      double connected, int downSeconds, boolean blamed) {
+      double connected, double connectedBack, int downSeconds, boolean blamed) {
     ClusterWindow cluster =
         cluster(
             leader().healthy(20),
@@ -67,6 +67,7 @@ class CertificateRuleTest {
                 .byLabel(EtcdMetric.ACTIVE_PEERS, Map.of("leader", 1.0, "m3", connected))
                 .healthy(20),
             Samples.follower("m3")
+                .byLabel(EtcdMetric.ACTIVE_PEERS, Map.of("leader", 1.0, "m2", connectedBack))
                 .healthy(20 - downSeconds)
                 .silent(ReadError.Kind.REFUSED, downSeconds));
     CertificateChain faulty =
