@@ -169,7 +169,9 @@ public final class OwnHarm {
         Map.of(),
         record.periods().stream()
             .flatMap(each ->
-                !isIn(states, each.from(), each.to()) || isOwnRestart(each, own)
+                !isIn(states, each.from(), each.to())
+                        || isOwnRestart(each, own)
+                        || isSharedListChange(each, second)
                     ? Stream.of(each)
                     : sharedCommits(each, second))
             .toList(),
@@ -202,6 +204,14 @@ public final class OwnHarm {
             .filter(each -> each.is(State.DOWN, State.HUNG, State.NOT_SERVING))
             .anyMatch(
                 each -> each.overlaps(told.from().minus(Timeline.GAP), told.to().plus(SHUTDOWN)));
+  }
+
+  /** Returns whether a second peer saw the same member leave or join the member list. */
+  private static boolean isSharedListChange(MemberPeriod told, List<HistoryRecord> second) {
+    return told.is(State.LEFT, State.JOINED)
+        && periodsOf(told.member(), second)
+            .filter(each -> each.is(told.state()))
+            .anyMatch(each -> each.overlaps(told.from().minus(REACH), told.to().plus(REACH)));
   }
 
   /** Returns the parts of a period in which a second peer saw commits through the same member. */

@@ -85,6 +85,7 @@ class WrongPeerTest {
     LOSSY_M3(own -> own.saw("m3", State.FAILING).found("m3", Cause.NETWORK_LOSS, CRITICAL)),
     HUNG_M3(own -> own.saw("m3", State.HUNG).found("m3", Cause.UNRESPONSIVE, CRITICAL)),
     CRASHED_M3(own -> own.saw("m3", State.DOWN).found("m3", Cause.MEMBER_DOWN, WARNING)),
+    OUR_EXIT(own -> own.saw("m2", State.DOWN).found("m2", Cause.MEMBER_DOWN, WARNING)),
     ELECTION(
         own -> own.saw("m3", State.SLOW).found("m3", Cause.DISK_SLOW, WARNING).elected(102, false)),
     ALARM(own -> own.all(State.REFUSING).found(CLUSTER, Cause.ALARM, CRITICAL));
@@ -502,6 +503,17 @@ class WrongPeerTest {
     peer.saw("m1", State.LED).saw("m3", State.LED);
 
     assertThat(results(Fault.LOST_QUORUM, peer, second)).allMatch(each -> each.outage().isZero());
+  }
+
+  /** After {@code kubeadm reset}, a sidecar can stop before it has read the new member list. */
+  @Test
+  void takesOurExitForARejoinOnlyIfBothPeersSawTheMemberListChange() {
+    Script second =
+        new Script("m3").saw("m2", State.LEFT, 101, 101).saw("m2", State.JOINED, 160, 160);
+    peer.saw("m2", State.LEFT, 100, 100).saw("m2", State.JOINED, 158, 158);
+
+    assertThat(results(Fault.OUR_EXIT, peer, second).getLast().worst()).isEqualTo(Status.OK);
+    assertNoMilder(Fault.OUR_EXIT);
   }
 
   @Test
