@@ -10,6 +10,7 @@ import io.etcdprobe.core.finding.Impact.LocalApiServer;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.member.ApiServer;
 import io.etcdprobe.core.member.RaftReading;
+import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.Facts;
@@ -193,7 +194,7 @@ final class ImpactJudge {
     return member != null && facts.apiServers().on(member).isPresent();
   }
 
-  /** Returns whether the member was the leader when a recent election began. */
+  /** Returns whether the member was the leader when a recent election began, and kept running. */
   private boolean lostElection() {
     MemberWindow own = member;
     // Operators move the leadership away from a slow disk, and the proof of that arrives later.
@@ -202,7 +203,21 @@ final class ImpactJudge {
         && cluster.electionsNanos().stream()
             .filter(election -> cluster.nowNanos() - election <= Thresholds.EVENT_WINDOW_NANOS)
             .filter(election -> cluster.nowNanos() - election >= proof)
+            .filter(election -> !exitedAt(own, election))
             .anyMatch(election -> own.ledBetween(election - Thresholds.FRESH_NANOS, election - 1));
+  }
+
+  /**
+   * Returns whether a member's exit explains an election. A leader that shuts down closes its
+   * client ports and hands over, which looks like any election.
+   */
+  private boolean exitedAt(MemberWindow leader, long election) {
+    // A firewall can refuse connections too.
+    return cause != Cause.NETWORK_PARTITION
+        && leader.raft().stream()
+            .filter(each -> Math.abs(each.startNanos() - election) <= Thresholds.LASTING_NANOS)
+            .map(ReadResult::error)
+            .anyMatch(error -> error != null && error.kind() == ReadError.Kind.REFUSED);
   }
 
   private Impact impact(Severity severity) {

@@ -260,6 +260,36 @@ class LocalMemberTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"false, CRITICAL", "true, WARNING"})
+  void blamesAShortageForAnElectionUnlessTheLeaderExited(boolean exited, Severity severity) {
+    Samples member = leader();
+    for (int second = 0; second < 30; second++) {
+      member.machine(lacking(second, 0.15, 0, 0));
+      if (second == 20) {
+        member.state("StateFollower", "m2");
+      }
+      if (exited && second == 20) {
+        member.silent(ReadError.Kind.REFUSED, 1).restart();
+      } else {
+        member.healthy(1);
+      }
+    }
+    long election = member.window().raft().getLast().endNanos() - 9 * SECOND;
+
+    assertThat(
+            Samples.judge(
+                Samples.cluster(
+                    List.of(),
+                    List.of(election),
+                    member,
+                    follower("m2").healthy(30),
+                    follower("m3").healthy(30))))
+        .filteredOn(each -> each.cause() == Cause.CPU_STARVED)
+        .map(Suspicion::severity)
+        .containsExactly(severity);
+  }
+
   /** A starved reader takes its timestamp some time after it has read the counters. */
   @Test
   void reportsAtMostAllOfTheTimeAsShortage() {
