@@ -4,6 +4,7 @@ import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.explain.evidence.CountedPeriods;
+import io.etcdprobe.core.explain.evidence.MemberDirectory;
 import io.etcdprobe.core.explain.evidence.ProcessTotals;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
@@ -29,6 +30,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -50,9 +52,29 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
   /** Returns what both saw. */
   public Observations and(Observations other) {
     return new Observations(
-        Stream.concat(periods.stream(), other.periods.stream()).toList(),
+        withoutOldIds(Stream.concat(periods.stream(), other.periods.stream()).toList()),
         Stream.concat(claims.stream(), other.claims.stream()).toList(),
         Math.max(voters, other.voters));
+  }
+
+  /**
+   * Gives a replaced member the name of the one that joined in its place. A log tells them apart by
+   * their IDs, but a history does not, so one absence would count as two members being away.
+   */
+  private static List<MemberPeriod> withoutOldIds(List<MemberPeriod> periods) {
+    List<String> joined =
+        periods.stream()
+            .filter(each -> each.is(State.JOINED) && each.polled())
+            .map(MemberPeriod::member)
+            .distinct()
+            .toList();
+    UnaryOperator<String> rename =
+        name ->
+            joined.stream()
+                .filter(each -> MemberDirectory.shareName(name, each))
+                .findFirst()
+                .orElse(name);
+    return joined.isEmpty() ? periods : periods.stream().map(each -> each.renamed(rename)).toList();
   }
 
   /**

@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /**
  * A time in which one member was in one state, as one source saw it. Outside of its periods, a
@@ -136,6 +137,12 @@ public record MemberPeriod(
       }
     }
     return all;
+  }
+
+  /** Returns a copy with other names for its member and its observer. */
+  public MemberPeriod renamed(UnaryOperator<String> rename) {
+    return new MemberPeriod(
+        rename.apply(member), state, from, to, rename.apply(seenBy), ended, polled, gapNanos);
   }
 
   /** Returns a copy with another end. */

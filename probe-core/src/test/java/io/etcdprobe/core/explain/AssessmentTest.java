@@ -670,6 +670,28 @@ class AssessmentTest {
   }
 
   @Test
+  void takesAReplacedMemberInALogForTheOneThatRejoinedInAHistory() {
+    polled("m3", DOWN, 101, 112);
+    polled("m3", MemberPeriod.State.LEFT, 111, 111);
+    polled("m3", MemberPeriod.State.JOINED, 116, 116);
+    String old = "m3 84f6e37d";
+    List<MemberPeriod> log =
+        List.of(
+            new MemberPeriod(old, DOWN, at(100), at(115), old),
+            new MemberPeriod(old, STOPPED, at(100), at(115), old));
+
+    Assessment assessment =
+        Assessment.of(
+            new Observations(log, List.of(), 3).and(Observations.of(history(200))), at(200));
+
+    assertThat(assessment.incidents()).isEmpty();
+    assertThat(assessment.planned())
+        .singleElement()
+        .returns("m3", Restart::member)
+        .returns(Restart.Kind.REJOIN, Restart::kind);
+  }
+
+  @Test
   void ignoresAnAverageRoundTripThatIsStillHighAfterAFault() {
     polled("m2", MemberPeriod.State.FAILING, 100, 150);
     found("m2", Cause.NETWORK_SLOW, 100, 155);
