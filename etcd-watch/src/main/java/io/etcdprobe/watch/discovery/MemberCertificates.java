@@ -134,11 +134,10 @@ final class MemberCertificates {
       add(chains, Use.SERVER, settings.value("cert-file"), ca);
     }
     if (settings.urls("listen-peer-urls").stream().anyMatch(ClientUrl::secure)) {
-      add(
-          chains,
-          Use.PEER,
-          settings.value("peer-cert-file"),
-          settings.value("peer-trusted-ca-file"));
+      Stream.of("peer-cert-file", "peer-client-cert-file")
+          .flatMap(flag -> Stream.ofNullable(settings.value(flag)))
+          .distinct()
+          .forEach(file -> add(chains, Use.PEER, file, settings.value("peer-trusted-ca-file")));
     }
     if (ca != null) {
       add(chains, Use.CLIENT, directory(ca) + "healthcheck-client.crt", ca);

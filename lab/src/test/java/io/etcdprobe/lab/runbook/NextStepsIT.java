@@ -171,6 +171,22 @@ class NextStepsIT extends ThreeNodes {
 
   @Concurrent
   @Test
+  void namesAnExpiredCertificateForOutgoingPeerConnections() throws Exception {
+    start();
+    issue(m1, "etcd/peer-client", -1);
+    m1.configure(
+        """
+        ETCD_PEER_CLIENT_CERT_FILE=/var/pki/etcd/peer-client.crt
+        ETCD_PEER_CLIENT_KEY_FILE=/var/pki/etcd/peer-client.key\
+        """);
+    m1.run("chown -R 111 /var/pki && systemctl stop etcd && systemctl start --no-block etcd");
+    m2.eventually("journalctl | grep 'certificate has expired'");
+
+    assertThat(new Screen(m1.follow("")).tells("Replace /var/pki/etcd/peer-client.crt")).isTrue();
+  }
+
+  @Concurrent
+  @Test
   void shrinksAFragmentedDatabaseNearItsQuota() throws Exception {
     start();
     m1.eventually(

@@ -182,27 +182,44 @@ final class Check {
             .filter(each -> each.topic() == Topic.LOG)
             .map(each -> each.text())
             .toList();
-    List<CertificateFault> faults =
-        overlooksCertificate(report)
-            ? machine.certificateFaults(installation, target.local())
-            : null;
+    String rejected = overlookedCertificate(report).orElse(null);
     return report.withNext(
         Step.concat(
-            faults == null ? List.of() : CertificateFault.fixes(faults),
+            rejected == null ? List.of() : certificateSteps(rejected, installation, target),
             new NodeLooks(machine, installation, target.local(), errors, report.watch())
                 .resolve(report.next())));
   }
 
-  /** Returns whether the log has rejected a certificate, while the steps are for something else. */
-  private static boolean overlooksCertificate(CheckReport report) {
+  /** Returns the fixes for this node's certificates, or else the way to the rejected member's. */
+  private List<Step> certificateSteps(String rejected, Installation installation, Target target)
+      throws InterruptedException {
+    List<CertificateFault> faults = machine.certificateFaults(installation, target.local());
+    if (faults != null && !CertificateFault.fixes(faults).isEmpty()) {
+      return CertificateFault.fixes(faults);
+    }
+    return rejected.equals(Finding.CLUSTER) || rejected.equals(installation.member())
+        ? List.of()
+        : installation.fit(
+            List.of(
+                Step.check(
+                    "First see why " + Step.name(rejected) + "'s certificate was rejected",
+                    rejected)));
+  }
+
+  /** Returns whose certificate the log has rejected, if the steps are for something else. */
+  private static Optional<String> overlookedCertificate(CheckReport report) {
     PastReport past = report.earlier();
     WatchReport watch = report.watch();
-    return past != null
-        && Stream.concat(past.ongoing().stream(), past.warnings().stream())
-            .anyMatch(each -> each.cause() == Cause.CERTIFICATE)
-        && report.next().stream().noneMatch(CertificateFault::concern)
-        && (watch == null
-            || watch.findings().stream().noneMatch(each -> each.cause() == Cause.CERTIFICATE));
+    if (past == null
+        || report.next().stream().anyMatch(CertificateFault::concern)
+        || (watch != null
+            && watch.findings().stream().anyMatch(each -> each.cause() == Cause.CERTIFICATE))) {
+      return Optional.empty();
+    }
+    return Stream.concat(past.ongoing().stream(), past.warnings().stream())
+        .filter(each -> each.cause() == Cause.CERTIFICATE)
+        .map(each -> each.member())
+        .findFirst();
   }
 
   /** Reads the kernel's log if this node has a member, and the result has a problem. */

@@ -95,7 +95,11 @@ final class CertificateSampler implements AutoCloseable {
     List<Target> targets = targets();
     List<CertificateChain> local = onNode && !targets.isEmpty() ? files(source, now) : List.of();
     List<CertificateChain> chains = new ArrayList<>(local);
-    chains.replaceAll(chain -> chain.use() == Use.PEER ? withFaults(chain, windows) : chain);
+    // The faults are those of all peer certificates, so one chain carries them.
+    local.stream()
+        .filter(chain -> chain.use() == Use.PEER)
+        .findFirst()
+        .ifPresent(chain -> chains.set(chains.indexOf(chain), withFaults(chain, windows)));
     Map<String, BackgroundRequest<List<Certificate>>> current = new LinkedHashMap<>();
     for (Target target : targets) {
       BackgroundRequest<List<Certificate>> request =
