@@ -31,6 +31,7 @@ import io.etcdprobe.core.explain.MemberLog;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.ProcessExit;
+import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.look.CertificateFault;
 import io.etcdprobe.core.look.Denial;
@@ -185,19 +186,31 @@ final class Check {
     String rejected = overlookedCertificate(report).orElse(null);
     return report.withNext(
         Step.concat(
-            rejected == null ? List.of() : certificateSteps(rejected, installation, target),
+            rejected == null ? List.of() : certificateSteps(rejected, report, target),
             new NodeLooks(machine, installation, target.local(), errors, report.watch())
                 .resolve(report.next())));
   }
 
-  /** Returns the fixes for this node's certificates, or else the way to the rejected member's. */
-  private List<Step> certificateSteps(String rejected, Installation installation, Target target)
+  /**
+   * Returns the fixes for this node's certificates. Otherwise, it leads to the rejected member if a
+   * broken link is the only problem, because an earlier rejection must not delay more urgent steps.
+   */
+  private List<Step> certificateSteps(String rejected, CheckReport report, Target target)
       throws InterruptedException {
+    Installation installation = installation(target);
     List<CertificateFault> faults = machine.certificateFaults(installation, target.local());
     if (faults != null && !CertificateFault.fixes(faults).isEmpty()) {
       return CertificateFault.fixes(faults);
     }
-    return rejected.equals(Finding.CLUSTER) || rejected.equals(installation.member())
+    WatchReport watch = report.watch();
+    boolean onlyLink =
+        watch != null
+            && watch.findings().stream()
+                .filter(each -> each.severity() != Severity.INFO)
+                .map(Finding::cause)
+                .toList()
+                .equals(List.of(Cause.PEER_LINK_DOWN));
+    return !onlyLink || rejected.equals(Finding.CLUSTER) || rejected.equals(installation.member())
         ? List.of()
         : installation.fit(
             List.of(
