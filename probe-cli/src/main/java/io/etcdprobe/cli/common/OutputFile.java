@@ -11,7 +11,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
 /**
@@ -30,12 +30,11 @@ public final class OutputFile implements AutoCloseable {
   }
 
   /**
-   * Creates the file.
+   * Creates the file. Only its owner can read it, because a result can name keys and quote logs.
    *
    * @throws UsageException if the file exists or cannot be created
    */
-  public static OutputFile create(String option, Path path, FileAttribute<?>... attributes)
-      throws UsageException {
+  public static OutputFile create(String option, Path path) throws UsageException {
     if (path.toString().isEmpty()) {
       throw new UsageException(option + ": the file name is empty. Pass the name of a new file.");
     }
@@ -53,7 +52,8 @@ public final class OutputFile implements AutoCloseable {
                       StandardOpenOption.CREATE_NEW,
                       StandardOpenOption.WRITE,
                       LinkOption.NOFOLLOW_LINKS),
-                  attributes)));
+                  PosixFilePermissions.asFileAttribute(
+                      PosixFilePermissions.fromString("rw-------")))));
     } catch (FileAlreadyExistsException exists) {
       throw new UsageException(
           option + ": " + path + " already exists. Use another name, or remove the file.");

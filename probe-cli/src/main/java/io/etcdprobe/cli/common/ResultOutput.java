@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -76,11 +75,7 @@ public final class ResultOutput<R extends Record> implements AutoCloseable {
   public ResultOutput<R> open() throws UsageException {
     path = option.getValue();
     if (path != null && isBundle()) {
-      file =
-          OutputFile.create(
-              "--output",
-              path,
-              PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+      file = OutputFile.create("--output", path);
     } else if (path != null) {
       String name = String.valueOf(path.getFileName()).toLowerCase(Locale.ROOT);
       if (path.toString().matches("html|markdown")) {

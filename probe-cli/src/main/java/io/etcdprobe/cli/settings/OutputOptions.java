@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
  * The destinations of a sidecar's results.
  *
  * @param listen the address that serves metrics, or null for none
+ * @param share where the sidecar shares its view with the other sidecars
  * @param webConfig the file with the listener's TLS settings and users, or null
  * @param events where to write a line whenever a finding (a detected problem) begins, changes or
  *     ends
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record OutputOptions(
     @Nullable ListenAddress listen,
+    ShareAddress share,
     @Nullable Path webConfig,
     EventTarget events,
     @Nullable Path history,
@@ -27,6 +29,14 @@ public record OutputOptions(
           ValueType.of("HOST:PORT", ValueType.Form.SINGLE, ListenAddress::parseOrOff),
           "127.0.0.1:9579",
           "HTTP address, or off. Serves metrics, health and the status page");
+  static final Setting<ShareAddress> SHARE =
+      Setting.ofFixed(
+          "share",
+          ValueType.of("auto|HOST:PORT|off", ValueType.Form.SINGLE, ShareAddress::parse),
+          "auto",
+          "address for the other members' sidecars. auto is the address of listen, with 1000 added"
+              + " to the port. If etcd uses TLS, all addresses replace a loopback one");
+
   static final Setting<Path> WEB_CONFIG =
       Setting.of(
           "web-config",
@@ -63,11 +73,13 @@ public record OutputOptions(
           null,
           "record all readings for watch --replay. FILE and FILE.1 use at most 64 MB");
 
-  static final List<Setting<?>> SETTINGS = List.of(LISTEN, WEB_CONFIG, EVENTS, HISTORY, TRACE);
+  static final List<Setting<?>> SETTINGS =
+      List.of(LISTEN, SHARE, WEB_CONFIG, EVENTS, HISTORY, TRACE);
 
   static OutputOptions read(SettingReader reader) {
     return new OutputOptions(
         reader.get(LISTEN),
+        reader.require(SHARE),
         reader.get(WEB_CONFIG),
         reader.require(EVENTS),
         reader.get(HISTORY),
