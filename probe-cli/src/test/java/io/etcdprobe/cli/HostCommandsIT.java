@@ -91,7 +91,10 @@ class HostCommandsIT {
             Stream.of(Cause.values()).flatMap(cause -> cause.advice("m1").stream()),
             MessageCatalog.entries().stream().flatMap(entry -> entry.error().fix().stream()))
         .flatMap(steps -> steps)
-        .filter(step -> !step.command().isEmpty() && step.action() != Step.Action.CHANGE_FLAGS)
+        .filter(step ->
+            !step.command().isEmpty()
+                && step.action() != Step.Action.CHANGE_FLAGS
+                && step.action() != Step.Action.FIX_FLAGS)
         .filter(step -> step.action() != Step.Action.AUTO_COMPACT)
         .filter(step -> !step.command().contains("etcd-probe"))
         .collect(

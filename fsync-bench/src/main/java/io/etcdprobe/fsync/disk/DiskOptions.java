@@ -3,6 +3,7 @@ package io.etcdprobe.fsync.disk;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.disk.DiskBounds;
 import io.etcdprobe.core.disk.WritePattern;
+import io.etcdprobe.fsync.host.facts.MemberDisks;
 import java.nio.file.Path;
 import java.time.Duration;
 
@@ -92,7 +93,8 @@ public record DiskOptions(
   }
 
   /**
-   * Returns the options of the default test, which ends when its verdict is certain.
+   * Returns the options of the default test, which ends when its verdict is certain. It has no
+   * writes at full speed if an etcd member uses the disk.
    *
    * @param longest the limit for the measurement
    */
@@ -110,7 +112,7 @@ public record DiskOptions(
         timing,
         3,
         DiskBounds.defaults(timing),
-        true,
+        !MemberDisks.SYSTEM.inUse(directory),
         false);
   }
 

@@ -170,7 +170,7 @@ final class ReportBuilder {
       warnings.add(
           new TargetWarning(
               "no-burst",
-              "the write rate was not measured (--no-burst), so an IOPS limit would not show",
+              "the run had no full-speed phase, so an IOPS limit would not show",
               false));
     }
     if (!fsync.isEmpty()) {

@@ -19,6 +19,7 @@ import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.core.disk.WritePattern;
 import io.etcdprobe.fsync.disk.DiskOptions;
 import io.etcdprobe.fsync.disk.DiskRun;
+import io.etcdprobe.fsync.host.facts.MemberDisks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,10 +53,10 @@ import picocli.CommandLine.Parameters;
     task = CommandHelp.Task.TEST,
     examples = {
       "sudo etcd-probe disk /mnt/new # test an unused disk",
-      "sudo etcd-probe disk --no-burst /var/lib/etcd # next to a running member",
+      "sudo etcd-probe disk /var/lib/etcd # gently, if a member uses that disk",
       "etcd-probe disk --rate 500 /mnt/new # with a heavier load"
     },
-    options = {"--duration", "--no-burst", "--rate", "--output", "--format"})
+    options = {"--duration", "--rate", "--output", "--format"})
 public final class DiskCommand extends ProbeCommand {
 
   private static final int MEMBERS = 3;
@@ -114,10 +115,18 @@ public final class DiskCommand extends ProbeCommand {
   @Option(
       names = "--no-burst",
       description = {
-        "skip the full-speed phase, which disturbs etcd",
+        "skip the full-speed phase",
         "That phase takes up to 10s. Without it, an IOPS limit is not detected."
       })
   private boolean noBurst;
+
+  @Option(
+      names = "--burst",
+      description = {
+        "keep the full-speed phase although a member uses the disk",
+        "That can slow the member down for up to 10s."
+      })
+  private boolean burst;
 
   @Option(
       names = "--warmup",
@@ -193,6 +202,9 @@ public final class DiskCommand extends ProbeCommand {
     if (directory != null && directory.toString().isEmpty()) {
       throw new UsageException("DIR is empty. Pass a directory, or . for the current one.");
     }
+    if (noBurst && burst) {
+      throw new UsageException("--burst and --no-burst cannot be used together. Remove one.");
+    }
     if (noBurst && ratePerSecond() == RateText.MAX) {
       throw new UsageException(
           "--no-burst conflicts with writing at full speed. Remove it, or set --rate.");
@@ -248,8 +260,23 @@ public final class DiskCommand extends ProbeCommand {
         used,
         voters,
         limits.bounds(used),
-        !noBurst && !live && ratePerSecond() != RateText.MAX,
+        bursts(target, live),
         files.savesResult());
+  }
+
+  /** Returns whether the run has a full-speed phase, and says why if a member rules that out. */
+  private boolean bursts(Path target, boolean live) {
+    if (noBurst || ratePerSecond() == RateText.MAX) {
+      return false;
+    }
+    if (burst || !(live || MemberDisks.SYSTEM.inUse(target))) {
+      return true;
+    }
+    environment()
+        .err()
+        .println(
+            "An etcd member uses this disk, so the full-speed phase is skipped (see --burst).");
+    return false;
   }
 
   private DefaultDirectory defaultDirectory() {

@@ -21,6 +21,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,6 +66,9 @@ public record DiskReport(
     @Nullable SequentialIops backToBack,
     @JsonSetter(nulls = Nulls.AS_EMPTY) RunTimeline timeline) {
 
+  /** The names of the processes in which an etcd member runs. */
+  private static final Set<String> MEMBERS = Set.of("etcd", "k3s", "k3s-server");
+
   /** The maximum number of stalls that a report lists individually. */
   public static final int MAX_STALLS = 1000;
 
@@ -82,7 +86,8 @@ public record DiskReport(
   /**
    * Returns the other processes that may have slowed the disk, largest writer first. A process is
    * listed if it wrote at least as many bytes as the disk test. If there were stalls, it must also
-   * have written during one of them. The list is empty if the disk is fast enough.
+   * have written during one of them. The list is empty if the disk is fast enough. etcd itself is
+   * never listed, because its writes are what the disk is for.
    */
   public List<HostNoise.OtherWriter> neighbours() {
     boolean slow =
@@ -92,6 +97,7 @@ public record DiskReport(
     return host.otherWriters().stream()
         .filter(writer -> slow && writer.bytes() >= workload.counts().writtenBytes())
         .filter(writer -> stallCount == 0 || writer.stalls() > 0)
+        .filter(writer -> !MEMBERS.contains(writer.command()))
         .toList();
   }
 

@@ -7,6 +7,7 @@ import io.etcdprobe.core.common.storage.TargetWarning;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.disk.DiskProgress;
 import io.etcdprobe.core.disk.DiskReport;
+import io.etcdprobe.core.disk.HostNoise;
 import io.etcdprobe.core.disk.HostNoise.OtherWriter;
 import io.etcdprobe.core.disk.WorkloadFacts;
 import io.etcdprobe.core.disk.WritePattern;
@@ -70,6 +71,14 @@ class DiskTextTest {
         .doesNotContain("Replace", "before", "little");
     assertThat(StepText.line(DiskAdvice.next(Reports.withOtherWriters(Reports.healthy(), backup))))
         .doesNotContain("backup");
+  }
+
+  @Test
+  void neverTakesEtcdForANoisyNeighbor() {
+    HostNoise.OtherWriter etcd = new HostNoise.OtherWriter(26, "etcd", 2_000_000_000L, 3);
+
+    assertThat(StepText.line(DiskAdvice.next(Reports.withOtherWriters(Reports.stalling(), etcd))))
+        .isEqualTo(StepText.line(DiskAdvice.next(Reports.withOtherWriters(Reports.stalling()))));
   }
 
   @Test
