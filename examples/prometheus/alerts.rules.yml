@@ -56,12 +56,12 @@ groups:
         labels: *page
         annotations: *text
 
+      # The sidecar has already waited, for 30s or less if time is short.
       - alert: EtcdInDanger
         expr: |-
           topk by (job, namespace, cluster, cluster_id, member, cause) (1,
             max by (job, namespace, cluster, cluster_id, kind, member, cause, instance, headline, impact, next, runbook) (
               etcd_probe_problem_duration_seconds{job="control-plane-probe", kind="in-danger"}))
-        for: 30s
         keep_firing_for: 2m
         labels: *page
         annotations: *text

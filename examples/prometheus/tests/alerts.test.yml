@@ -317,9 +317,9 @@ tests:
               description: "Impact.\nStep."
               status_url: http://n1/
               runbook_url: http://n1/runbook#entry
-      - {alertname: EtcdInDanger, eval_time: 5m45s, exp_alerts: []}
+      - {alertname: EtcdInDanger, eval_time: 5m15s, exp_alerts: []}
       - alertname: EtcdInDanger
-        eval_time: 6m
+        eval_time: 5m30s
         exp_alerts:
           - exp_labels: {job: control-plane-probe, cluster_id: a, member: cluster, severity: critical, cause: quota}
             exp_annotations:

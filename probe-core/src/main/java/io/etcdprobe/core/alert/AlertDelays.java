@@ -101,6 +101,8 @@ final class AlertDelays {
           Cause.NOT_SERVING,
           Cause.UNRESPONSIVE);
 
+  private final DangerDelays dangers = new DangerDelays();
+
   /** When each member was last away. Its delays count from then. */
   private final Map<String, Instant> awayAt = new HashMap<>();
 
@@ -361,12 +363,12 @@ final class AlertDelays {
     return max(pagedAt, awayAt.getOrDefault(member, Instant.MIN));
   }
 
-  /** Returns the problems that need no delay here, because their alert rules wait. */
+  /** Returns the problems that are states. Their alert rules wait, or {@link DangerDelays} does. */
   private List<Problem> states(Incident incident) {
     List<Problem> problems = new ArrayList<>();
     List<Finding> findings = Assessment.shown(incident).toList();
     for (Finding finding : findings) {
-      Kind kind = AlertKinds.of(finding);
+      Kind kind = dangers.due(finding, now());
       String member = finding.member();
       boolean shared = kind != Kind.DEGRADED && isShared(finding);
       Duration length =

@@ -8,6 +8,7 @@ import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.watch.Thresholds;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Says which alert a finding belongs to. */
@@ -57,12 +58,20 @@ final class AlertKinds {
     return STAGES.contains(earlier) && STAGES.indexOf(later) > STAGES.indexOf(earlier);
   }
 
-  /** A short trend can be a single download, which must wake nobody. */
+  /**
+   * A short trend can be a single download. {@link DangerDelays} limits the wait for a long one.
+   */
   private static boolean fullSoon(Finding finding) {
     double trend = Measure.TREND_SECONDS.of(finding.evidence());
-    return (trend == 0 || trend >= Thresholds.TREND_NANOS / 1e9)
-        && Stream.of(Measure.SECONDS_UNTIL_FULL, Measure.SECONDS_UNTIL_QUOTA)
-            .anyMatch(left ->
-                left.isIn(finding.evidence()) && left.of(finding.evidence()) < SOON.toSeconds());
+    return (trend == 0 || trend >= Thresholds.TREND_NANOS / 1e9) && timeLeft(finding).isPresent();
+  }
+
+  /** Returns the finding's forecast, if something runs out too soon for a ticket. */
+  static Optional<Duration> timeLeft(Finding finding) {
+    return Stream.of(Measure.SECONDS_UNTIL_FULL, Measure.SECONDS_UNTIL_QUOTA)
+        .filter(left -> left.isIn(finding.evidence()))
+        .map(left -> Duration.ofMillis(Math.round(1000 * left.of(finding.evidence()))))
+        .filter(left -> left.compareTo(SOON) < 0)
+        .findFirst();
   }
 }

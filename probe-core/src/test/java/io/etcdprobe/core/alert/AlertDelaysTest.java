@@ -30,6 +30,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -618,7 +619,49 @@ class AlertDelaysTest {
         new Evidence(Measure.SECONDS_UNTIL_FULL, 899, ""));
 
     assertThat(problems())
-        .containsExactly("maintenance m1 disk-full 100-199", "in-danger m1 disk-full 200-300");
+        .containsExactly("maintenance m1 disk-full 100-229", "in-danger m1 disk-full 230-300");
+  }
+
+  /** The forecasts are from one minute of growth, which alone would never page. */
+  @ParameterizedTest
+  @CsvSource({"DISK_FULL, 10", "DISK_FULL, 93", "DISK_FULL, 470", "MEMORY_LIMIT, 200"})
+  void pagesWithinHalfOfTheTimeThatIsLeft(Cause cause, int left) {
+    for (int second = 0; second < left; second++) {
+      found(
+          "m1",
+          cause,
+          WARNING,
+          100 + second,
+          100 + second,
+          new Evidence(Measure.SECONDS_UNTIL_FULL, left - second, ""),
+          new Evidence(Measure.TREND_SECONDS, 60, ""));
+    }
+    AlertDelays delays = new AlertDelays();
+
+    int waited =
+        IntStream.range(0, left)
+            .filter(second ->
+                due(delays, 100 + second).stream()
+                    .anyMatch(each -> each.id().kind() == Problem.Kind.IN_DANGER))
+            .findFirst()
+            .orElse(left);
+
+    // The rest of the half is for the scrape and the notification.
+    assertThat(waited).isLessThanOrEqualTo(Math.max(0, left / 2 - 30));
+  }
+
+  @Test
+  void doesNotPageForADownloadThatEndsInTime() {
+    found(
+        "m1",
+        Cause.DISK_FULL,
+        WARNING,
+        100,
+        160,
+        new Evidence(Measure.SECONDS_UNTIL_FULL, 400, ""),
+        new Evidence(Measure.TREND_SECONDS, 60, ""));
+
+    assertThat(problems(Problem.Kind.IN_DANGER)).isEmpty();
   }
 
   @Test
