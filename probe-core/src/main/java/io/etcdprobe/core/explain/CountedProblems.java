@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CountedProblems {
 
-  /** The number of failed requests that make one problem. A planned leader change fails fewer. */
+  /** The number of failed requests that one problem usually has. */
   private static final int FAILURES = 3;
 
   /** The number of slow fsyncs that make a slow disk, if they are also over 1% of all. */
@@ -84,7 +84,10 @@ public final class CountedProblems {
       long failed = count(member.failedRequests());
       if (failed > 0) {
         // Never called recurring, because one outage of a busy cluster fails thousands of requests.
-        long unplanned = failed / FAILURES - plannedChanges(member, totals, members);
+        long planned = plannedChanges(member, totals, members);
+        // Without planned work to account for it, even one failure is harm.
+        long unplanned =
+            planned == 0 ? Math.ceilDiv(failed, FAILURES) : failed / FAILURES - planned;
         problems.add(
             new CountedProblem(
                 Kind.FAILED_REQUESTS, null, failed, recent(unplanned, member, period), member));

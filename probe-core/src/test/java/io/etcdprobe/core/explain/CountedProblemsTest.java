@@ -205,7 +205,7 @@ class CountedProblemsTest {
 
   @Test
   void warnsAboutFailedRequestsButNotAboutAnOutageLongAgo() {
-    m1.failed = 3;
+    m1.failed = 1;
     assertThat(warnings(m1)).containsExactly(Kind.FAILED_REQUESTS);
 
     Member old = new Member("m1", Duration.ofDays(90));

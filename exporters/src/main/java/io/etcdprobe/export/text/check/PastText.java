@@ -279,10 +279,20 @@ public record PastText(CheckReport present) {
           ? "only a member's log tells a crash from a planned restart: " + notes
           : "counters have no dates, so this may be older or not: " + notes;
     }
+    boolean watched =
+        past.coverage().stream().anyMatch(each -> each.source() == PastReport.Source.HISTORY);
     if (!notes.isEmpty()) {
-      return "nothing to act on. Note: " + notes;
+      boolean undated =
+          !watched && counts(past, Status.OK).anyMatch(each -> !each.kind().endsAtStart());
+      return (undated
+              ? "counters have no dates, but this is probably old: "
+              : "nothing to act on. Note: ")
+          + notes;
     }
-    return "no incident in " + WordList.of(past.coverage().stream().map(PastText::seen).toList());
+    String sources = WordList.of(past.coverage().stream().map(PastText::seen).toList());
+    return watched
+        ? "no incident in " + sources
+        : "nothing in " + sources + ", but only a sidecar would see a pause";
   }
 
   /** A sidecar saves quiet time every five minutes, so it may have run for longer. */
