@@ -38,8 +38,7 @@ public final class TargetFinder {
 
   /**
    * Finds a sidecar's member. Does not fail if there is none, because the sidecar must start even
-   * before etcd does. If the user gave no endpoints, this also enables the disk probe on the
-   * member's disk.
+   * before etcd does. If the member is this node's, this also enables the disk probe on its disk.
    *
    * @param followed the member that the sidecar already watches, or null. Only that member can
    *     change the settings
@@ -48,7 +47,9 @@ public final class TargetFinder {
       Settings settings, @Nullable LocalEtcd followed, LocalMachine machine) {
     try {
       if (settings.endpointsGiven()) {
-        return atEndpoints(settings, machine);
+        Target given = atEndpoints(settings, machine);
+        LocalEtcd local = given.local();
+        return local != null && local.ofNode() ? probing(local, given.settings()) : given;
       }
       Found found = followed == null ? machine.only() : machine.finder().again(followed);
       if (found == null) {
@@ -61,17 +62,20 @@ public final class TargetFinder {
             "Found only %s. To watch that one, pass --endpoints %s"
                 .formatted(etcd.name(), etcd.endpoint()));
       }
-      Settings completed = use(found, settings);
-      Path directory = etcd.usableWalDirectory();
-      // The directory is missing while its volume is unmounted.
-      boolean probed =
-          directory != null
-              && !directory.startsWith("/proc")
-              && (Files.isWritable(directory) || Files.notExists(directory));
-      return at(etcd, probed ? completed.orFound(ProbeOptions.DIRECTORY, directory) : completed);
+      return probing(etcd, use(found, settings));
     } catch (ProbeException obstacle) {
       return new Target.None(settings, String.valueOf(obstacle.getMessage()));
     }
+  }
+
+  private static Target probing(LocalEtcd etcd, Settings settings) {
+    Path directory = etcd.usableWalDirectory();
+    // The directory is missing while its volume is unmounted.
+    boolean probed =
+        directory != null
+            && !directory.startsWith("/proc")
+            && (Files.isWritable(directory) || Files.notExists(directory));
+    return at(etcd, probed ? settings.orFound(ProbeOptions.DIRECTORY, directory) : settings);
   }
 
   /**
