@@ -175,11 +175,21 @@ public record SpaceAdvice(
 
   private List<Step> compact(StoredData stored) {
     List<Step> steps = new ArrayList<>();
+    // Kubernetes discards its old revisions anyway, and a full database cannot wait.
+    boolean countFirst =
+        stored.estimated() && !growing && !alarm && stored.kubernetesPrefix() == null;
+    if (countFirst) {
+      steps.add(
+          Step.run(
+              "A compaction cannot be undone, and this estimate can miss large values. First count"
+                  + " for longer",
+              LONGER));
+    }
     steps.add(
         Step.run(
             (growing ? "To gain time, discard" : "Discard") + " old revisions" + andDisarm(),
             COMPACT));
-    if (!growing && stored.estimated()) {
+    if (!growing && !countFirst && stored.estimated()) {
       steps.add(Step.run("If that frees too little, get a better estimate", LONGER));
     }
     if (!growing && stored.kubernetesPrefix() == null) {
