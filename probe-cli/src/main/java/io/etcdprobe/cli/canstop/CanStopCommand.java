@@ -12,6 +12,7 @@ import io.etcdprobe.cli.common.ProbeCommand;
 import io.etcdprobe.cli.common.StopSignals;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.gate.Handover;
+import io.etcdprobe.cli.gate.HoldTerms;
 import io.etcdprobe.cli.gate.Holds;
 import io.etcdprobe.cli.gate.Reports;
 import io.etcdprobe.cli.gate.StopGate;
@@ -24,9 +25,11 @@ import io.etcdprobe.cli.settings.StoppedMember;
 import io.etcdprobe.cli.settings.Target;
 import io.etcdprobe.core.canstop.StopAnswer;
 import io.etcdprobe.core.canstop.StopPurpose;
+import io.etcdprobe.core.canstop.StopReason;
 import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.text.OneLine;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.watch.pod.PodState;
 import io.etcdprobe.export.json.DocumentType;
@@ -70,7 +73,7 @@ import picocli.CommandLine.Spec;
     name = "can-stop",
     description = {
       "Check whether a member can be stopped without losing quorum.",
-      "A yes takes about 40 seconds. Only --hold stores anything in etcd."
+      "A yes takes about 40 seconds. Others then get a no until the member is back."
     },
     exitCodeList = {
       "0:OK: the member can be stopped",
@@ -90,6 +93,7 @@ import picocli.CommandLine.Spec;
       "--purpose",
       "--wait",
       "--move-leader",
+      "--no-hold",
       "--hold",
       "--release",
       "--format"
@@ -109,6 +113,7 @@ public final class CanStopCommand extends ProbeCommand {
                   "--purpose",
                   "--wait",
                   "--observe",
+                  "--no-hold",
                   "--format",
                   "--verbose",
                   "--no-color"),
@@ -229,7 +234,17 @@ public final class CanStopCommand extends ProbeCommand {
 
   private StopAnswer ask(String address, Supplier<List<Finding>> others) throws Exception {
     StopGate gate = gate(new Reports.OfSidecar(address, access, others), null);
-    return gate.qualified(gate.await(wait));
+    return unheld(gate.qualified(gate.await(wait)), "a sidecar cannot take one");
+  }
+
+  /** Says why a yes comes without the usual hold (decision 0101). */
+  private StopAnswer unheld(StopAnswer answer, String reason) {
+    return answer.allowed() && holding.terms() != null
+        ? answer.with(
+            StopReason.note(
+                "no hold was taken, because " + reason,
+                Step.of("Make sure that nobody else stops a member now.")))
+        : answer;
   }
 
   private StopAnswer inPods(Target.InPods target) throws Exception {
@@ -250,7 +265,7 @@ public final class CanStopCommand extends ProbeCommand {
           "the data is not on a persistent volume, so a member cannot come back by itself after its"
               + " pod is deleted. Run check.");
     }
-    boolean onlyAsks = !moveLeader && holding.time() == null;
+    boolean onlyAsks = !moveLeader && !holding.chosen();
     PodCluster.Sidecar informed =
         !pods.readings().lacking().isEmpty() && onlyAsks ? pods.sidecar() : null;
     if (informed == null) {
@@ -389,8 +404,10 @@ public final class CanStopCommand extends ProbeCommand {
           gate(
               new Reports.OfProbe(probe, past.history()),
               moveLeader ? Handover.through(sources, environment().inputs()) : null);
-      Duration hold = holding.time();
-      return gate.qualified(hold == null ? gate.await(wait) : gate.awaitHolding(wait, holds, hold));
+      HoldTerms hold = holding.terms();
+      return hold == null || (!hold.chosen() && cluster.isOn(ClusterOptions.NO_WRITES))
+          ? unheld(gate.qualified(gate.await(wait)), "writes are off")
+          : gate.qualified(gate.awaitHolding(wait, holds, hold));
     }
   }
 

@@ -2,6 +2,7 @@ package io.etcdprobe.cli.canstop;
 
 import io.etcdprobe.cli.common.DurationText;
 import io.etcdprobe.cli.common.UsageException;
+import io.etcdprobe.cli.gate.HoldTerms;
 import io.etcdprobe.cli.gate.Holds;
 import io.etcdprobe.core.common.text.OneLine;
 import java.time.Duration;
@@ -25,10 +26,16 @@ final class HoldOptions {
       names = "--hold",
       paramLabel = "TIME",
       converter = DurationText.class,
-      description = {"if safe, block stops of other members for this long", "From 30s to 1d."})
+      description = {
+        "keep the hold for this long, or until --release",
+        "From 30s to 1d. Without this option, the hold ends when the member is back, or after 5m."
+      })
   private @Nullable Duration time;
 
-  @Option(names = "--release", description = "end the hold when the member is back")
+  @Option(names = "--no-hold", description = "only ask, and do not block stops of other members")
+  private boolean none;
+
+  @Option(names = "--release", description = "end this machine's hold now")
   private boolean release;
 
   @Option(
@@ -41,6 +48,11 @@ final class HoldOptions {
     if (release && time != null) {
       throw new UsageException("--hold and --release cannot be used together. Remove one.");
     }
+    if (none && (release || time != null)) {
+      throw new UsageException(
+          "--no-hold and %s cannot be used together. Remove one."
+              .formatted(release ? "--release" : "--hold"));
+    }
     if (time != null && (time.compareTo(MIN_HOLD) < 0 || time.compareTo(MAX_HOLD) > 0)) {
       throw new UsageException("--hold must be between 30s and 1d.");
     }
@@ -49,12 +61,14 @@ final class HoldOptions {
     }
   }
 
-  /**
-   * Returns the value of --hold, or null if it was not given. The value says how long to keep the
-   * cluster-wide lock for stopping a member.
-   */
-  @Nullable Duration time() {
-    return time;
+  /** Returns the hold that a yes takes, or null for none. */
+  @Nullable HoldTerms terms() {
+    return time != null ? HoldTerms.of(time) : none ? null : HoldTerms.DEFAULT;
+  }
+
+  /** Returns whether the user asked for a hold with --hold. */
+  boolean chosen() {
+    return time != null;
   }
 
   boolean release() {

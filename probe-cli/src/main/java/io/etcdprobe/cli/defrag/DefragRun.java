@@ -3,6 +3,7 @@ package io.etcdprobe.cli.defrag;
 import io.etcdprobe.cli.common.Interrupt;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.gate.Handover;
+import io.etcdprobe.cli.gate.HoldTerms;
 import io.etcdprobe.cli.gate.Holds;
 import io.etcdprobe.cli.gate.Reports;
 import io.etcdprobe.cli.gate.StopGate;
@@ -193,7 +194,7 @@ final class DefragRun {
             answer -> progress.show(DefragText.waiting(report, member, StopText.reasons(answer))));
     StopAnswer answer;
     try {
-      answer = gate.awaitHolding(GATE_WAIT, holds, hold);
+      answer = gate.awaitHolding(GATE_WAIT, holds, HoldTerms.of(hold));
     } catch (UsageException | ProbeException removed) {
       throw end(Outcome.FAILED, member, removed.getMessage());
     }

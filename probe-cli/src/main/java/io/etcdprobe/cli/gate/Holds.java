@@ -26,7 +26,9 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
@@ -38,10 +40,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Holds implements AutoCloseable {
 
-  /**
-   * The clients for the lock key, one per endpoint. The first client is the one that got the most
-   * recent response.
-   */
   private static final Input<ReadResult<Optional<HoldKey.Entry>>> READ =
       Input.of("hold", new TypeReference<>() {});
 
@@ -56,7 +54,11 @@ public final class Holds implements AutoCloseable {
 
   private final Inputs inputs;
 
-  private final List<HoldKey> keys;
+  private final MemberSources sources;
+  private final Map<URI, HoldKey> clients = new HashMap<>();
+
+  /** The client that got the most recent response is first. */
+  private final List<HoldKey> keys = new ArrayList<>();
 
   private final String holder;
   private final InstantSource clock;
@@ -74,9 +76,19 @@ public final class Holds implements AutoCloseable {
       InstantSource clock,
       Inputs inputs) {
     this.inputs = inputs;
-    this.keys = new ArrayList<>(endpoints.stream().map(sources::hold).toList());
+    this.sources = sources;
+    prefer(endpoints);
     this.holder = holder;
     this.clock = clock;
+  }
+
+  /** Tries these endpoints first from now on, in this order. */
+  void prefer(List<URI> endpoints) {
+    for (URI endpoint : endpoints.reversed()) {
+      HoldKey key = clients.computeIfAbsent(endpoint, sources::hold);
+      keys.remove(key);
+      keys.addFirst(key);
+    }
   }
 
   /** Returns this machine's name, which is the default name of a holder. */
@@ -88,12 +100,9 @@ public final class Holds implements AutoCloseable {
     }
   }
 
-  /**
-   * Starts an attempt to acquire the cluster-wide lock for stopping a member. The lock will last
-   * for the given time.
-   */
-  Claim claim(Duration time) {
-    return new Claim(time);
+  /** Starts an attempt to acquire the hold. The reports tell whether a member is back. */
+  Claim claim(HoldTerms terms, Reports reports) {
+    return new Claim(terms, reports);
   }
 
   /**
@@ -104,13 +113,15 @@ public final class Holds implements AutoCloseable {
    */
   final class Claim implements AutoCloseable {
 
-    private final Duration time;
+    private final HoldTerms terms;
+    private final Reports reports;
 
     /** The IDs of the etcd leases to revoke when this {@code Claim} is closed. */
     private final List<Long> leases = new ArrayList<>();
 
-    private Claim(Duration time) {
-      this.time = time;
+    private Claim(HoldTerms terms, Reports reports) {
+      this.terms = terms;
+      this.reports = reports;
     }
 
     /**
@@ -144,36 +155,55 @@ public final class Holds implements AutoCloseable {
     private StopAnswer write(StopAnswer yes, boolean keep) {
       try {
         while (true) {
-          HoldKey.Entry present = read().orElse(null);
-          if (present != null && !owns(present.hold(), yes)) {
+          Optional<HoldKey.Entry> stored = read();
+          HoldKey.Entry present = stored.filter(each -> !reports.ended(each.hold())).orElse(null);
+          if (present != null && !mayUse(present.hold(), yes)) {
             return yes.refused(present.hold());
           }
           if (present != null && !keep) {
             return yes.held(present.hold());
           }
-          StopHold written = replace(present, yes, keep);
+          StopHold written =
+              replace(present, stored.map(HoldKey.Entry::revision).orElse(0L), yes, keep);
           if (written != null) {
             return yes.held(written);
           }
         }
       } catch (HoldException failed) {
-        return yes.with(unwritten(failed, yes));
+        return yes.with(unwritten(failed, yes, terms));
       }
+    }
+
+    /** Two callers that stop the same member do not endanger the quorum. */
+    private boolean mayUse(StopHold hold, StopAnswer yes) {
+      return terms.chosen() ? owns(hold, yes) : hold.member().equals(yes.id());
+    }
+
+    /** Returns the hold to write. It is never weaker than the present one. */
+    private StopHold wanted(@Nullable StopHold present, StopAnswer yes, Instant now) {
+      Instant until = now.plus(terms.time());
+      boolean lasting = terms.chosen() || (present != null && present.before() == null);
+      return new StopHold(
+          String.valueOf(yes.id()),
+          yes.member(),
+          present == null ? holder : present.holder(),
+          present != null && present.until().isAfter(until) ? present.until() : until,
+          lasting ? null : reports.beforeStop(yes));
     }
 
     /**
      * Writes the lock key to etcd with a new lease. This key stores the lock for stopping a member.
      * Returns null if another caller changed the key first.
+     *
+     * @param present the stored hold; null if there is none, or it has ended
+     * @param revision the key's revision, or 0 if it does not exist
      */
     private @Nullable StopHold replace(
-        HoldKey.@Nullable Entry present, StopAnswer yes, boolean keep) throws HoldException {
+        HoldKey.@Nullable Entry present, long revision, StopAnswer yes, boolean keep)
+        throws HoldException {
       Instant now = inputs.time(clock).truncatedTo(ChronoUnit.SECONDS);
-      Instant until = now.plus(time);
-      if (present != null && present.hold().until().isAfter(until)) {
-        until = present.hold().until();
-      }
-      StopHold hold = new StopHold(String.valueOf(yes.id()), yes.member(), holder, until);
-      Duration length = Duration.between(now, until);
+      StopHold hold = wanted(present == null ? null : present.hold(), yes, now);
+      Duration length = Duration.between(now, hold.until());
       long lease = answer(inputs.read(GRANT, () -> keys.getFirst().grant(length)));
       // If an earlier can-stop run left a lock, do not mark the new lease for revocation yet. The
       // write below may be applied even if it times out. The existing lock would then use the new
@@ -182,7 +212,6 @@ public final class Holds implements AutoCloseable {
       if (!earlierCall) {
         leases.add(lease);
       }
-      long revision = present == null ? 0 : present.revision();
       if (!answer(inputs.read(WRITE, () -> keys.getFirst().write(hold, lease, revision)))) {
         leases.remove(Long.valueOf(lease));
         revokeQuietly(lease);
@@ -204,19 +233,23 @@ public final class Holds implements AutoCloseable {
   }
 
   /**
-   * Returns the reason that the answer shows when writing the lock to etcd failed. One possible
-   * cause is an etcd alarm, which blocks all writes.
+   * Returns the reason that the answer shows if the hold could not be written (decision 0101).
    *
-   * <p>During an alarm, two actions are allowed without the lock: defragmenting and removing a
-   * corrupt member. They fix the alarm and do not reduce the number of working voters. A restart
-   * still needs the lock, because two restarts at the same time could lose the quorum.
+   * <p>An alarm blocks all writes, and the only stops that get this far are those that fix it. So
+   * they go ahead without a hold, except for a restart whose caller has asked for one.
    */
-  private static StopReason unwritten(HoldException failed, StopAnswer yes) {
+  private static StopReason unwritten(HoldException failed, StopAnswer yes, HoldTerms terms) {
     if (!failed.alarm) {
-      return StopReason.unknown(String.valueOf(failed.getMessage()));
+      String text = String.valueOf(failed.getMessage());
+      return terms.chosen()
+          ? StopReason.unknown(text)
+          : StopReason.unknown(
+              text, Step.of("If nobody else stops members now, you can add --no-hold."));
     }
     String text = "no hold can be taken while the alarm blocks writes";
-    return yes.purpose() == StopPurpose.Kind.DEFRAG || yes.purpose() == StopPurpose.Kind.REMOVE
+    return !terms.chosen()
+            || yes.purpose() == StopPurpose.Kind.DEFRAG
+            || yes.purpose() == StopPurpose.Kind.REMOVE
         ? StopReason.note(text, Step.of("Work on one member at a time."))
         : StopReason.unknown(text, Step.of("Remove --hold, and restart one member at a time."));
   }

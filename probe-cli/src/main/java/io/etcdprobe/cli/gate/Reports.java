@@ -3,6 +3,10 @@ package io.etcdprobe.cli.gate;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.settings.AccessOptions;
 import io.etcdprobe.cli.settings.SidecarAddress;
+import io.etcdprobe.core.availability.MemberAvailability;
+import io.etcdprobe.core.availability.StopHold;
+import io.etcdprobe.core.canstop.StopAnswer;
+import io.etcdprobe.core.canstop.StopPurpose;
 import io.etcdprobe.core.check.PastReport;
 import io.etcdprobe.core.check.Retrospect;
 import io.etcdprobe.core.explain.CountedProblem;
@@ -11,12 +15,15 @@ import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.explain.evidence.ProcessTotals;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.watch.fact.Comeback;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.LongestStalls;
 import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
+import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.export.text.watch.HistoryText;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.engine.ClusterProbe;
+import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -65,6 +72,21 @@ public interface Reports {
   /** Returns how long to wait before the next call of {@link #next}. */
   default Duration interval() {
     return INTERVAL;
+  }
+
+  /** Returns whether a hold has ended, because the latest report shows that its member is back. */
+  default boolean ended(StopHold hold) {
+    return false;
+  }
+
+  /** Returns the latest state of the member that may be stopped, or null if it is unknown. */
+  default StopHold.@Nullable BeforeStop beforeStop(StopAnswer yes) {
+    return null;
+  }
+
+  /** Returns the endpoints of the members that serve, except for the one that may be stopped. */
+  default List<URI> remaining(StopAnswer yes) {
+    return List.of();
   }
 
   /** Provides reports from the engine in this process. */
@@ -129,6 +151,40 @@ public interface Reports {
       report.members().stream()
           .filter(member -> member.name().equals(name))
           .forEach(member -> probe.watch().recall(member.id(), time.from(), time.to(), text));
+    }
+
+    @Override
+    public boolean ended(StopHold hold) {
+      return Comeback.ended(hold, window());
+    }
+
+    @Override
+    public StopHold.@Nullable BeforeStop beforeStop(StopAnswer yes) {
+      return members()
+          .filter(member -> Objects.equals(member.id(), yes.id()))
+          .findFirst()
+          .map(
+              member -> Comeback.before(window(), member, yes.purpose() == StopPurpose.Kind.DEFRAG))
+          .orElse(null);
+    }
+
+    @Override
+    public List<URI> remaining(StopAnswer yes) {
+      return members()
+          .filter(member -> member.keepsUp() && !Objects.equals(member.id(), yes.id()))
+          .flatMap(
+              member -> window().members().stream().filter(each -> each.id().equals(member.id())))
+          .map(member -> URI.create(member.endpoint()))
+          .toList();
+    }
+
+    private Stream<MemberAvailability> members() {
+      return Stream.ofNullable(probe.latest().availability())
+          .flatMap(all -> all.members().stream());
+    }
+
+    private ClusterWindow window() {
+      return Objects.requireNonNull(probe.watch().readings()).window();
     }
 
     @Override

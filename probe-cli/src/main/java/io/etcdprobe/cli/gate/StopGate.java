@@ -227,15 +227,15 @@ public final class StopGate {
    * <p>The hold is acquired only when the stop looks safe, so that a waiting caller does not block
    * other callers. The cluster is then checked again, because another caller may have just stopped
    * a member and released the hold. The leadership is moved only while this caller has the hold.
-   *
-   * @param time how long the hold lasts after this method returns
    */
-  public StopAnswer awaitHolding(Duration wait, Holds holds, Duration time)
+  public StopAnswer awaitHolding(Duration wait, Holds holds, HoldTerms terms)
       throws UsageException, ProbeException, InterruptedException {
     return repeat(
         wait,
         yes -> {
-          try (Holds.Claim claim = holds.claim(time)) {
+          // The member itself may hang, which is why it is to be stopped.
+          holds.prefer(reports.remaining(yes));
+          try (Holds.Claim claim = holds.claim(terms, reports)) {
             StopAnswer answer = claim.take(yes);
             answer = proceeds(answer) ? handOver(poll(Duration.ZERO)) : answer;
             return answer.allowed() ? claim.keep(answer) : claim.abandon(answer);

@@ -59,6 +59,10 @@ class CanStopIT {
     List<String> all =
         new ArrayList<>(List.of("can-stop", "--observe=0s", "--endpoints", cluster.endpoints()));
     all.addAll(List.of(words));
+    // DefaultHoldIT tests the hold that a yes takes by itself.
+    if (all.stream().noneMatch(word -> word.matches("--hold=.*|--release"))) {
+      all.add("--no-hold");
+    }
     return ProbeProcess.inside(all.toArray(String[]::new));
   }
 

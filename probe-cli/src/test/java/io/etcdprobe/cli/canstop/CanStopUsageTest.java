@@ -43,6 +43,7 @@ class CanStopUsageTest {
         "--purpose=upgrade=4|--purpose: '4' is not a version",
         "--hold=1s|--hold must be between 30s and 1d.",
         "--hold=1m --release|--hold and --release cannot be used together",
+        "--no-hold --hold=1m|--no-hold and --hold cannot be used together",
         "--holder= --hold=1m|--holder is empty",
         "--wait=5|'5' has no unit",
         "--sidecar=a:1 --hold=1m|--hold has no effect with --sidecar. Remove one of them.",

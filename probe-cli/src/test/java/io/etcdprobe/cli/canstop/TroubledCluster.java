@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.cli.common.Interrupt;
 import io.etcdprobe.cli.gate.Handover;
+import io.etcdprobe.cli.gate.HoldTerms;
 import io.etcdprobe.cli.gate.Holds;
 import io.etcdprobe.cli.gate.Reports;
 import io.etcdprobe.cli.gate.StopGate;
@@ -311,7 +312,7 @@ final class TroubledCluster implements AutoCloseable {
               System::nanoTime,
               new Interrupt(new CountDownLatch(1), Inputs.LIVE),
               waiting -> {});
-      return hold == null ? gate.await(wait) : gate.awaitHolding(wait, holds, hold);
+      return hold == null ? gate.await(wait) : gate.awaitHolding(wait, holds, HoldTerms.of(hold));
     }
   }
 

@@ -69,7 +69,8 @@ class HoldsIT {
   private String ask(ScriptedReports reports, String member, String holder, Duration time)
       throws Exception {
     try (Holds holds = holds(holder)) {
-      return StopText.line(reports.gate(member).awaitHolding(Duration.ZERO, holds, time));
+      return StopText.line(
+          reports.gate(member).awaitHolding(Duration.ZERO, holds, HoldTerms.of(time)));
     }
   }
 
@@ -115,7 +116,8 @@ class HoldsIT {
     String before = etcd.ctl("get", HoldKey.KEY, "-w=json");
 
     try (Holds holds = holds("node2")) {
-      assertThat(reports.gate("m2").awaitHolding(TIME, holds, TIME).allowed()).isFalse();
+      assertThat(reports.gate("m2").awaitHolding(TIME, holds, HoldTerms.of(TIME)).allowed())
+          .isFalse();
     }
 
     assertThat(etcd.ctl("get", HoldKey.KEY, "-w=json")).as("the same revision").isEqualTo(before);
@@ -143,7 +145,7 @@ class HoldsIT {
                 InstantSource.system(),
                 Inputs.LIVE)) {
       cluster.lead(1);
-      Holds.Claim claim = holds.claim(TIME);
+      Holds.Claim claim = holds.claim(HoldTerms.of(TIME), new ScriptedReports());
       claim.take(new ScriptedReports().gate("m2").await(Duration.ZERO));
       assertThat(cluster.member(1).ctl("get", HoldKey.KEY)).contains("node2");
 
@@ -206,5 +208,30 @@ class HoldsIT {
     assertThat(ask("m2", "node2"))
         .startsWith("unknown: m2: no hold can be taken")
         .contains("Remove --hold");
+  }
+
+  private String askByDefault(String member, String holder) throws Exception {
+    try (Holds holds = holds(holder)) {
+      return StopText.line(
+          new ScriptedReports().gate(member).awaitHolding(Duration.ZERO, holds, HoldTerms.DEFAULT));
+    }
+  }
+
+  @Test
+  void defaultHoldRefusesOtherMembersButSharesItsOwnWithoutWeakeningAChosenHold() throws Exception {
+    ask("m2", "node2");
+    String chosen = key();
+
+    assertThat(askByDefault("m2", "laptop")).startsWith("yes");
+    assertThat(askByDefault("m3", "node2")).startsWith("no");
+    assertThat(key()).isEqualTo(chosen);
+    assertLeases(1);
+  }
+
+  @Test
+  void goesAheadWithoutTheDefaultHoldWhileAnAlarmBlocksWrites() throws Exception {
+    etcd.raiseAlarm("NOSPACE");
+
+    assertThat(askByDefault("m2", "node2")).startsWith("yes");
   }
 }

@@ -20,6 +20,9 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes the etcd key that implements {@code can-stop --hold}. A hold is the exclusive
@@ -27,7 +30,8 @@ import java.util.Optional;
  * expires. Revoking the lease releases the hold early.
  *
  * <p>The value has four lines: the member's ID, the expiry time, the owner of the hold and the
- * member's name.
+ * member's name. If the hold ends when the member is back, a fifth line has its start time, and for
+ * a defragmentation the number of earlier ones.
  */
 public final class HoldKey implements AutoCloseable {
 
@@ -39,6 +43,8 @@ public final class HoldKey implements AutoCloseable {
 
   private static final ByteString NAME = MemberGrpc.bytes(KEY);
   private static final int LINES = 4;
+
+  private static final Pattern BEFORE = Pattern.compile("\\n(\\d{1,12})(?: (\\d{1,12}))?\\z");
 
   private final MemberGrpc member;
 
@@ -95,7 +101,8 @@ public final class HoldKey implements AutoCloseable {
             .setModRevision(revision)
             .build();
     String value =
-        String.join("\n", hold.member(), hold.until().toString(), hold.holder(), hold.name());
+        String.join("\n", hold.member(), hold.until().toString(), hold.holder(), hold.name())
+            + line(hold.before());
     PutRequest put =
         PutRequest.newBuilder()
             .setKey(NAME)
@@ -111,6 +118,14 @@ public final class HoldKey implements AutoCloseable {
                 .addSuccess(RequestOp.newBuilder().setRequestPut(put))
                 .build(),
             TxnResponse::getSucceeded));
+  }
+
+  private static String line(StopHold.@Nullable BeforeStop before) {
+    return before == null
+        ? ""
+        : "\n"
+            + before.started().getEpochSecond()
+            + (before.defragmentations() == null ? "" : " " + before.defragmentations());
   }
 
   /** Revokes a lease. etcd then deletes the key if the key is still attached to that lease. */
@@ -147,10 +162,20 @@ public final class HoldKey implements AutoCloseable {
    * unknown format, the hold names no member and never expires.
    */
   private static Entry entry(KeyValue stored) {
-    String[] lines = stored.getValue().toStringUtf8().split("\n", LINES);
+    String value = stored.getValue().toStringUtf8();
+    Matcher last = BEFORE.matcher(value);
+    StopHold.BeforeStop before = null;
+    if (last.find() && value.lines().count() > LINES) {
+      before =
+          new StopHold.BeforeStop(
+              Instant.ofEpochSecond(Long.parseLong(last.group(1))),
+              last.group(2) == null ? null : Long.valueOf(last.group(2)));
+      value = value.substring(0, last.start());
+    }
+    String[] lines = value.split("\n", LINES);
     StopHold hold;
     try {
-      hold = new StopHold(lines[0], lines[3], lines[2], Instant.parse(lines[1]));
+      hold = new StopHold(lines[0], lines[3], lines[2], Instant.parse(lines[1]), before);
     } catch (DateTimeException | ArrayIndexOutOfBoundsException foreign) {
       hold = new StopHold("", "", "", Instant.MAX);
     }

@@ -6,12 +6,14 @@ import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.core.watch.fact.Comeback;
 import io.etcdprobe.core.watch.judge.Evaluation;
 import io.etcdprobe.core.watch.protect.Decision;
 import io.etcdprobe.core.watch.protect.ProtectionState;
 import io.etcdprobe.core.watch.protect.Protector;
 import io.etcdprobe.core.watch.protect.Situation;
 import io.etcdprobe.core.watch.protect.SituationReader;
+import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
 import io.etcdprobe.watch.live.polling.QuietPeriod;
 import io.etcdprobe.watch.timer.SleepClock;
@@ -95,7 +97,7 @@ final class LeaderProtection implements AutoCloseable {
         SituationReader.read(
             evaluation,
             now,
-            hold(nowNanos),
+            hold(evaluation.facts().window()),
             Objects.requireNonNull(report.availability()),
             report.ranking());
     current.update(situation, localOnly ? members.first().id : null).ifPresent(this::request);
@@ -138,7 +140,8 @@ final class LeaderProtection implements AutoCloseable {
     return protector;
   }
 
-  private Situation.Hold hold(long now) {
+  private Situation.Hold hold(ClusterWindow window) {
+    long now = window.nowNanos();
     ReadResult<Optional<StopHold>> read = hold.latest();
     if (read == null || now - read.endNanos() > Thresholds.SETTLING_NANOS) {
       return Situation.Hold.PENDING;
@@ -146,7 +149,9 @@ final class LeaderProtection implements AutoCloseable {
     Optional<StopHold> held = read.answer();
     return held == null
         ? Situation.Hold.UNREADABLE
-        : held.isPresent() ? Situation.Hold.ACTIVE : Situation.Hold.NONE;
+        : held.filter(each -> !Comeback.ended(each, window)).isPresent()
+            ? Situation.Hold.ACTIVE
+            : Situation.Hold.NONE;
   }
 
   private void request(Decision decision) {

@@ -22,6 +22,7 @@ import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.member.StatusReading;
 import io.etcdprobe.core.member.V2Store;
 import io.etcdprobe.core.member.VersionedOptions;
+import io.etcdprobe.core.watch.fact.Comeback;
 import io.etcdprobe.core.watch.fact.Divergence;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.fact.LinkHeartbeats;
@@ -173,7 +174,7 @@ public final class AvailabilityFacts {
     ReadError error = read.error();
     return new HoldReading(
         window.instantAt(read.startNanos()),
-        held == null ? null : held.orElse(null),
+        held == null ? null : held.filter(each -> !Comeback.ended(each, window)).orElse(null),
         error == null ? null : error.text());
   }
 

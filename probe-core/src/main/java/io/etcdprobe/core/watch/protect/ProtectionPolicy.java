@@ -185,7 +185,7 @@ public final class ProtectionPolicy {
     }
     return switch (situation.hold()) {
       case PENDING -> Optional.empty();
-      case ACTIVE -> stay(Reason.HOLD, "a can-stop --hold is active");
+      case ACTIVE -> stay(Reason.HOLD, "a hold of can-stop is active");
       case UNREADABLE -> stay(Reason.INCOMPLETE, "the key etcd-probe/hold could not be read");
       case NONE ->
           Optional.of(

@@ -327,7 +327,7 @@ class ProtectorTest {
     hold = Hold.PENDING;
     assertThat(run(5)).isNull();
     hold = Hold.ACTIVE;
-    assertStays(Reason.HOLD, "can-stop --hold");
+    assertStays(Reason.HOLD, "hold of can-stop");
 
     hold = Hold.NONE;
     assertThat(run(1)).isEqualTo("m2");
