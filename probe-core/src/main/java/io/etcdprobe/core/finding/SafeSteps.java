@@ -74,6 +74,7 @@ public final class SafeSteps {
 
   private static boolean restarts(Step step) {
     return step.action() == Step.Action.CHANGE_FLAGS
+        || step.action() == Step.Action.RESTART
         || step.action() == Step.Action.AUTO_COMPACT
         || step.action() == Step.Action.LIFT_POD_LIMITS;
   }

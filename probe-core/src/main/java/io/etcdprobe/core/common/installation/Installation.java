@@ -217,7 +217,7 @@ public record Installation(
   /** Returns the steps as they run in this installation. Fitting them again changes nothing. */
   public List<Step> fit(List<Step> steps) {
     List<Step> fitted = new ArrayList<>();
-    for (Step step : steps) {
+    for (Step step : new StopGuard(this).addTo(steps)) {
       for (Step each : lookUp(forClusterSize(withRootLogin(step)))) {
         (shell.remote()
                 ? new KubectlCall(this).fit(each).stream()
@@ -277,13 +277,13 @@ public record Installation(
   private List<Step> lookUp(Step step) {
     return switch (step.action()) {
       case null -> List.of(step);
-      case MOVE_LEADER, RERUN_ON_NODE, WAIT, SHOW_TIMELINE, MOUNT_AGAIN -> List.of(step);
+      case MOVE_LEADER, RERUN_ON_NODE, WAIT, SHOW_TIMELINE, MOUNT_AGAIN, RESTART -> List.of(step);
       case CHECK -> check(step);
       case FAIL_OVER ->
           List.of(ClientPort.forPrograms(step, isHere(step) ? shell.has() : _ -> true));
       case ETCDCTL -> List.of(new EtcdctlCall(this).fit(step));
       case READ_LOG -> List.of(readLog(step));
-      case CHANGE_FLAGS -> new FlagChange(this, step).steps();
+      case CHANGE_FLAGS, FIX_FLAGS -> new FlagChange(this, step).steps();
       case AUTO_COMPACT ->
           traits.contains(Trait.AUTO_COMPACTS)
               ? List.of(

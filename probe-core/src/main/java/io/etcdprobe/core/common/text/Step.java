@@ -68,6 +68,10 @@ public record Step(
     READ_LOG,
     /** Restarts a member with other flags. Until it is adapted, the command is those flags. */
     CHANGE_FLAGS,
+    /** Works like {@link #CHANGE_FLAGS}, for a member that is not running. */
+    FIX_FLAGS,
+    /** Restarts a member, in a way that only the text describes. */
+    RESTART,
     /** Works like {@link #CHANGE_FLAGS}, unless the member already has auto-compaction. */
     AUTO_COMPACT,
     /** Removes the resource limits of a member's pod. */

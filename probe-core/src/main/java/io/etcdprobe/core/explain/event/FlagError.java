@@ -65,9 +65,10 @@ public final class FlagError {
         oneTiming
             ? List.of(
                 Step.changeFlags(
-                    "Use the value of the other members, or the default",
-                    null,
-                    List.of("--" + flags.getFirst())))
+                        "Use the value of the other members, or the default",
+                        null,
+                        List.of("--" + flags.getFirst()))
+                    .as(Step.Action.FIX_FLAGS))
             : advice.subList(1, advice.size()));
   }
 
@@ -95,12 +96,13 @@ public final class FlagError {
         Long.parseLong(size.group(1))
             * (long) Math.pow(size.group(3).isEmpty() ? 1000 : 1024, power);
     return List.of(
-        Step.changeFlags("Give the size in bytes", member, List.of("--" + name + "=" + bytes)));
+        Step.changeFlags("Give the size in bytes", member, List.of("--" + name + "=" + bytes))
+            .as(Step.Action.FIX_FLAGS));
   }
 
   private static List<Step> remove(String text, String name, String member) {
     return ESSENTIAL.matcher(name).matches()
         ? List.of()
-        : List.of(Step.changeFlags(text, member, List.of("--" + name)));
+        : List.of(Step.changeFlags(text, member, List.of("--" + name)).as(Step.Action.FIX_FLAGS));
   }
 }

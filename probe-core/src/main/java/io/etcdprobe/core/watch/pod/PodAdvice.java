@@ -183,7 +183,7 @@ record PodAdvice(PodReadings readings, PodState pod) {
     PodState.Volume volume = pod.volume();
     if (exit.cause() != Cause.MEMBER_REMOVED || volume == null || volume.claim().isEmpty()) {
       // A StatefulSet does not always replace a pod that never becomes ready.
-      return exit.advice().stream().anyMatch(step -> step.action() == Step.Action.CHANGE_FLAGS)
+      return exit.advice().stream().anyMatch(step -> step.action() == Step.Action.FIX_FLAGS)
           ? Step.concat(
               exit.advice(),
               List.of(

@@ -61,7 +61,7 @@ public final class ClusterSteps {
             canStop(
                     "First move the leadership away from " + Step.name(member.name()),
                     member.name())
-                .words("--move-leader")
+                .words("--move-leader --no-hold")
                 .as(Step.Action.MOVE_LEADER))
         : List.of();
   }
@@ -101,7 +101,7 @@ public final class ClusterSteps {
   }
 
   /** Returns a step that asks whether a member can be stopped. */
-  public static Step canStop(String text, String member) {
+  static Step canStop(String text, String member) {
     return Step.run(text, "sudo etcd-probe can-stop").reported(member);
   }
 

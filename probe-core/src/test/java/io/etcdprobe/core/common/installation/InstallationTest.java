@@ -31,6 +31,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class InstallationTest {
 
+  private static final String ASK =
+      "The next step stops %1$s, so check that this is safe: `%2$setcd-probe can-stop %1$s` ";
+
   private static final Map<String, String> TLS =
       Map.of("ETCDCTL_CACERT", "/pki/ca.crt", "ETCDCTL_ENDPOINTS", "https://127.0.0.1:2379");
   private static final Step QUOTA =
@@ -73,7 +76,7 @@ class InstallationTest {
   @Test
   void stopsAMemberThroughItsUnit() {
     assertThat(fit(shell(User.ROOT), Step.of("Stop it.").as(Step.Action.STOP).on("m1")))
-        .isEqualTo("Stop it: `systemctl stop etcd`");
+        .isEqualTo(ASK.formatted("m1", "") + "Stop it: `systemctl stop etcd`");
   }
 
   @Test
@@ -320,8 +323,9 @@ class InstallationTest {
 
     assertThat(Steps.flat(installed(SYSTEMD, file, "", shell(User.SUDO)).fit(List.of(QUOTA))))
         .isEqualTo(
-            "Raise the quota, so that etcd starts with --quota-backend-bytes=8000: `sudo systemctl"
-                + " edit --full etcd && sudo systemctl restart etcd`");
+            ASK.formatted("m1", "sudo ")
+                + "Raise the quota, so that etcd starts with --quota-backend-bytes=8000: `sudo"
+                + " systemctl edit --full etcd && sudo systemctl restart etcd`");
   }
 
   @Test
@@ -331,7 +335,8 @@ class InstallationTest {
 
     assertThat(Steps.flat(here.fit(List.of(QUOTA.on("m2"), QUOTA.withCommand(List.of("--a=b|e"))))))
         .isEqualTo(
-            "Raise the quota: change etcd's settings on m2, so that etcd starts with"
+            ASK.formatted("m2", "sudo ")
+                + "Raise the quota: change etcd's settings on m2, so that etcd starts with"
                 + " --quota-backend-bytes=8000. Raise the quota: edit /manifests/etcd.yaml, so that"
                 + " etcd starts with --a=b|e.");
   }
@@ -357,7 +362,8 @@ class InstallationTest {
             Steps.flat(
                 installed(SYSTEMD, file, "", shell(User.ROOT))
                     .fit(List.of(QUOTA.withCommand(List.of(flag))))))
-        .startsWith("Raise the quota: edit /file, so that etcd starts with");
+        .startsWith(
+            ASK.formatted("m1", "") + "Raise the quota: edit /file, so that etcd starts with");
   }
 
   private static FlagFile file(String path, Syntax syntax) {
@@ -373,8 +379,7 @@ class InstallationTest {
                 "",
                 shell(User.ROOT))
             .fit(List.of(Step.changeFlags("Change", "m1", List.of(flags))));
-    assertThat(new ProcessBuilder(steps.getFirst().command()).inheritIO().start().waitFor())
-        .isZero();
+    assertThat(new ProcessBuilder(steps.get(1).command()).inheritIO().start().waitFor()).isZero();
     return Files.readString(file);
   }
 
@@ -387,6 +392,7 @@ class InstallationTest {
     List<Step> steps = pods.fit(List.of(Step.start("Start it.", "db-1"), QUOTA));
 
     assertThat(steps)
+        .filteredOn(step -> !step.command().contains("can-stop"))
         .hasSize(2)
         .allSatisfy(step ->
             assertThat(step.command())

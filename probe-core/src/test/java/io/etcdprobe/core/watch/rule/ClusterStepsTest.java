@@ -30,7 +30,8 @@ import org.junit.jupiter.api.Test;
  */
 class ClusterStepsTest {
   private static final String MOVE =
-      "First move the leadership away from m1: `sudo etcd-probe can-stop m1 --move-leader` ";
+      "First move the leadership away from m1: `sudo etcd-probe can-stop m1 --move-leader"
+          + " --no-hold` ";
 
   private static Suspicion only(Samples... members) {
     assertThat(Samples.judge(cluster(members))).hasSize(1);

@@ -222,8 +222,10 @@ record WrongAddresses(MemberInfo member, ClusterWindow cluster) {
                         name,
                         List.of("--listen-client-urls=" + String.join(",", urls)))
                     : Step.of(
-                        "Check whether clients of %s should use TLS. Then %s, and restart it."
-                            .formatted(Step.name(name), add))));
+                            "Check whether clients of %s should use TLS. Then %s, and restart it."
+                                .formatted(Step.name(name), add))
+                        .as(Step.Action.RESTART)
+                        .on(name)));
   }
 
   private Suspicion advertises(String url, String problem) {
@@ -237,9 +239,11 @@ record WrongAddresses(MemberInfo member, ClusterWindow cluster) {
         .text("it advertises the client URL " + url + ", " + problem)
         .advice(
             Step.of(
-                ("In --advertise-client-urls (ETCD_ADVERTISE_CLIENT_URLS) of %s, replace %s with"
-                        + " its own address%s. Then restart it.")
-                    .formatted(Step.name(member.displayName()), Step.name(host(url)), example)))
+                    ("In --advertise-client-urls (ETCD_ADVERTISE_CLIENT_URLS) of %s, replace %s"
+                            + " with its own address%s. Then restart it.")
+                        .formatted(Step.name(member.displayName()), Step.name(host(url)), example))
+                .as(Step.Action.RESTART)
+                .on(member.displayName()))
         .after(Thresholds.LASTING_NANOS);
   }
 

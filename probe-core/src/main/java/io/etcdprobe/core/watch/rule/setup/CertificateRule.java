@@ -55,7 +55,9 @@ public final class CertificateRule implements Rule {
   private static final Duration TOGETHER = Duration.ofMinutes(1);
 
   private static final Step RENEW_CA =
-      Step.of("Renew the CA, then restart each member and client, one at a time.");
+      Step.of("Renew the CA, then restart each member and client, one at a time.")
+          .as(Step.Action.RESTART)
+          .on(Where.Role.EACH_MEMBER);
 
   /** A certificate that is due for renewal, and the chain that contains it. */
   private record Due(CertificateChain chain, Certificate certificate, boolean authority) {}

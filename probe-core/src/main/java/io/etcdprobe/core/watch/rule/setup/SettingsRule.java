@@ -3,6 +3,7 @@ package io.etcdprobe.core.watch.rule.setup;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.quorum.Majority;
 import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.common.text.Where;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.finding.Cause;
@@ -18,7 +19,6 @@ import io.etcdprobe.core.member.StatusReading;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.fact.MemberFacts;
-import io.etcdprobe.core.watch.rule.ClusterSteps;
 import io.etcdprobe.core.watch.rule.Rule;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.ClusterWindow;
@@ -97,19 +97,19 @@ public final class SettingsRule implements Rule {
     List<String> fixes = differences.stream().map(Difference::fix).toList();
     if (member.equals(Finding.CLUSTER)) {
       return List.of(
-          Step.of(
-              "Restart the members one at a time with "
-                  + WordList.of(fixes)
-                  + ". Ask can-stop before each restart."));
+          Step.of("Restart the members one at a time with " + WordList.of(fixes) + ".")
+              .as(Step.Action.RESTART)
+              .on(Where.Role.EACH_MEMBER));
     }
     return List.of(
-        ClusterSteps.canStop("Check that " + member + " can be restarted", member),
         differences.stream().noneMatch(each -> each.flags.isEmpty())
             ? Step.changeFlags(
-                "If yes, match the other members",
+                "Match the other members",
                 member,
                 differences.stream().flatMap(each -> each.flags.stream()).toList())
-            : Step.of("If yes, restart it with " + WordList.of(fixes) + "."));
+            : Step.of("Restart it with " + WordList.of(fixes) + ".")
+                .as(Step.Action.RESTART)
+                .on(member));
   }
 
   /**
