@@ -42,7 +42,7 @@ stateDir: /var/lib/etcd-probe
 
 # The HTTP server for the status page and the metrics. In a sidecar it is on the node's network.
 listener:
-  # The sidecars also ask each other on this port, so it must be open between the nodes.
+  # The sidecars ask each other on this port plus 1000, which must be open between the nodes.
   port: 9579
   # Listen only on the node's IP address instead of on all addresses. `kubectl port-forward` then does not work,
   # and `helm test` works only on IPv4 nodes.

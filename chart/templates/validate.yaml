@@ -35,8 +35,8 @@
     {{- fail (printf "stateDir must be a directory named etcd-probe, because the sidecar gets write access to all of it. Use %setcd-probe, or \"\" to keep nothing on the node." $stateDir) -}}
   {{- end -}}
 {{- end -}}
-{{- if has (int $v.listener.port) (list 2379 2380 2381 2382) -}}
-  {{- fail "listener.port is one of etcd's ports, so the sidecar could keep etcd from starting. Use another one, such as 9579." -}}
+{{- if has (int $v.listener.port) (list 1379 1380 1381 1382 2379 2380 2381 2382) -}}
+  {{- fail "listener.port is one of etcd's ports, or 1000 less, so the sidecar could keep etcd from starting. Use another one, such as 9579." -}}
 {{- end -}}
 {{- if and (include "etcd-probe.protection" .) (get $v.settings "no-writes") -}}
   {{- fail "protection needs test writes to see whether a move helps. Remove settings.no-writes." -}}

@@ -3,7 +3,7 @@
 # Write IPv6 addresses in brackets and quotes: listen: "[::1]:9579"
 # The sidecar keeps a hidden directory here while etcd runs, and removes it when etcd stops.
 probe-dir: /var/lib/etcd
-# Use the node's address, so that Prometheus and the other members' sidecars can reach this one.
+# Use the node's address, so that Prometheus can reach it. If etcd has no TLS, the other sidecars need that too.
 listen: 127.0.0.1:9579
 # One line of text per event: journalctl -u etcd-probe -p warning. "stdout" writes JSON instead.
 events: journal

@@ -54,10 +54,22 @@ public final class Pki {
   public Pair issue(
       String name, String subjectAlternativeName, String algorithm, String... validity)
       throws IOException, InterruptedException {
+    return issue(
+        name,
+        "subjectAltName=" + subjectAlternativeName + "\nextendedKeyUsage=serverAuth,clientAuth\n",
+        algorithm,
+        List.of(validity));
+  }
+
+  /** Issues an RSA certificate that names no host and is only for clients, as kubeadm does. */
+  public Pair issueForClient(String name) throws IOException, InterruptedException {
+    return issue(name, "extendedKeyUsage=clientAuth\n", "RSA", List.of("-days", "2"));
+  }
+
+  private Pair issue(String name, String extensions, String algorithm, List<String> validity)
+      throws IOException, InterruptedException {
     key(name, algorithm);
-    Files.writeString(
-        directory.resolve(name + ".ext"),
-        "subjectAltName=" + subjectAlternativeName + "\nextendedKeyUsage=serverAuth,clientAuth\n");
+    Files.writeString(directory.resolve(name + ".ext"), extensions);
     openssl("req", "-new", "-key", name + ".key", "-subj", "/CN=" + name, "-out", name + ".csr");
     List<String> sign =
         new ArrayList<>(
@@ -75,7 +87,7 @@ public final class Pki {
                 name + ".ext",
                 "-out",
                 name + ".crt"));
-    sign.addAll(List.of(validity));
+    sign.addAll(validity);
     openssl(sign.toArray(String[]::new));
     return new Pair(directory.resolve(name + ".crt"), directory.resolve(name + ".key"));
   }

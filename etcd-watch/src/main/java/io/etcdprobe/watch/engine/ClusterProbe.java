@@ -503,7 +503,7 @@ public final class ClusterProbe implements AutoCloseable {
       history.add(evaluation.facts().window(), report);
       report = assess(report).addTo(report);
       if (setup.asksSidecars && host != null) {
-        Route route = routeToSidecars(false, WorkloadFinder.SIDECAR_PORT, false);
+        Route route = routeToSidecars(WorkloadFinder.SIDECAR_PORT + Route.PORT_OFFSET, false);
         Roster roster = Roster.of(evaluation.facts().window(), report).orElse(null);
         peers.update(route, roster, report, null);
         report = peers.addNotes(report);
@@ -765,13 +765,18 @@ public final class ClusterProbe implements AutoCloseable {
   /**
    * Returns how to reach the other members' sidecars, or null if the members are simulated.
    *
-   * @param secure whether their listeners use TLS
+   * @param port the port on which they share their views
    * @param loopback whether only loopback addresses may be asked
    */
-  public @Nullable Route routeToSidecars(boolean secure, int port, boolean loopback) {
+  public @Nullable Route routeToSidecars(int port, boolean loopback) {
     return setup.sources == null
         ? null
-        : new Route(setup.sources.credentials(), usesTls, secure, port, loopback);
+        : new Route(setup.sources.credentials(), usesTls, port, loopback);
+  }
+
+  /** Returns whether the cluster is reached with TLS or a client certificate. */
+  public boolean usesTls() {
+    return usesTls;
   }
 
   /** Returns the problems with the credential files, one line each. */

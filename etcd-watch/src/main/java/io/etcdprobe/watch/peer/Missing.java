@@ -8,15 +8,14 @@ import java.util.List;
 /** Why a peer's view is missing. */
 enum Missing {
   NOT_LISTENING(
-      "is not running, or does not listen on that address",
-      "Start the sidecar on %. If it is running, set listen to the node's address and"
-          + " port PORT."),
+      "is not running, is older than 0.2.0, or does not listen on that address",
+      "Start or upgrade the sidecar on %. If it is running, its log says where it shares its"
+          + " view."),
   BLOCKED("timed out", "Open TCP port PORT on % for the other members' nodes."),
   UNKNOWN_HOST("has a name that does not resolve", "Check DNS for the peer URL of %."),
   HANGS("does not respond in time", "Check the load of %, and the log of its sidecar."),
   STUCK("has no current report", "Check the log of the sidecar on %."),
   TOO_MUCH("sends too much", "Check which program has port PORT on %."),
-  BUSY("is too busy", "Check which clients flood port PORT on %."),
   OTHER_VERSION(
       "has another version, or is another program",
       "Run the same version of etcd-probe on % as on the other nodes."),
@@ -24,16 +23,12 @@ enum Missing {
       "watches another member or cluster",
       "Give the sidecars of each cluster their own port, the same on all nodes."),
   TLS(
-      "closed the connection",
-      "Use TLS in --web-config on all nodes or on none. If it requires client certificates, add"
-          + " etcd's CA to its client_ca_file."),
-  PASSWORD(
-      "requires a password",
-      "Only a client certificate from etcd's CA replaces the password. Use TLS for etcd, or remove"
-          + " the users from --web-config on %."),
-  UNSIGNED(
-      "did not prove that it has a certificate from etcd's CA",
-      "Give each sidecar --cacert, and a client certificate from that CA.");
+      "closed the connection, or failed the TLS handshake",
+      "Give each sidecar etcd's CA (cacert), and a valid client certificate from that CA."),
+  UNKNOWN_SOURCE(
+      "does not know our address",
+      "Without TLS, % shares its view only with the addresses in the member list. Use TLS for etcd,"
+          + " or remove the NAT between the nodes.");
 
   /** A failed attempt to fetch a view. */
   static final class ViewException extends Exception {

@@ -42,6 +42,7 @@ final class PeerPoller implements AutoCloseable {
   private final PeerViews.Listener listener;
   private final Supplier<PeerViews.@Nullable Self> self;
   private final Thread thread;
+  private final PeerHosts hosts;
 
   /** The client that last succeeded is first. Only the thread uses the list. */
   private final List<ViewClient> clients = new ArrayList<>();
@@ -50,7 +51,7 @@ final class PeerPoller implements AutoCloseable {
   private final PollSchedule schedule = new PollSchedule();
 
   private volatile @Nullable Failure failure;
-  private volatile @Nullable ClientUrl page;
+  private volatile @Nullable ClientUrl answered;
 
   PeerPoller(
       Target target,
@@ -60,6 +61,7 @@ final class PeerPoller implements AutoCloseable {
     this.target = target;
     this.listener = listener;
     this.self = self;
+    hosts = new PeerHosts(target.addresses());
     for (ClientUrl address : target.addresses()) {
       clients.add(
           new ViewClient(
@@ -81,14 +83,18 @@ final class PeerPoller implements AutoCloseable {
     return target;
   }
 
+  PeerHosts hosts() {
+    return hosts;
+  }
+
   /** Returns why the view is missing, or null if it is not. */
   @Nullable Failure failure() {
     return failure;
   }
 
   /** Returns where the sidecar last responded, or null if it never has. */
-  @Nullable ClientUrl page() {
-    return page;
+  @Nullable ClientUrl answered() {
+    return answered;
   }
 
   /**
@@ -171,11 +177,11 @@ final class PeerPoller implements AutoCloseable {
     synchronized (this) {
       schedule.succeeded();
     }
-    if (failure != null || page == null) {
+    if (failure != null || answered == null) {
       log("exchanging views with its sidecar at " + address.authority());
     }
     failure = null;
-    page = address;
+    answered = address;
   }
 
   private void failed(Failure found) {

@@ -1,6 +1,5 @@
 package io.etcdprobe.watch.peer;
 
-import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
@@ -9,6 +8,7 @@ import io.etcdprobe.core.watch.history.HistoryRecorder;
 import io.etcdprobe.core.watch.history.PeerView;
 import io.etcdprobe.core.watch.history.Roster;
 import io.etcdprobe.watch.client.access.ClientUrl;
+import java.net.InetAddress;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -60,7 +60,8 @@ public final class PeerViews implements AutoCloseable {
   private final Map<String, PeerPoller> pollers = new ConcurrentHashMap<>();
   private @Nullable Route route;
   private Roster roster = new Roster("", "", "", List.of());
-  private @Nullable Instant loopbackSince;
+  private boolean lacksCertificate;
+  private @Nullable Instant aloneSince;
   private volatile @Nullable Self self;
 
   /**
@@ -106,10 +107,12 @@ public final class PeerViews implements AutoCloseable {
         way == null || own == null || now.memberId().isEmpty()
             ? null
             : new Self(way, now.memberId(), news);
-    if (!now.equals(roster) || !Objects.equals(way, route)) {
+    boolean lacking = way != null && way.lacksCertificate();
+    if (!now.equals(roster) || !Objects.equals(way, route) || lacking != lacksCertificate) {
       roster = now;
       route = way;
-      follow(way == null ? List.of() : targets(way));
+      lacksCertificate = lacking;
+      follow(way == null || lacking ? List.of() : targets(way));
     }
     boolean trouble = news || !report.trouble().isEmpty();
     pollers.values().forEach(each -> each.update(trouble, self != null));
@@ -152,11 +155,11 @@ public final class PeerViews implements AutoCloseable {
   /** Returns a report with a note for each missing view. */
   public WatchReport addNotes(WatchReport report) {
     // Without a sidecar on any node, a firewall that blocks their port is no problem.
-    if (self == null && pages().isEmpty()) {
+    if (self == null && hosts().isEmpty()) {
       return report;
     }
     List<Finding> notes = new ArrayList<>();
-    loopbackNote(report.time()).ifPresent(notes::add);
+    aloneNote(report.time()).ifPresent(notes::add);
     for (PeerPoller poller : pollers.values()) {
       PeerPoller.Failure failure = poller.failure();
       String member = poller.target().member().name();
@@ -184,39 +187,46 @@ public final class PeerViews implements AutoCloseable {
         : report.withFindings(Stream.concat(report.findings().stream(), notes.stream()).toList());
   }
 
-  /** Returns one note for all peers if they are on other machines, and cannot connect to us. */
-  private Optional<Finding> loopbackNote(Instant now) {
-    Route way = route;
-    if (way == null
-        || !way.loopback()
-        || roster.members().stream()
-            .filter(each -> !each.neverStarted() && !each.id().equals(roster.memberId()))
-            .allMatch(each -> Route.remoteHosts(Route.hosts(each)).isEmpty())) {
+  /**
+   * Returns one note for all peers if this sidecar shares with none, and no other note says why.
+   */
+  private Optional<Finding> aloneNote(Instant now) {
+    Optional<Alone> alone = Optional.ofNullable(route).flatMap(this::alone);
+    if (alone.isEmpty()) {
+      aloneSince = null;
       return Optional.empty();
     }
-    loopbackSince = loopbackSince == null || loopbackSince.isAfter(now) ? now : loopbackSince;
-    // A host name may resolve to a loopback address on its own node.
-    String address =
-        Route.remoteHosts(ownHosts()).stream()
-            .map(host -> new ClientUrl(false, host, way.port()))
-            .filter(ClientUrl::numeric)
-            .map(ClientUrl::authority)
-            .findFirst()
-            .orElse("NODE_ADDRESS:" + way.port());
-    return Optional.of(
-        new Finding(
-            Finding.CLUSTER,
-            Cause.VIEW_MISSING,
-            Severity.INFO,
-            loopbackSince,
-            "this node's sidecar listens only on loopback, so it shares nothing with the others"
-                + " (set listen to %s)".formatted(address),
-            List.of(),
-            List.of(
-                Step.of(
-                    "Set listen to %s, and restart the sidecar. The package has that setting in"
-                            .formatted(Step.name(address))
-                        + " /etc/etcd-probe/probe.yaml."))));
+    aloneSince = aloneSince == null || aloneSince.isAfter(now) ? now : aloneSince;
+    return Optional.of(alone.get().note(aloneSince));
+  }
+
+  private Optional<Alone> alone(Route way) {
+    if (lacksCertificate && roster.members().size() > 1) {
+      return Optional.of(Alone.WITHOUT_CERTIFICATE);
+    }
+    if (way.loopback() && Route.hasRemotePeers(roster)) {
+      return Optional.of(Alone.onLoopback(ownHosts(), way.port()));
+    }
+    boolean refused =
+        pollers.values().stream()
+            .map(each -> Optional.ofNullable(each.failure()).map(PeerPoller.Failure::reason))
+            .allMatch(Optional.of(Missing.NOT_LISTENING)::equals);
+    return refused && serves() ? Optional.of(Alone.unanswered(way.port())) : Optional.empty();
+  }
+
+  /** Returns whether we have a view, and a peer that may want it. */
+  public boolean serves() {
+    return self != null && !pollers.isEmpty();
+  }
+
+  /** Returns the ID of the other member whose host has an address. It can wait for DNS. */
+  Optional<String> memberAt(InetAddress address) throws InterruptedException {
+    for (PeerPoller poller : pollers.values()) {
+      if (poller.hosts().contain(address)) {
+        return Optional.of(poller.target().member().id());
+      }
+    }
+    return Optional.empty();
   }
 
   /** Returns our side of the exchange, or null while we have no view to serve. */
@@ -232,16 +242,16 @@ public final class PeerViews implements AutoCloseable {
     }
   }
 
-  /** Returns the URLs of the sidecars that have responded, by member name. */
-  Map<String, String> pages() {
-    Map<String, String> pages = new TreeMap<>();
+  /** Returns the hosts of the sidecars that have responded, by member name. */
+  public Map<String, String> hosts() {
+    Map<String, String> hosts = new TreeMap<>();
     for (PeerPoller poller : pollers.values()) {
-      ClientUrl page = poller.page();
-      if (page != null) {
-        pages.put(poller.target().member().name(), page + "/");
+      ClientUrl address = poller.answered();
+      if (address != null) {
+        hosts.put(poller.target().member().name(), address.host());
       }
     }
-    return pages;
+    return hosts;
   }
 
   @Override

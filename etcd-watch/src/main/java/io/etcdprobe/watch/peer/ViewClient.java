@@ -1,12 +1,8 @@
 package io.etcdprobe.watch.peer;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.etcdprobe.core.common.timing.NanoClock;
 import io.etcdprobe.core.watch.history.PeerView;
-import io.etcdprobe.core.watch.sidecar.PeerEndpoint;
 import io.etcdprobe.watch.client.access.ClientUrl;
-import io.etcdprobe.watch.client.access.Signatures;
 import io.etcdprobe.watch.client.http.SidecarHttp;
 import io.etcdprobe.watch.client.http.ViewHttp;
 import io.etcdprobe.watch.client.parse.SourceException;
@@ -14,16 +10,10 @@ import io.etcdprobe.watch.peer.Missing.ViewException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.List;
-import java.util.UUID;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /** Fetches and checks the views of one sidecar at one address. Use it from one thread. */
 final class ViewClient implements AutoCloseable {
-
-  /** The total timeout of a request. */
-  static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   /** A peer may send its week of records twice, and then one record in each {@link #PER_RECORD}. */
   static final int BURST = 400;
@@ -44,7 +34,6 @@ final class ViewClient implements AutoCloseable {
   record Member(String clusterId, String id, String name) {}
 
   private final Member member;
-  private final Route route;
   private final ClientUrl address;
   private final InstantSource wallClock;
   private final NanoClock clock;
@@ -54,18 +43,6 @@ final class ViewClient implements AutoCloseable {
 
   /** The time on the peer's clock up to which we have its records. */
   private Instant after;
-
-  /** Our temporary key; null if views are not signed. */
-  private final @Nullable SessionKey key;
-
-  /** The peer's temporary key and its signature, when they were last verified. */
-  private List<String> verified = List.of();
-
-  private long verifiedNanos;
-
-  private String challenge = "";
-  private String signedKey = "";
-  private String signature = "";
 
   /**
    * Creates a client without connecting yet.
@@ -80,14 +57,12 @@ final class ViewClient implements AutoCloseable {
       InstantSource wallClock,
       NanoClock clock) {
     this.member = member;
-    this.route = route;
     this.address = address;
     this.after = since;
     this.wallClock = wallClock;
     this.clock = clock;
-    key = route.signed() ? new SessionKey() : null;
     budget = new Budget(PER_RECORD, BURST, clock.nanoTime());
-    http = new ViewHttp(route.credentials(), address, TIMEOUT, this::signature);
+    http = new ViewHttp(route.credentials(), address, route.timeout());
   }
 
   ClientUrl address() {
@@ -119,11 +94,7 @@ final class ViewClient implements AutoCloseable {
     if (budget.empty(clock.nanoTime())) {
       throw new ViewException(Missing.TOO_MUCH);
     }
-    String query =
-        "after="
-            + after
-            + (key == null ? "" : "&key=" + key.publicKey() + "&nonce=" + UUID.randomUUID())
-            + (news.isEmpty() ? "" : "&news=" + news);
+    String query = "after=" + after + (news.isEmpty() ? "" : "&news=" + news);
     Instant sent = wallClock.instant();
     ViewHttp.Reply reply = get(query);
     Instant received = wallClock.instant();
@@ -132,9 +103,6 @@ final class ViewClient implements AutoCloseable {
     boolean empty = document.records().isEmpty() && !document.more();
     budget.spend(
         document.more() ? PeerView.MAX_RECORDS : document.records().size(), clock.nanoTime());
-    if (key != null && !authentic(key, query, reply)) {
-      throw new ViewException(Missing.UNSIGNED);
-    }
     if (!document.clusterId().equals(member.clusterId())
         || !document.memberId().equals(member.id())) {
       throw new ViewException(Missing.OTHER_MEMBER);
@@ -159,60 +127,17 @@ final class ViewClient implements AutoCloseable {
     return document.more();
   }
 
-  /** Checks the response's MAC, and that its key was signed with a certificate from etcd's CA. */
-  private boolean authentic(SessionKey own, String query, ViewHttp.Reply reply) {
-    List<String> parts = List.of(reply.signature().split(" ", -1));
-    if (parts.size() != 3) {
-      return false;
-    }
-    String peerKey = parts.get(1);
-    List<String> proof = parts.subList(1, 3);
-    if (!proof.equals(verified)
-        || clock.nanoTime() - verifiedNanos > SessionKey.LIFETIME.toNanos()) {
-      if (!Signatures.verify(
-          route.credentials().identity(),
-          SessionKey.CONTEXT,
-          peerKey.getBytes(UTF_8),
-          parts.getLast())) {
-        return false;
-      }
-      verified = proof;
-      verifiedNanos = clock.nanoTime();
-    }
-    return own.verify(peerKey, query, reply.body(), parts.getFirst());
-  }
-
-  /** Returns a response with status 200. If a password is required, a signature replaces it. */
+  /** Returns a response with status 200. */
   private ViewHttp.Reply get(String query)
       throws ViewException, SourceException, InterruptedException {
-    ViewHttp.Reply reply = http.get(PeerEndpoint.PATH + "?" + query);
-    if (reply.status() == ViewServer.UNAUTHORIZED
-        && route.signed()
-        && reply.line().startsWith(ViewServer.CHALLENGE)) {
-      challenge = reply.line().substring(ViewServer.CHALLENGE.length());
-      signature = "";
-      reply = http.get(PeerEndpoint.PATH + "?" + query);
-    }
+    ViewHttp.Reply reply = http.get(ViewServer.PATH + "?" + query);
     return switch (reply.status()) {
       case ViewServer.OK -> reply;
-      case ViewServer.UNAUTHORIZED -> throw new ViewException(Missing.PASSWORD);
-      case ViewServer.TOO_MANY -> throw new ViewException(Missing.BUSY);
+      case ViewServer.FORBIDDEN ->
+          throw new ViewException(address.secure() ? Missing.TLS : Missing.UNKNOWN_SOURCE);
       case ViewServer.UNAVAILABLE -> throw new ViewException(Missing.STUCK);
       default -> throw new ViewException(Missing.OTHER_VERSION);
     };
-  }
-
-  /** Signs the peer's challenge once for each key that its listener presents. */
-  private String signature(String listenerKey) {
-    if (!challenge.isEmpty() && (signature.isEmpty() || !listenerKey.equals(signedKey))) {
-      signedKey = listenerKey;
-      signature =
-          Signatures.sign(
-              route.credentials().identity(),
-              ViewServer.requestContext(member.id(), listenerKey),
-              challenge.getBytes(UTF_8));
-    }
-    return signature;
   }
 
   @Override

@@ -1,63 +1,54 @@
 package io.etcdprobe.watch.peer;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.etcdprobe.core.common.timing.NanoClock;
 import io.etcdprobe.core.watch.history.PeerView;
-import io.etcdprobe.core.watch.sidecar.PeerEndpoint;
-import io.etcdprobe.watch.client.access.Identity;
-import io.etcdprobe.watch.client.access.Signatures;
+import java.net.InetAddress;
+import java.net.URI;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.format.DateTimeParseException;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
-import java.util.SequencedSet;
-import java.util.UUID;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Serves this sidecar's view (decision 0096). No request can make it sign more than hourly. */
-public final class ViewServer implements PeerEndpoint {
+/** Decides who gets this sidecar's view, and writes it (decision 0096). Thread-safe. */
+public final class ViewServer {
+
+  static final String PATH = "/api/v1/view";
 
   static final int OK = 200;
   static final int BAD_REQUEST = 400;
-  static final int UNAUTHORIZED = 401;
-  static final int TOO_MANY = 429;
+  static final int FORBIDDEN = 403;
+  static final int NOT_FOUND = 404;
   static final int UNAVAILABLE = 503;
 
-  /** Starts the text of a 401 response if a signature can replace the password. */
-  static final String CHALLENGE = "Give a user name and password, or sign this challenge: ";
-
-  /** How many signatures from one address are verified at once. A peer sends one per hour. */
+  /** How many TLS handshakes one member's host may start at once. So may all others together. */
   static final int BURST = 5;
 
-  private static final Duration PER_SIGNATURE = Duration.ofSeconds(1);
-
-  /** The most addresses whose signatures are verified at the same time. */
-  static final int MAX_CLIENTS = 10;
+  private static final Duration PER_HANDSHAKE = Duration.ofSeconds(1);
 
   /**
-   * Our temporary key.
+   * A response.
    *
-   * @param proof its public key and the signature of that, separated by a space
+   * @param body a JSON document if the status is 200, and otherwise one line of text
    */
-  private record Session(Identity identity, long sinceNanos, SessionKey key, String proof) {}
+  public record Response(int status, String body) {}
 
   private final Function<Instant, @Nullable PeerView> views;
   private final PeerViews peers;
   private final InstantSource wallClock;
   private final NanoClock clock;
-  private final Map<String, Budget> budgets = new HashMap<>();
-  private final SequencedSet<String> admitted = new LinkedHashSet<>();
-  private String challenge = "";
-  private long challengeNanos;
-  private @Nullable Session session;
+
+  /** The handshakes by member ID. All other hosts share the empty ID. */
+  private final Map<String, Budget> handshakes = new HashMap<>();
 
   /**
-   * Creates the endpoint.
+   * Creates the server's logic.
    *
    * @param views returns our view after a time, or null while there is none
    * @param peers knows our member and its credentials, and is told which peer has news
@@ -73,94 +64,62 @@ public final class ViewServer implements PeerEndpoint {
     this.clock = clock;
   }
 
-  @Override
-  public synchronized Response respond(Request request) {
+  /**
+   * Returns whether a client may start a TLS handshake now. Each costs a signature before the
+   * client has proved anything, which takes up to 20ms of CPU time.
+   */
+  public boolean affordsHandshake(InetAddress client) throws InterruptedException {
+    String member = peers.memberAt(client).orElse("");
+    synchronized (handshakes) {
+      long now = clock.nanoTime();
+      handshakes.values().removeIf(each -> each.full(now));
+      Budget budget =
+          handshakes.computeIfAbsent(member, _ -> new Budget(PER_HANDSHAKE, BURST, now));
+      if (budget.empty(now)) {
+        return false;
+      }
+      budget.spend(1, now);
+      return true;
+    }
+  }
+
+  /**
+   * Responds to a GET request. It can wait for a DNS lookup.
+   *
+   * @param local whether the client is on this machine
+   * @param chain the client's certificates; empty without TLS
+   */
+  public Response respond(
+      URI target, InetAddress client, boolean local, List<X509Certificate> chain)
+      throws InterruptedException {
     PeerViews.Self self = peers.self();
     if (self == null) {
       return starting();
     }
-    Response refusal = request.loggedIn() ? null : refusal(request, self);
-    if (refusal != null) {
-      return refusal;
+    // A connection can outlive its certificate, so the handshake's check is repeated.
+    if (self.route().secure()
+        ? !self.route().credentials().identity().trustsSidecar(chain)
+        : !local && peers.memberAt(client).isEmpty()) {
+      return text(FORBIDDEN, "Only the other members' sidecars get this view.");
     }
-    Map<String, String> query = parameters(request.query());
+    if (!PATH.equals(target.getPath())) {
+      return text(NOT_FOUND, "This port is only for the other sidecars.");
+    }
+    Map<String, String> query = parameters(Objects.requireNonNullElse(target.getRawQuery(), ""));
     peers.hasNews(query.getOrDefault("news", ""));
-    PeerView view;
     try {
-      view = views.apply(Instant.parse(query.getOrDefault("after", "1970-01-01T00:00:00Z")));
+      return view(Instant.parse(query.getOrDefault("after", "1970-01-01T00:00:00Z")), self);
     } catch (DateTimeParseException invalid) {
       return text(BAD_REQUEST, "after must be a time such as 2026-12-29T03:15:02Z.");
     }
-    if (view == null) {
-      return starting();
-    }
-    String body = ViewDocument.write(view, self.memberId(), wallClock.instant());
-    String clientKey = query.get("key");
-    if (!self.route().signed() || clientKey == null) {
-      return new Response(OK, body, "");
-    }
-    Session own = session(self.route().credentials().identity());
-    String mac = own.key().mac(clientKey, request.query(), body.getBytes(UTF_8));
-    return new Response(OK, body, mac + " " + own.proof());
   }
 
-  private Session session(Identity identity) {
-    if (session == null || !session.identity().equals(identity) || expired(session.sinceNanos())) {
-      SessionKey key = new SessionKey();
-      String signature =
-          Signatures.sign(identity, SessionKey.CONTEXT, key.publicKey().getBytes(UTF_8));
-      session = new Session(identity, clock.nanoTime(), key, key.publicKey() + " " + signature);
-    }
-    return session;
-  }
-
-  private boolean expired(long sinceNanos) {
-    return clock.nanoTime() - sinceNanos > SessionKey.LIFETIME.toNanos();
-  }
-
-  /** Returns null if a client without a password has signed our challenge. */
-  private @Nullable Response refusal(Request request, PeerViews.Self self) {
-    if (!self.route().signed()) {
-      return text(UNAUTHORIZED, "A user name and password are required.");
-    }
-    if (challenge.isEmpty() || expired(challengeNanos)) {
-      challenge = UUID.randomUUID().toString();
-      challengeNanos = clock.nanoTime();
-      admitted.clear();
-    }
-    String signature = request.signature();
-    if (!signature.isEmpty() && !admitted.contains(signature)) {
-      if (!affords(request.client())) {
-        return tooMany();
-      }
-      if (Signatures.verify(
-          self.route().credentials().identity(),
-          requestContext(self.memberId(), request.listenerKey()),
-          challenge.getBytes(UTF_8),
-          signature)) {
-        admitted.add(signature);
-      }
-      if (admitted.size() > MAX_CLIENTS) {
-        admitted.removeFirst();
-      }
-    }
-    return admitted.contains(signature) ? null : text(UNAUTHORIZED, CHALLENGE + challenge);
-  }
-
-  /** Binds a request to its receiver, so that an attacker who intercepts TLS cannot pass it on. */
-  static String requestContext(String memberId, String listenerKey) {
-    return "request " + memberId + " " + listenerKey;
-  }
-
-  private boolean affords(String client) {
-    long now = clock.nanoTime();
-    budgets.values().removeIf(each -> each.full(now));
-    Budget budget = budgets.get(client);
-    if (budget == null ? budgets.size() == MAX_CLIENTS : budget.empty(now)) {
-      return false;
-    }
-    budgets.computeIfAbsent(client, _ -> new Budget(PER_SIGNATURE, BURST, now)).spend(1, now);
-    return true;
+  /** Writes one view at a time, because that can take some megabytes of the heap. */
+  private synchronized Response view(Instant after, PeerViews.Self self) {
+    PeerView view = views.apply(after);
+    return view == null
+        ? starting()
+        : new Response(OK, ViewDocument.write(view, self.memberId(), wallClock.instant()));
   }
 
   private static Map<String, String> parameters(String query) {
@@ -176,16 +135,7 @@ public final class ViewServer implements PeerEndpoint {
     return text(UNAVAILABLE, "This sidecar does not know its member yet.");
   }
 
-  private static Response tooMany() {
-    return text(TOO_MANY, "Too many signatures were sent.");
-  }
-
   private static Response text(int status, String line) {
-    return new Response(status, line + "\n", "");
-  }
-
-  @Override
-  public Map<String, String> pages() {
-    return peers.pages();
+    return new Response(status, line + "\n");
   }
 }

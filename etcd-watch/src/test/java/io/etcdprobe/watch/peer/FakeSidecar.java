@@ -15,11 +15,12 @@ import io.etcdprobe.core.watch.history.HistoryRecord;
 import io.etcdprobe.core.watch.history.PeerView;
 import io.etcdprobe.core.watch.history.RecordedFinding;
 import io.etcdprobe.core.watch.history.Roster;
-import io.etcdprobe.core.watch.sidecar.PeerEndpoint;
 import io.etcdprobe.testing.RecordBuilder;
 import io.etcdprobe.watch.client.access.ClientUrl;
+import io.etcdprobe.watch.client.access.Credentials;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -49,7 +50,7 @@ final class FakeSidecar implements AutoCloseable {
   FakeSidecar(String host, int port) throws IOException {
     server = HttpServer.create(new InetSocketAddress(host, port), 0);
     server.createContext(
-        PeerEndpoint.PATH,
+        ViewServer.PATH,
         exchange -> {
           queries.add(exchange.getRequestURI().getRawQuery());
           handler.handle(exchange);
@@ -67,14 +68,14 @@ final class FakeSidecar implements AutoCloseable {
   }
 
   /** Returns a client that takes this for the sidecar of m2 in cluster c1. */
-  ViewClient client(Route route) {
+  ViewClient client(Duration timeout) {
     return new ViewClient(
         new ViewClient.Member("c1", "a2", "m2"),
-        route,
+        new Route(Credentials.offline(), false, port(), true, timeout),
         new ClientUrl(false, "127.0.0.2", port()),
         Instant.EPOCH,
         InstantSource.system(),
-        System::nanoTime);
+        () -> 0);
   }
 
   static MemberInfo member(String id, String name, String host) {

@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PeerViewsIT {
 
   private final FakeSidecar peer = new FakeSidecar();
-  private final Route route = new Route(Credentials.offline(), false, false, peer.port(), true);
+  private final Route route = new Route(Credentials.offline(), false, peer.port(), true);
   private final List<String> events = new CopyOnWriteArrayList<>();
   private final PeerViews views =
       new PeerViews(
@@ -77,7 +77,7 @@ class PeerViewsIT {
   @Test
   void fetchesAtOnceWhenAPeerHasNewsAndWakesTheEvaluationOnce() {
     update(M1, M2);
-    await("the first view").until(() -> !views.pages().isEmpty());
+    await("the first view").until(() -> !views.hosts().isEmpty());
     peer.respond(exchange -> send(exchange, 200, json(Instant.now(), Cause.DISK_SLOW)));
 
     views.hasNews("a2");
@@ -85,7 +85,7 @@ class PeerViewsIT {
     await("three views with trouble")
         .until(() -> events.stream().filter("add a2 1"::equals).count() >= 3);
     assertThat(events).containsOnlyOnce("wake");
-    assertThat(views.pages()).isEqualTo(Map.of("m2", "http://127.0.0.2:" + peer.port() + "/"));
+    assertThat(views.hosts()).isEqualTo(Map.of("m2", "127.0.0.2"));
   }
 
   @Concurrent
@@ -110,13 +110,32 @@ class PeerViewsIT {
 
   @Concurrent
   @Test
-  void notesAMemberWithoutASidecarOnlyWhileItHasAProblem() {
+  void saysThatItWorksAloneButNamesAMemberWithoutASidecarOnlyWhileItHasAProblem() {
     peer.close();
-
     update(M1, M2);
 
-    await("the note").until(() -> views.addNotes(report(Cause.DISK_SLOW)).findings().size() == 2);
-    assertThat(views.addNotes(report()).findings()).isEmpty();
+    await("the notes").until(() -> views.addNotes(report(Cause.DISK_SLOW)).findings().size() == 3);
+    assertThat(views.addNotes(report()).findings())
+        .singleElement()
+        .returns(Finding.CLUSTER, Finding::member)
+        .extracting(Finding::text, STRING)
+        .contains("works alone");
+  }
+
+  @Concurrent
+  @Test
+  void asksNobodyIfEtcdUsesTlsAndThereIsNoClientCertificate() {
+    views.update(
+        new Route(Credentials.offline(), true, peer.port(), true),
+        roster(M1, M2),
+        report(),
+        FakeSidecar.view(Instant.now()));
+
+    assertThat(views.serves()).isFalse();
+    assertThat(views.addNotes(report()).findings())
+        .singleElement()
+        .extracting(Finding::text, STRING)
+        .contains("no client certificate");
   }
 
   @Concurrent
@@ -132,7 +151,7 @@ class PeerViewsIT {
         .returns(Finding.CLUSTER, Finding::member)
         .returns(Severity.INFO, Finding::severity)
         .extracting(Finding::text, STRING)
-        .contains("listen to 192.0.2.1:" + peer.port())
+        .contains("share to 192.0.2.1:" + peer.port())
         .doesNotContain("open");
   }
 
@@ -149,7 +168,7 @@ class PeerViewsIT {
       }
       int port = full.getLocalPort();
       views.update(
-          new Route(Credentials.offline(), false, false, port, true),
+          new Route(Credentials.offline(), false, port, true),
           roster(M1, M2),
           report(),
           FakeSidecar.view(Instant.now()));
@@ -211,12 +230,12 @@ class PeerViewsIT {
   @Test
   void losesAMemberThatHasLeft() {
     update(M1, M2);
-    await("the first view").until(() -> !views.pages().isEmpty());
+    await("the first view").until(() -> !views.hosts().isEmpty());
 
     update(M1);
 
     await("the loss").until(() -> events.contains("lost a2"));
-    assertThat(views.pages()).isEmpty();
+    assertThat(views.hosts()).isEmpty();
   }
 
   private void update(MemberInfo... members) {

@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.watch.history.HistoryRecord;
 import io.etcdprobe.core.watch.history.PeerView;
-import io.etcdprobe.watch.client.access.Credentials;
 import io.etcdprobe.watch.client.http.ViewHttp;
 import io.etcdprobe.watch.peer.Missing.ViewException;
 import java.io.IOException;
@@ -26,8 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ViewClientTest {
 
   private final FakeSidecar peer = new FakeSidecar();
-  private final ViewClient client =
-      peer.client(new Route(Credentials.offline(), false, false, peer.port(), true));
+  private ViewClient client = peer.client(Duration.ofMinutes(5));
   private final List<PeerView> views = new ArrayList<>();
 
   ViewClientTest() throws IOException {}
@@ -182,11 +180,13 @@ class ViewClientTest {
     sendChanged(text -> text.replace("\"more\":false", "\"more\":true"));
 
     assertFails(Missing.TOO_MUCH);
-    assertThat(views.size()).isBetween(20, 22);
+    assertThat(views.size()).isEqualTo(ViewClient.BURST / PeerView.MAX_RECORDS);
   }
 
   @Test
   void timesOutWhileAResponseDrips() {
+    client.close();
+    client = peer.client(Duration.ofSeconds(2));
     peer.respond(exchange -> {
       exchange.sendResponseHeaders(200, 0);
       while (!Thread.interrupted()) {

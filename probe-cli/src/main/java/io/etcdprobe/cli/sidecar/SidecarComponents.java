@@ -34,20 +34,18 @@ import io.etcdprobe.watch.engine.LocalHost;
 import io.etcdprobe.watch.history.HistoryStore;
 import io.etcdprobe.watch.live.loop.MemberSources;
 import io.etcdprobe.watch.live.loop.WatchOptions;
-import io.etcdprobe.watch.peer.PeerViews;
-import io.etcdprobe.watch.peer.ViewServer;
 import io.etcdprobe.watch.trace.TraceWriter;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -76,13 +74,13 @@ final class SidecarComponents implements AutoCloseable {
   private final CommandRequests commands;
   private final LocalHost host;
   private final HistoryStore history;
-  private final PeerViews peers;
+  private final ViewSharing peers;
 
   private final @Nullable TraceWriter trace;
   private SidecarOptions options;
   private LineSink events;
   private volatile ClusterProbe cluster;
-  private @Nullable SidecarListener listener;
+  private volatile @Nullable SidecarListener listener;
 
   /**
    * Opens the outputs, the poller for this machine, and the {@link ClusterProbe} that monitors the
@@ -117,7 +115,7 @@ final class SidecarComponents implements AutoCloseable {
             InstantSource.system(),
             what -> log.write("history", "history: " + what),
             commands::request);
-    peers = new PeerViews(new PeerListener(history, timer, log), Instant.EPOCH);
+    peers = new ViewSharing(options.output(), history, timer, log);
     host = new LocalHost(local(options));
     measure(options);
     try {
@@ -194,14 +192,22 @@ final class SidecarComponents implements AutoCloseable {
                       history::traces,
                       () -> cluster.watch().history(),
                       () -> cluster.watch().inspect(),
-                      new ViewServer(
-                          history::view, peers, InstantSource.system(), System::nanoTime)));
+                      this::peerPages));
     }
+  }
+
+  private Map<String, String> peerPages() {
+    Map<String, String> pages = new TreeMap<>();
+    SidecarListener own = listener;
+    if (own != null) {
+      peers.hosts().forEach((name, at) -> own.pageAt(at).ifPresent(url -> pages.put(name, url)));
+    }
+    return pages;
   }
 
   /**
    * Returns the saved member list if it may be that of the first endpoint. Another scheme or port
-   * means another member, or that views would no longer be signed.
+   * means another member, or that views would no longer use TLS.
    */
   private Optional<Roster> savedRoster() {
     ClientUrl own = ClientUrl.of(cluster.endpoint());
@@ -231,12 +237,7 @@ final class SidecarComponents implements AutoCloseable {
       roster = savedRoster().filter(saved -> saved.memberId().equals(ownId));
       roster.ifPresent(history::assume);
     }
-    peers.update(
-        listener == null ? null : listener.route(cluster),
-        recorded ? roster.orElse(null) : null,
-        report,
-        history.view(report.time()));
-    return peers.addNotes(report);
+    return peers.exchange(cluster, recorded ? roster.orElse(null) : null, report);
   }
 
   SidecarOptions options() {

@@ -2,6 +2,7 @@ package io.etcdprobe.cli.sidecar;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -21,13 +22,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs three members with TLS and their sidecars on 127.0.1.1 to 127.0.1.3. The listeners require a
- * client certificate and a password. No sidecar knows that password, or the listeners' CA.
+ * client certificate and a password. No sidecar knows that password, or the listeners' CA. Their
+ * certificate for etcd is only for clients.
  */
 class PeerSidecarsIT {
 
@@ -37,6 +40,7 @@ class PeerSidecarsIT {
   private static final String HASH = "$2y$04$abcdefghijklmnopqrstuu2r9OfJnfCsdneAXAGHnS4UpFFP8WIrW";
 
   private final int port = FreePorts.one();
+  private final int share = FreePorts.one();
   private final List<EtcdMember> members = new ArrayList<>();
   private final List<ProbeProcess> sidecars = new ArrayList<>();
 
@@ -72,9 +76,10 @@ class PeerSidecarsIT {
         Credentials.of(new Access(web.caFile(), user.certificate(), user.key(), null, null, null));
 
     try (HttpClient http = HttpClient.newBuilder().sslContext(browser.sslContext()).build()) {
-      HttpResponse<String> anonymous =
-          http.send(request("/api/v1/view").build(), HttpResponse.BodyHandlers.ofString());
-      assertThat(anonymous.statusCode()).isEqualTo(401);
+      assertThat(view(etcd, user)).contains("etcd-probe/view/v1");
+      assertThatIOException().as("no certificate").isThrownBy(() -> view(etcd, null));
+      Pki.Pair stranger = web.issue("stranger", "DNS:stranger");
+      assertThatIOException().as("another CA").isThrownBy(() -> view(etcd, stranger));
       assertThat(get(http, "/")).contains("href=\"https://127.0.1.3:" + port + "/\"");
 
       members.getLast().kill();
@@ -83,7 +88,7 @@ class PeerSidecarsIT {
       sidecars.getLast().signal("KILL");
       first.until(
           "m1 notes the missing view",
-          () -> get(http, "/api/v1/findings").contains("127.0.1.3:" + port + " is not running"));
+          () -> get(http, "/api/v1/findings").contains("127.0.1.3:" + share + " is not running"));
       assertThat(m3SaidThatItIsDown(http)).isTrue();
       assertThat(get(http, "/api/v1/history")).doesNotContain("view-missing");
     }
@@ -93,7 +98,7 @@ class PeerSidecarsIT {
     EtcdBuild build = EtcdBuild.onPath();
     build.require();
     Pki.Pair server = etcd.issue("server", ADDRESSES);
-    Pki.Pair client = etcd.issue("client", "DNS:client", "RSA", "-days", "2");
+    Pki.Pair client = etcd.issueForClient("client");
     members.addAll(
         EtcdMember.launchThreeTls(
             build,
@@ -130,7 +135,28 @@ class PeerSidecarsIT {
               "--cert=" + client.certificate(),
               "--key=" + client.key(),
               "--web-config=" + config,
+              "--share=" + host + ":" + share,
               "--listen=" + host + ":" + port));
+    }
+  }
+
+  /** Requests m1's view with a client certificate, or without one. */
+  private String view(Pki etcd, Pki.@Nullable Pair own) throws Exception {
+    Access access =
+        new Access(
+            etcd.caFile(),
+            own == null ? null : own.certificate(),
+            own == null ? null : own.key(),
+            null,
+            null,
+            null);
+    try (HttpClient http =
+        HttpClient.newBuilder()
+            .sslContext(Credentials.of(access.unverified()).sslContext())
+            .build()) {
+      URI view = URI.create("https://127.0.1.1:" + share + "/api/v1/view");
+      return http.send(HttpRequest.newBuilder(view).build(), HttpResponse.BodyHandlers.ofString())
+          .body();
     }
   }
 

@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * Always sends the configured client certificate, even if the server asks for a different issuer. A
  * member that does not trust the certificate can then report this as the error. The JDK's default
  * key manager would send no certificate at all.
+ *
+ * <p>A sidecar presents the same certificate as a server, to the other sidecars.
  */
 final class ClientKeyManager extends X509ExtendedKeyManager {
 
@@ -20,29 +22,10 @@ final class ClientKeyManager extends X509ExtendedKeyManager {
 
   private final PrivateKey key;
   private final X509Certificate[] chain;
-  private final boolean always;
 
   ClientKeyManager(PrivateKey key, X509Certificate[] chain) {
-    this(key, chain, true);
-  }
-
-  private ClientKeyManager(PrivateKey key, X509Certificate[] chain, boolean always) {
-    this.always = always;
     this.key = key;
     this.chain = chain.clone();
-  }
-
-  /** Returns a copy that sends nothing to a server that asks for a different issuer. */
-  ClientKeyManager ifAccepted() {
-    return new ClientKeyManager(key, chain, false);
-  }
-
-  private boolean offers(Principal @Nullable [] issuers) {
-    return always
-        || issuers == null
-        || issuers.length == 0
-        || Arrays.stream(chain)
-            .anyMatch(each -> Arrays.asList(issuers).contains(each.getIssuerX500Principal()));
   }
 
   private @Nullable String aliasFor(String... keyTypes) {
@@ -58,7 +41,7 @@ final class ClientKeyManager extends X509ExtendedKeyManager {
   @Override
   public @Nullable String chooseClientAlias(
       String[] keyTypes, Principal @Nullable [] issuers, @Nullable Socket socket) {
-    return offers(issuers) ? aliasFor(keyTypes) : null;
+    return aliasFor(keyTypes);
   }
 
   @Override
@@ -76,6 +59,12 @@ final class ClientKeyManager extends X509ExtendedKeyManager {
   public @Nullable String chooseServerAlias(
       String keyType, Principal @Nullable [] issuers, @Nullable Socket socket) {
     return null;
+  }
+
+  @Override
+  public @Nullable String chooseEngineServerAlias(
+      String keyType, Principal @Nullable [] issuers, @Nullable SSLEngine engine) {
+    return aliasFor(keyType);
   }
 
   @Override

@@ -119,17 +119,34 @@ public final class Identity {
     return http;
   }
 
-  /** Returns the TLS context for another sidecar's listener, which accepts any certificate. */
+  /**
+   * Returns whether there is a client certificate, and CAs to check those of the other sidecars.
+   * The JDK's public CAs never count, because anyone can get a certificate from them.
+   */
+  public boolean servesSidecars() {
+    return own != null && !authorities.isEmpty();
+  }
+
+  /** Returns the TLS context for both ends of a connection between sidecars. */
   public synchronized SSLContext forSidecars() {
     if (sidecars == null) {
-      sidecars = context(own == null ? null : own.ifAccepted(), new InsecureTrustManager());
+      sidecars = context(own, sidecarTrust());
     }
     return sidecars;
   }
 
-  /** Returns whether CAs were given. Otherwise, the JDK's public CAs are trusted. */
-  boolean hasAuthorities() {
-    return !authorities.isEmpty();
+  /** Returns whether a chain is a client certificate from our CAs that is valid now. */
+  public boolean trustsSidecar(List<X509Certificate> chain) {
+    try {
+      sidecarTrust().checkClientTrusted(chain.toArray(X509Certificate[]::new), "UNKNOWN");
+      return true;
+    } catch (CertificateException | IllegalArgumentException untrusted) {
+      return false;
+    }
+  }
+
+  private SidecarTrustManager sidecarTrust() {
+    return new SidecarTrustManager((authorities.isEmpty() ? NONE : this).trusted());
   }
 
   /** Returns the TLS context for gRPC, which negotiates HTTP/2 in the handshake. */

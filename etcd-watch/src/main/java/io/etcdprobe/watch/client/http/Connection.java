@@ -1,6 +1,5 @@
 package io.etcdprobe.watch.client.http;
 
-import io.etcdprobe.core.watch.sidecar.PeerEndpoint;
 import io.etcdprobe.watch.client.access.ClientUrl;
 import io.etcdprobe.watch.client.access.Credentials;
 import io.etcdprobe.watch.client.access.PeerHandshake;
@@ -193,7 +192,6 @@ final class Connection implements AutoCloseable {
               head.getCode(),
               header(head, HttpHeaders.LOCATION),
               header(head, HttpHeaders.DATE),
-              header(head, PeerEndpoint.SIGNATURE),
               DefaultConnectionReuseStrategy.INSTANCE.keepAlive(null, head, null),
               "gzip".equalsIgnoreCase(header(head, HttpHeaders.CONTENT_ENCODING)),
               body(head, framed));

@@ -38,7 +38,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -64,8 +63,8 @@ public final class MemberHttp implements AutoCloseable {
   private final NameService names;
   private final Duration timeout;
 
-  /** Returns more header lines for a server with these certificates, each ending with CRLF. */
-  private final Function<List<X509Certificate>, String> headers;
+  /** More header lines, each ending with CRLF. */
+  private final String headers;
 
   private final @Nullable ReadError refusal;
 
@@ -117,16 +116,7 @@ public final class MemberHttp implements AutoCloseable {
 
   MemberHttp(
       Supplier<SSLContext> tls, URI endpoint, Duration timeout, NameService names, String headers) {
-    this(tls, endpoint, timeout, names, _ -> headers, null);
-  }
-
-  /** Creates a client whose headers depend on the certificates that the server presents. */
-  static MemberHttp withHeaders(
-      Supplier<SSLContext> tls,
-      URI endpoint,
-      Duration timeout,
-      Function<List<X509Certificate>, String> headers) {
-    return new MemberHttp(tls, endpoint, timeout, NameService.SYSTEM, headers, null);
+    this(tls, endpoint, timeout, names, headers, null);
   }
 
   private MemberHttp(
@@ -134,7 +124,7 @@ public final class MemberHttp implements AutoCloseable {
       URI endpoint,
       Duration timeout,
       NameService names,
-      Function<List<X509Certificate>, String> headers,
+      String headers,
       @Nullable Credentials ofPeer) {
     if (timeout.isNegative() || timeout.isZero()) {
       throw new IllegalArgumentException("the timeout must be longer than 0");
@@ -228,7 +218,7 @@ public final class MemberHttp implements AutoCloseable {
       throws SourceException, InterruptedException {
     NameService names = credentials.access().names();
     try (MemberHttp http =
-        new MemberHttp(credentials::sslContext, peer, timeout, names, _ -> "", credentials)) {
+        new MemberHttp(credentials::sslContext, peer, timeout, names, "", credentials)) {
       return http.get(
           "/members",
           answer -> {
@@ -434,7 +424,7 @@ public final class MemberHttp implements AutoCloseable {
         } else if (fresh) {
           connection.handshake(endpoint.host(), endpoint.port());
         }
-        return reading.read(connection.send(request(path, connection)));
+        return reading.read(connection.send(request(path)));
       } catch (IOException failure) {
         if (Thread.interrupted()) {
           throw new InterruptedException();
@@ -449,7 +439,7 @@ public final class MemberHttp implements AutoCloseable {
     }
   }
 
-  private String request(String path, Connection connection) {
+  private String request(String path) {
     return "GET "
         + path
         + " HTTP/1.1\r\nHost: "
@@ -457,7 +447,7 @@ public final class MemberHttp implements AutoCloseable {
         + "\r\nUser-Agent: etcd-probe\r\n"
         // Decrypting the whole page costs this process far more than compressing it costs etcd.
         + (endpoint.secure() && path.equals("/metrics") ? "Accept-Encoding: gzip\r\n" : "")
-        + headers.apply(connection.presented())
+        + headers
         + "\r\n";
   }
 

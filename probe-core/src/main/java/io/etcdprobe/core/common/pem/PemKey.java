@@ -98,7 +98,7 @@ public final class PemKey {
    *
    * @throws PemException if the key's type is not supported
    */
-  public static String signatureOf(PublicKey key) throws PemException {
+  private static String signatureOf(PublicKey key) throws PemException {
     return switch (key.getAlgorithm()) {
       case "RSA" -> "SHA256withRSA";
       case "EC" -> "SHA256withECDSA";
