@@ -399,11 +399,14 @@ final class CaseRun {
     Answer canStop(Member member) throws IOException, InterruptedException {
       if (!setting.baseline()) {
         return ask(
-            List.of("can-stop", "--observe=0s", member.name(), "--format=json"), out("can-stop"));
+            List.of("can-stop", "--observe=0s", "--no-hold", member.name(), "--format=json"),
+            out("can-stop"));
       }
       // The golden file gets the screen that people read. The replay checks the JSON.
       Answer text =
-          ask(List.of("can-stop", "--observe=0s", member.name()), directory.resolve("no.json"));
+          ask(
+              List.of("can-stop", "--observe=0s", "--no-hold", member.name()),
+              directory.resolve("no.json"));
       String status = text.exit() == 0 ? "yes" : text.exit() == 2 ? "no" : "unknown";
       return new Answer(
           text.command(), text.from(), text.to(), text.exit(), status, List.of(), text.text());

@@ -375,8 +375,8 @@ public final class CostComparison implements Callable<Integer> {
     return took;
   }
 
-  private boolean warns(Member node) throws IOException, InterruptedException {
-    return Set.of("warning", "critical")
-        .contains(Answer.status(JSON.readTree(get(node, "/api/v1/findings", "identity"))));
+  private boolean warns(Member node) throws IOException {
+    String findings = node.node().get("http://127.0.0.1:" + PORT + "/api/v1/findings");
+    return Set.of("warning", "critical").contains(Answer.status(JSON.readTree(findings)));
   }
 }

@@ -47,7 +47,7 @@ final class NodeSidecars implements Workload {
     known.nodes().forEach(node -> each.put(node.name(), () -> ask(node)));
     calls.toNodes(each);
     if (verdicts.values().stream()
-            .map(verdict -> verdict.watch().cluster().id())
+            .map(SidecarVerdict::clusterId)
             .filter(id -> !id.isEmpty())
             .distinct()
             .count()
@@ -81,6 +81,10 @@ final class NodeSidecars implements Workload {
   public PodReadings readings() {
     Map<String, SidecarVerdict> byName = new TreeMap<>();
     verdicts.forEach((node, verdict) -> byName.put(node.name(), verdict));
+    // One full report has the other sidecars' records too.
+    if (byName.values().stream().anyMatch(each -> each.summary() == null)) {
+      byName.values().removeIf(each -> each.summary() != null);
+    }
     return PodReadings.withoutApiServer(byName, calls.silent(), reason);
   }
 

@@ -23,6 +23,7 @@ import io.etcdprobe.core.preflight.PreflightReport;
 import io.etcdprobe.core.watch.heatmap.Heatmap;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.sidecar.SidecarStatus;
+import io.etcdprobe.core.watch.sidecar.SidecarSummary;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -74,6 +75,10 @@ public record DocumentType<R extends Record>(String name, Class<R> type) {
   public static final DocumentType<FindingsSummary> FINDINGS =
       new DocumentType<>("findings", FindingsSummary.class);
 
+  /** What a sidecar tells a remote client without credentials. */
+  public static final DocumentType<SidecarSummary> SUMMARY =
+      new DocumentType<>("summary", SidecarSummary.class);
+
   /** A sidecar's heat map of fdatasync latencies over the last 24 hours. */
   public static final DocumentType<Heatmap> HEATMAP = new DocumentType<>("heatmap", Heatmap.class);
 
@@ -110,6 +115,7 @@ public record DocumentType<R extends Record>(String name, Class<R> type) {
           WATCH,
           SIDECAR,
           FINDINGS,
+          SUMMARY,
           HEATMAP,
           HISTORY,
           EVENT,

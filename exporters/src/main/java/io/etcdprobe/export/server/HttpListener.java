@@ -6,7 +6,6 @@ import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
 import io.etcdprobe.core.watch.history.ClusterHistory;
 import io.etcdprobe.core.watch.history.History;
-import io.etcdprobe.core.watch.sidecar.PeerEndpoint;
 import io.etcdprobe.core.watch.sidecar.SidecarReport;
 import io.etcdprobe.export.html.RecordingPage;
 import io.etcdprobe.export.prometheus.SidecarMetrics;
@@ -79,7 +78,7 @@ public final class HttpListener implements AutoCloseable {
    * @param history the supplier of the recent latencies that the charts show
    * @param inspect the action that makes the sidecar fetch fresh data from the members. It runs
    *     when a client requests {@code /api/v1/status?inspect}.
-   * @param peers serves the other sidecars, and knows their pages
+   * @param peers the supplier of the URLs of the other sidecars' status pages, by member name
    * @throws ListenException if the address or the web configuration cannot be used
    */
   public static HttpListener start(
@@ -90,7 +89,7 @@ public final class HttpListener implements AutoCloseable {
       Supplier<Map<String, Path>> traces,
       Supplier<ClusterHistory> history,
       Runnable inspect,
-      PeerEndpoint peers)
+      Supplier<Map<String, String>> peers)
       throws ListenException {
     return start(
         options,
@@ -123,9 +122,22 @@ public final class HttpListener implements AutoCloseable {
       RequestHandler.Site site,
       ServerLimits limits)
       throws ListenException {
+    HttpsConfigurator tls =
+        access.now().tls() == null ? null : new ReloadingHttpsConfigurator(access);
+    return start(options, access, tls, site, limits);
+  }
+
+  /** Starts a listener, which uses TLS unless {@code tls} is null. */
+  static HttpListener start(
+      ListenOptions options,
+      WebConfigReloader access,
+      @Nullable HttpsConfigurator tls,
+      RequestHandler.Site site,
+      ServerLimits limits)
+      throws ListenException {
     limits.set();
     InetSocketAddress address = address(options);
-    HttpListener listener = new HttpListener(listening(options, address, access), access, limits);
+    HttpListener listener = new HttpListener(listening(options, address, tls), access, limits);
     listener.open(site);
     return listener;
   }
@@ -159,14 +171,14 @@ public final class HttpListener implements AutoCloseable {
   }
 
   private static HttpServer listening(
-      ListenOptions options, InetSocketAddress address, WebConfigReloader access)
+      ListenOptions options, InetSocketAddress address, @Nullable HttpsConfigurator tls)
       throws ListenException {
     try {
-      if (access.now().tls() == null) {
+      if (tls == null) {
         return HttpServer.create(address, BACKLOG);
       }
       HttpsServer server = HttpsServer.create(address, BACKLOG);
-      server.setHttpsConfigurator(new ReloadingHttpsConfigurator(access));
+      server.setHttpsConfigurator(tls);
       return server;
     } catch (BindException refused) {
       throw new ListenException(

@@ -17,7 +17,7 @@ record RecordingPages(Supplier<@Nullable RecordingPage> latest) implements Reque
   private static final int UNAVAILABLE = 503;
 
   @Override
-  public Callable<WebResponse> answering(HttpExchange exchange) {
+  public Callable<WebResponse> answering(HttpExchange exchange, boolean known) {
     return () ->
         switch (WebPage.at(exchange.getRequestURI().getPath())) {
           case START -> start();

@@ -50,16 +50,11 @@ final class RequestHandler implements HttpHandler {
      * Returns the task that builds the response to a GET request. This method runs on the client's
      * own thread and may block. The task runs on a thread that all clients share, so it must not
      * block.
+     *
+     * @param known whether the client is on this machine, or has a valid password or certificate
      */
-    Callable<WebResponse> answering(HttpExchange exchange) throws InterruptedException;
-
-    /**
-     * Returns the task for a GET request that has no password although one is required, or null to
-     * refuse it. The task must authenticate the client in another way.
-     */
-    default @Nullable Callable<WebResponse> withoutPassword(HttpExchange exchange) {
-      return null;
-    }
+    Callable<WebResponse> answering(HttpExchange exchange, boolean known)
+        throws InterruptedException;
   }
 
   private final WebConfigReloader access;
@@ -98,7 +93,7 @@ final class RequestHandler implements HttpHandler {
   public void handle(HttpExchange exchange) throws IOException {
     try (exchange) {
       WebConfigReloader.State state = access.now();
-      WebResponse response = response(exchange, state.users());
+      WebResponse response = response(exchange, state);
       exchanges.sending();
       int length = response.body().length;
       long sending = bytes.addAndGet(length);
@@ -111,19 +106,19 @@ final class RequestHandler implements HttpHandler {
     }
   }
 
-  private WebResponse response(HttpExchange exchange, Users users) {
+  private WebResponse response(HttpExchange exchange, WebConfigReloader.State state) {
     // The request is complete, and the client is now waiting for the server. Tell the executor, so
     // that it does not cancel the request during a slow password check.
     exchanges.requestReceived();
     if (misdirected(exchange)) {
       return WebResponse.plain(MISDIRECTED, "Use localhost or an IP address as the host name.");
     }
-    WebResponse refusal = refusal(exchange, users);
+    WebResponse refusal = refusal(exchange, state.users());
     if (refusal != null) {
       return refusal;
     }
     return switch (exchange.getRequestMethod()) {
-      case "GET", "HEAD" -> handleGet(exchange);
+      case "GET", "HEAD" -> handleGet(exchange, isKnown(exchange, state));
       default ->
           WebResponse.plain(METHOD_NOT_ALLOWED, "Only GET and HEAD are allowed.")
               .with("Allow", "GET, HEAD");
@@ -144,9 +139,17 @@ final class RequestHandler implements HttpHandler {
         && !LOCAL_HOST.matcher(host).matches();
   }
 
-  private WebResponse handleGet(HttpExchange exchange) {
+  /** Returns whether a client that was not refused is on this machine, or has logged in. */
+  private static boolean isKnown(HttpExchange exchange, WebConfigReloader.State state) {
+    WebConfig.Tls tls = state.config().tls();
+    return Clients.isLocal(exchange)
+        || !state.users().none()
+        || (tls != null && tls.clientAuth().verified() && !Clients.chain(exchange).isEmpty());
+  }
+
+  private WebResponse handleGet(HttpExchange exchange, boolean known) {
     try {
-      return done(responseWorker, site.answering(exchange));
+      return done(responseWorker, site.answering(exchange, known));
     } catch (InterruptedException ended) {
       Thread.currentThread().interrupt();
       return busy(ENDING);
@@ -164,9 +167,7 @@ final class RequestHandler implements HttpHandler {
     BasicCredentials basicCredentials =
         BasicCredentials.of(exchange.getRequestHeaders().getFirst("Authorization"));
     if (basicCredentials == null) {
-      Callable<WebResponse> task =
-          exchange.getRequestMethod().equals("GET") ? site.withoutPassword(exchange) : null;
-      return task == null ? unauthorized() : done(responseWorker, task);
+      return unauthorized();
     }
     try {
       return switch (passwords.check(users, basicCredentials)) {

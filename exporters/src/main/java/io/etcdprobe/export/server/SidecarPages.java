@@ -1,26 +1,27 @@
 package io.etcdprobe.export.server;
 
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpsExchange;
 import io.etcdprobe.core.finding.FindingsSummary;
 import io.etcdprobe.core.watch.heatmap.Heatmap;
 import io.etcdprobe.core.watch.history.ClusterHistory;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.HistoryInterval;
-import io.etcdprobe.core.watch.sidecar.PeerEndpoint;
 import io.etcdprobe.core.watch.sidecar.SidecarReport;
 import io.etcdprobe.core.watch.sidecar.SidecarStatus;
+import io.etcdprobe.core.watch.sidecar.SidecarSummary;
 import io.etcdprobe.export.html.StatusPage;
+import io.etcdprobe.export.html.SummaryPage;
 import io.etcdprobe.export.html.Week;
 import io.etcdprobe.export.json.DocumentType;
+import io.etcdprobe.export.prometheus.MetricsSummary;
 import io.etcdprobe.export.prometheus.SidecarMetrics;
+import io.prometheus.client.CollectorRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.security.cert.Certificate;
 import java.time.Instant;
-import java.util.Base64;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -31,16 +32,18 @@ final class SidecarPages implements RequestHandler.Site {
 
   static final int OK = 200;
 
+  private static final int FORBIDDEN = 403;
   private static final int NOT_FOUND = 404;
   private static final int UNAVAILABLE = 503;
 
+  private final CollectorRegistry registry;
   private final MetricsResponder metrics;
   private final Supplier<@Nullable SidecarReport> latest;
   private final Supplier<History> week;
   private final Supplier<Map<String, Path>> traces;
   private final Supplier<ClusterHistory> history;
   private final Runnable inspect;
-  private final PeerEndpoint peers;
+  private final Supplier<Map<String, String>> peers;
 
   /**
    * Creates the sidecar's endpoints.
@@ -49,7 +52,7 @@ final class SidecarPages implements RequestHandler.Site {
    * @param traces the supplier of the trace files that exist, by incident ID
    * @param inspect the action that makes the sidecar fetch fresh data from the members. It runs
    *     when a client requests {@code /api/v1/status?inspect}.
-   * @param peers serves the other sidecars, and knows their pages
+   * @param peers the supplier of the URLs of the other sidecars' status pages, by member name
    */
   SidecarPages(
       SidecarMetrics metrics,
@@ -58,7 +61,8 @@ final class SidecarPages implements RequestHandler.Site {
       Supplier<Map<String, Path>> traces,
       Supplier<ClusterHistory> history,
       Runnable inspect,
-      PeerEndpoint peers) {
+      Supplier<Map<String, String>> peers) {
+    this.registry = metrics.registry();
     this.metrics = new MetricsResponder(metrics.registry());
     this.latest = latest;
     this.week = week;
@@ -69,15 +73,31 @@ final class SidecarPages implements RequestHandler.Site {
   }
 
   @Override
-  public Callable<WebResponse> answering(HttpExchange exchange) {
-    return () -> respond(exchange);
+  public Callable<WebResponse> answering(HttpExchange exchange, boolean known) {
+    return () -> known ? respond(exchange) : respondToAnyone(exchange);
   }
 
-  @Override
-  public @Nullable Callable<WebResponse> withoutPassword(HttpExchange exchange) {
-    return WebPage.at(exchange.getRequestURI().getPath()) == WebPage.VIEW
-        ? () -> view(exchange, false)
-        : null;
+  /** Tells a remote client without credentials nothing that the metrics don't (decision 0100). */
+  private WebResponse respondToAnyone(HttpExchange exchange) throws IOException {
+    return switch (WebPage.at(exchange.getRequestURI().getPath())) {
+      case null -> respond(exchange);
+      case RUNBOOK, METRICS, SUMMARY, HEALTHY, READY -> respond(exchange);
+      case START ->
+          WebResponse.html(
+              new SummaryPage(summary().orElse(null), exchange.getLocalAddress().getPort())
+                  .render(),
+              StatusPage.CONTENT_SECURITY_POLICY);
+      case STATUS, FINDINGS, HEATMAP, HISTORY ->
+          WebResponse.plain(
+              FORBIDDEN,
+              "This needs a login (see web-config), or a request from the sidecar's own node."
+                  + " Anyone can read "
+                  + WebPage.SUMMARY.path());
+    };
+  }
+
+  private Optional<SidecarSummary> summary() {
+    return MetricsSummary.of(registry);
   }
 
   private WebResponse respond(HttpExchange exchange) throws IOException {
@@ -96,39 +116,16 @@ final class SidecarPages implements RequestHandler.Site {
           json(report -> DocumentType.FINDINGS.line(FindingsSummary.of(report.watch())));
       case HEATMAP -> json(report -> DocumentType.HEATMAP.line(heatmap(week.get(), report)));
       case HISTORY -> history();
-      case VIEW -> view(exchange, true);
+      case SUMMARY ->
+          summary()
+              .map(each -> WebResponse.json(DocumentType.SUMMARY.line(each)))
+              .orElseGet(SidecarPages::noReport);
       case HEALTHY -> WebResponse.plain(OK, "etcd-probe is healthy.");
       case READY ->
           latest.get() == null
               ? WebResponse.plain(UNAVAILABLE, "No report yet.")
               : WebResponse.plain(OK, "etcd-probe is ready.");
     };
-  }
-
-  private WebResponse view(HttpExchange exchange, boolean loggedIn) {
-    Certificate[] own =
-        exchange instanceof HttpsExchange secure
-            ? secure.getSSLSession().getLocalCertificates()
-            : null;
-    PeerEndpoint.Response response =
-        peers.respond(
-            new PeerEndpoint.Request(
-                Objects.requireNonNullElse(exchange.getRequestURI().getRawQuery(), ""),
-                exchange.getRemoteAddress().getAddress().getHostAddress(),
-                loggedIn,
-                Objects.requireNonNullElse(
-                    exchange.getRequestHeaders().getFirst(PeerEndpoint.SIGNATURE), ""),
-                own == null
-                    ? ""
-                    : Base64.getEncoder().encodeToString(own[0].getPublicKey().getEncoded())));
-    WebResponse page =
-        WebResponse.of(
-            response.status(),
-            response.status() == OK ? WebResponse.JSON : WebResponse.PLAIN,
-            response.body());
-    return response.signature().isEmpty()
-        ? page
-        : page.with(PeerEndpoint.SIGNATURE, response.signature());
   }
 
   /** Returns the HTML status page. */
@@ -143,7 +140,7 @@ final class SidecarPages implements RequestHandler.Site {
             report == null ? null : new Week(past, report, traces.get(), query),
             Instant.now(),
             WebPage.links(),
-            peers.pages());
+            peers.get());
     return WebResponse.html(page.render(), StatusPage.CONTENT_SECURITY_POLICY);
   }
 

@@ -1,6 +1,5 @@
 package io.etcdprobe.export.server;
 
-import io.etcdprobe.core.watch.sidecar.PeerEndpoint;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -22,8 +21,8 @@ enum WebPage {
   HEATMAP("/api/v1/heatmap", "Heat map as JSON"),
   /** The incidents and latencies of the last week as JSON. */
   HISTORY("/api/v1/history", "History as JSON"),
-  /** What this sidecar has seen itself, for the other sidecars. */
-  VIEW(PeerEndpoint.PATH, null),
+  /** The status and the open problems as JSON, with nothing that the metrics don't have. */
+  SUMMARY("/api/v1/summary", null),
   /** The liveness check, which succeeds while the process is running. */
   HEALTHY("/-/healthy", null),
   /** The readiness check, which succeeds once the first report exists. */

@@ -4,7 +4,6 @@ import com.sun.net.httpserver.HttpServer;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.common.timing.NanoClock;
 import io.etcdprobe.core.watch.history.ClusterHistory;
-import io.etcdprobe.core.watch.sidecar.PeerEndpoint;
 import io.etcdprobe.core.watch.sidecar.SidecarReport;
 import io.etcdprobe.export.Weeks;
 import io.etcdprobe.export.prometheus.SidecarMetrics;
@@ -29,20 +28,6 @@ public final class Listeners {
   /** A clock that runs 60 times faster than real time, so that files are reloaded every 50ms. */
   private static final NanoClock FAST = () -> 60 * System.nanoTime();
 
-  /** Responds with what it was told about the request. */
-  static final PeerEndpoint PEERS =
-      new PeerEndpoint() {
-        @Override
-        public Response respond(Request request) {
-          return new Response(request.loggedIn() ? 200 : 401, request.toString(), "signed");
-        }
-
-        @Override
-        public Map<String, String> pages() {
-          return Map.of("m2", "http://10.0.0.2:9579/");
-        }
-      };
-
   private Listeners() {}
 
   /** Starts a listener on a free port. */
@@ -64,7 +49,13 @@ public final class Listeners {
         options,
         WebConfigReloader.of(webConfig, FAST, InstantSource.system()),
         new SidecarPages(
-            metrics, () -> report, Weeks::full, Map::of, ClusterHistory::new, () -> {}, PEERS),
+            metrics,
+            () -> report,
+            Weeks::full,
+            Map::of,
+            ClusterHistory::new,
+            () -> {},
+            () -> Map.of("m2", "http://10.0.0.2:9579/")),
         limits);
   }
 

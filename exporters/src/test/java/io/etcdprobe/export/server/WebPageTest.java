@@ -23,9 +23,8 @@ class WebPageTest {
 
   private static final Pattern SCHEMA = Pattern.compile("etcd-probe/([a-z]+)/(v[0-9]+)");
 
-  /** The view is not made from a report. */
   @ParameterizedTest
-  @EnumSource(value = WebPage.class, mode = EnumSource.Mode.EXCLUDE, names = "VIEW")
+  @EnumSource(WebPage.class)
   void servesPageForEveryKindOfReport(WebPage page) throws Exception {
     for (SidecarReport report :
         List.of(
@@ -55,7 +54,7 @@ class WebPageTest {
   }
 
   @ParameterizedTest
-  @EnumSource(value = WebPage.class, mode = EnumSource.Mode.EXCLUDE, names = "VIEW")
+  @EnumSource(WebPage.class)
   void everyEndpointRespondsBeforeTheFirstReportExists(WebPage page) throws Exception {
     try (HttpListener early = Listeners.open(null, null)) {
       HttpResponse<String> response = Listeners.get(early, page.path());
@@ -65,18 +64,6 @@ class WebPageTest {
         assertThat(response.statusCode()).isEqualTo(503);
         assertThat(response.body()).isEqualTo("{\"error\":\"no report yet\"}\n");
       }
-    }
-  }
-
-  @Test
-  void passesARequestForTheViewOnAndReturnsItsSignature() throws Exception {
-    try (HttpListener listener = Listeners.open(null, null)) {
-      HttpResponse<String> response =
-          Listeners.get(listener, "/api/v1/view?after=1", "Etcd-Probe-Signature", "mine");
-
-      assertThat(response.body())
-          .contains("query=after=1, client=127.0.0.1, loggedIn=true, signature=mine");
-      assertThat(response.headers().firstValue("Etcd-Probe-Signature")).contains("signed");
     }
   }
 

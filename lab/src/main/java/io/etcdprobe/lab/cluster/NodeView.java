@@ -94,6 +94,25 @@ public final class NodeView {
         root.toString());
   }
 
+  /**
+   * Requests a URL from inside the node, because a sidecar shows its details only there.
+   *
+   * @throws IOException if there is no successful response within 5s
+   */
+  public String get(String url) throws IOException {
+    return Shell.run(
+        "nsenter",
+        "--net",
+        "--target=" + pid,
+        "curl",
+        "-fsS",
+        "--noproxy",
+        "*",
+        "--max-time",
+        "5",
+        url);
+  }
+
   /** Returns a builder whose environment has no settings of etcd or etcd-probe. */
   public static ProcessBuilder withoutSettings() {
     ProcessBuilder builder = new ProcessBuilder();

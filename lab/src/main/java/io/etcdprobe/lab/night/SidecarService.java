@@ -74,7 +74,11 @@ public final class SidecarService implements AutoCloseable {
 
   /** Returns a page, or an empty string if the request failed. */
   String get(String path) {
-    return get(address, path);
+    try {
+      return member.node().get("http://" + address + path);
+    } catch (IOException silent) {
+      return "";
+    }
   }
 
   static String get(String address, String path) {

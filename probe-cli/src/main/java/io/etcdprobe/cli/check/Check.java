@@ -38,10 +38,12 @@ import io.etcdprobe.core.look.Denial;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.pod.PodFindings;
 import io.etcdprobe.core.watch.pod.PodReadings;
+import io.etcdprobe.core.watch.sidecar.SidecarSummary;
 import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
 import io.etcdprobe.export.text.check.ClusterChecklist;
 import io.etcdprobe.export.text.check.KernelText;
 import io.etcdprobe.export.text.check.PodText;
+import io.etcdprobe.export.text.check.SummaryChecklist;
 import io.etcdprobe.export.text.check.SupervisionText;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.client.access.ClientUrl;
@@ -353,6 +355,9 @@ final class Check {
     }
     Pods pods = target.pods();
     PodReadings first = pods.readings();
+    if (first.summary().isPresent()) {
+      return fromSummaries(pods, first);
+    }
     boolean polls = first.overview().isEmpty() || (request.duration() != null && !first.direct());
     CheckReport report =
         polls
@@ -360,6 +365,20 @@ final class Check {
             : fromSidecars(target, first);
     PodReadings readings = pods.readings();
     return PodText.addTo(report, report.with(readings), readings);
+  }
+
+  /** Gives what the sidecars tell anyone, for when the API server is down. */
+  private CheckReport fromSummaries(Pods pods, PodReadings first) throws InterruptedException {
+    PodReadings latest = first;
+    if (!first.silent().isEmpty()) {
+      // The summaries may be older than the failure of a node that we have just waited for.
+      pods.askSidecars();
+      latest =
+          Optional.of(pods.readings()).filter(each -> each.summary().isPresent()).orElse(first);
+    }
+    CheckReport report =
+        new SummaryChecklist(latest.summary().orElseThrow()).report(tool(), PodText.place(latest));
+    return PodText.addTo(report, report, latest);
   }
 
   /** Gives the result of the sidecars, which have watched for longer and can see more than we. */
@@ -615,6 +634,11 @@ final class Check {
     for (int repeat = 0; ; repeat++) {
       SidecarVerdict verdict =
           SidecarAddress.ask(address, cluster.access(), SidecarHttp.MAX_REPORT_AGE, false);
+      SidecarSummary summary = verdict.summary();
+      if (summary != null) {
+        return new SummaryChecklist(request.localOnly() ? summary.local() : summary)
+            .report(tool(), " through the sidecar at " + address);
+      }
       WatchReport report = request.localOnly() ? verdict.local() : verdict.watch();
       if (request.localOnly() && report.members().isEmpty() && !verdict.watch().provisional()) {
         throw new ProbeException("the sidecar knows no member on its node. Remove --local.");

@@ -15,12 +15,15 @@ import io.etcdprobe.cli.settings.KubernetesOptions;
 import io.etcdprobe.cli.settings.TimingOptions;
 import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.text.OneLine;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.pod.PodReadings;
+import io.etcdprobe.core.watch.sidecar.SidecarSummary;
 import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.report.ExplainChapter;
+import io.etcdprobe.export.text.StepText;
 import io.etcdprobe.export.text.Style;
 import io.etcdprobe.export.text.explain.ExplainText;
 import io.etcdprobe.fsync.ProbeException;
@@ -232,6 +235,14 @@ public final class ExplainCommand extends ProbeCommand implements KubernetesOpti
     List<String> problems = LocalLog.feedAll(environment().inputs(), logs, false, reader);
     History recorded = pods.history();
     if (problems.size() == logs.size() && recorded == null) {
+      Optional<SidecarSummary> summary = pods.readings().summary();
+      if (summary.isPresent()) {
+        Step there =
+            Step.run("Read it there", "sudo etcd-probe explain").on(summary.get().member());
+        throw new ProbeException(
+            "the API server is down, and a sidecar shows its history only on its own node. "
+                + StepText.line(pods.installation(environment().shell()).fit(List.of(there))));
+      }
       throw new ProbeException(
           logs.isEmpty()
               ? "no pod has started, so there is no log. Run check."

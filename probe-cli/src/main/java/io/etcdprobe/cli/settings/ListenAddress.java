@@ -1,6 +1,7 @@
 package io.etcdprobe.cli.settings;
 
 import io.etcdprobe.cli.common.UsageException;
+import io.etcdprobe.watch.peer.Route;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +44,11 @@ public record ListenAddress(String host, int port) {
   /** Parses an address, or returns null for {@code off} or an empty string. */
   static @Nullable ListenAddress parseOrOff(String text) throws UsageException {
     return text.isEmpty() || text.equals("off") ? null : parse(text);
+  }
+
+  /** Returns whether only this machine can connect. It looks no name up. */
+  public boolean loopback() {
+    return !host.isEmpty() && Route.isLoopback(host);
   }
 
   @Override

@@ -5,11 +5,11 @@ import io.etcdprobe.cli.settings.ListenAddress;
 import io.etcdprobe.export.server.HttpListener;
 import io.etcdprobe.export.server.ListenException;
 import io.etcdprobe.export.server.ListenOptions;
-import io.etcdprobe.watch.engine.ClusterProbe;
+import io.etcdprobe.watch.client.access.ClientUrl;
 import io.etcdprobe.watch.peer.Route;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -152,14 +152,11 @@ final class SidecarListener implements AutoCloseable {
     logged = now;
   }
 
-  /** Returns how to reach sidecars that listen as this one does, or null while it is not open. */
-  synchronized @Nullable Route route(ClusterProbe cluster) {
-    if (listener == null) {
-      return null;
-    }
-    InetSocketAddress own = listener.address();
-    return cluster.routeToSidecars(
-        listener.secure(), own.getPort(), own.getAddress().isLoopbackAddress());
+  /** Returns the URL of the status page of a sidecar that listens as this one does, on a host. */
+  synchronized Optional<String> pageAt(String host) {
+    return listener == null || (address.loopback() && !Route.isLoopback(host))
+        ? Optional.empty()
+        : Optional.of(new ClientUrl(listener.secure(), host, listener.address().getPort()) + "/");
   }
 
   /** Returns the state for the log, such as {@code listening on 127.0.0.1:9579}. */

@@ -233,8 +233,7 @@ public enum Cause implements Keyed {
   /** The member acknowledges writes that are not yet on disk ({@code --unsafe-no-fsync}). */
   NOT_DURABLE(
       "writes not durable",
-      Step.run("Check that % can be restarted", "sudo etcd-probe can-stop").on("%"),
-      Step.changeFlags("If yes, make its writes durable", "%", List.of("--unsafe-no-fsync"))),
+      Step.changeFlags("Make its writes durable", "%", List.of("--unsafe-no-fsync"))),
   /** The member's data is on a file system that {@code disk} warns about. */
   FILE_SYSTEM("file system not suitable", Step.check("See what is wrong with it", "%")),
   /** Much of the database file is unused space. */
@@ -243,11 +242,7 @@ public enum Cause implements Keyed {
   /** Old revisions pile up because etcd has never compacted them. */
   NOT_COMPACTED(
       "old revisions never compacted",
-      Step.run(
-              "Change one member at a time, and first ask whether that is safe",
-              "sudo etcd-probe can-stop")
-          .on(Role.EACH_MEMBER),
-      Remedies.compactHourly("If yes, turn on hourly compaction").as(Step.Action.AUTO_COMPACT)),
+      Remedies.compactHourly("Turn on hourly compaction").as(Step.Action.AUTO_COMPACT)),
   /** Members return different data. */
   DATA_DIVERGED(
       "data differs between members",
@@ -295,8 +290,8 @@ public enum Cause implements Keyed {
   VIEW_MISSING(
       "sidecar view missing",
       Step.of(
-          "Run a sidecar on % that listens on the node's address, and open its TCP port (9579 by"
-              + " default) for the other members' nodes.")),
+          "Run a sidecar on %, and open the TCP port of its view (10579 by default) for the other"
+              + " members' nodes.")),
   /** The member's clock is wrong. */
   // CLOCK must be the last cause that the watch command reports, so add new causes above it. Only
   // the explain command reports the causes below it.

@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  * @param status the HTTP status code
  * @param location the redirect target, or null
  * @param date the Date header, which comes from the member's clock, or null
- * @param signature a sidecar's signature of the body, or null
  * @param keptAlive whether the connection stays open for the next request
  * @param gzipped whether the body is compressed
  * @param body the response body
@@ -21,7 +20,6 @@ record HttpResponse(
     int status,
     @Nullable String location,
     @Nullable String date,
-    @Nullable String signature,
     boolean keptAlive,
     boolean gzipped,
     ResponseBody body) {

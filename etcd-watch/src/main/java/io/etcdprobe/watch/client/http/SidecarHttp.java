@@ -17,6 +17,7 @@ import java.util.Base64;
 public final class SidecarHttp {
 
   private static final String PAGE = "/api/v1/status";
+  private static final String SUMMARY = "/api/v1/summary";
   private static final String INSPECT = "?inspect";
 
   /**
@@ -28,7 +29,8 @@ public final class SidecarHttp {
   private SidecarHttp() {}
 
   /**
-   * Reads the sidecar's latest report, without retrying.
+   * Reads the sidecar's latest report, without retrying. If the sidecar refuses that, and {@code
+   * inspect} is false, it reads the summary.
    *
    * @param credentials the credentials for the sidecar's HTTP server, and the trusted CAs
    * @param names finds the server, and decides whether it is trusted
@@ -52,8 +54,16 @@ public final class SidecarHttp {
       throws SourceException, InterruptedException {
     try (MemberHttp listener =
         new MemberHttp(credentials::sslContext, address, timeout, names, login(credentials))) {
-      return listener.get(
-          inspect ? PAGE + INSPECT : PAGE, response -> verdict(response, maxAge.toSeconds()));
+      try {
+        return listener.get(
+            inspect ? PAGE + INSPECT : PAGE,
+            response -> verdict(response, maxAge.toSeconds(), false));
+      } catch (SourceException refused) {
+        if (inspect || refused.kind() != Kind.FORBIDDEN) {
+          throw refused;
+        }
+        return listener.get(SUMMARY, response -> verdict(response, maxAge.toSeconds(), true));
+      }
     } catch (SourceException fault) {
       SourceException explained =
           fault.kind() == Kind.REFUSED
@@ -97,7 +107,7 @@ public final class SidecarHttp {
     return "Authorization: Basic " + Base64.getEncoder().encodeToString(both) + "\r\n";
   }
 
-  private static SidecarVerdict verdict(HttpResponse response, long maxAgeSeconds)
+  private static SidecarVerdict verdict(HttpResponse response, long maxAgeSeconds, boolean summary)
       throws SourceException, IOException {
     switch (response.status()) {
       case 200 -> {}
@@ -105,6 +115,11 @@ public final class SidecarHttp {
           throw new SourceException(
               Kind.UNAUTHENTICATED,
               "the sidecar requires a valid user and password. Pass --user and --password-file");
+      case 403 ->
+          throw new SourceException(
+              Kind.FORBIDDEN,
+              "the sidecar shows its measurements only on its own node, or after a login. Run this"
+                  + " there, or pass --endpoints instead");
       case 503 ->
           throw new SourceException(
               Kind.UNAVAILABLE, "the sidecar is still starting. Try again in a few seconds");
@@ -115,7 +130,10 @@ public final class SidecarHttp {
               Kind.GARBAGE,
               "this server is not an etcd-probe sidecar (status " + response.status() + ")");
     }
-    SidecarVerdict verdict = VerdictParser.parse(response.body());
+    SidecarVerdict verdict =
+        summary
+            ? new SidecarVerdict(VerdictParser.summary(response.body()))
+            : VerdictParser.parse(response.body());
     // The Date header and the report's time both come from the sidecar's clock, so clock skew does
     // not affect the age.
     long age = response.serverSeconds().orElse(0) - verdict.watch().time().getEpochSecond();

@@ -10,6 +10,7 @@ import io.etcdprobe.core.common.json.JsonErrors;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.ReadError.Kind;
 import io.etcdprobe.core.watch.history.History;
+import io.etcdprobe.core.watch.sidecar.SidecarSummary;
 import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
 import io.etcdprobe.watch.client.parse.JsonSource.UnexpectedException;
 import java.io.IOException;
@@ -73,15 +74,30 @@ public final class VerdictParser {
    * @throws IOException if reading the stream fails
    */
   public static History history(InputStream in) throws SourceException, IOException {
-    try (JsonParser json = JsonSource.of(BoundedInput.of(in, MAX_HISTORY_BYTES))) {
-      History history = Json.mapper().readValue(json, History.class);
-      if (history == null) {
+    return read(in, MAX_HISTORY_BYTES, History.class, "history");
+  }
+
+  /**
+   * Reads and parses a complete response of {@code /api/v1/summary}.
+   *
+   * @throws SourceException if the response is not a summary that this version can read
+   * @throws IOException if reading the stream fails
+   */
+  public static SidecarSummary summary(InputStream in) throws SourceException, IOException {
+    return read(in, MAX_BYTES, SidecarSummary.class, "summary");
+  }
+
+  private static <T> T read(InputStream in, long maxBytes, Class<T> type, String name)
+      throws SourceException, IOException {
+    try (JsonParser json = JsonSource.of(BoundedInput.of(in, maxBytes))) {
+      T value = Json.mapper().readValue(json, type);
+      if (value == null) {
         throw new UnexpectedException();
       }
-      return history;
+      return value;
     } catch (BoundedInput.ExceededException | JsonProcessingException | UnexpectedException other) {
       throw new SourceException(
-          Kind.GARBAGE, "the response is not a history that this version can read", other);
+          Kind.GARBAGE, "the response is not a " + name + " that this version can read", other);
     }
   }
 

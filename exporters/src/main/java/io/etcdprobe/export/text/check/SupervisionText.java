@@ -73,7 +73,8 @@ public record SupervisionText(CheckReport present, Supervision node, Installatio
           Step.of("If the other members have your data, stop etcd here.").as(Step.Action.STOP),
           Step.of("Move the directory \"member\" out of its data directory, and keep it."),
           Step.changeFlags(
-              "Then join their cluster", null, List.of("--initial-cluster-state=existing")),
+                  "Then join their cluster", null, List.of("--initial-cluster-state=existing"))
+              .as(Step.Action.FIX_FLAGS),
           Step.of("If they reject it, follow \"Replace a member\" in docs/runbook.md."));
 
   /** Returns the result for a running member, with its failures since a time, and its limits. */
@@ -500,14 +501,14 @@ public record SupervisionText(CheckReport present, Supervision node, Installatio
       // Our commands edit only the usual file.
       if (unit != null && (usual == null || !usual.path().text().equals(file.path().text()))) {
         return Step.concat(
-            steps.stream().filter(step -> step.action() != Step.Action.CHANGE_FLAGS).toList(),
+            steps.stream().filter(step -> step.action() != Step.Action.FIX_FLAGS).toList(),
             List.of(afterEdit(unit)));
       }
     }
     boolean starts =
         steps.stream()
             .map(Step::action)
-            .anyMatch(action -> action == Step.Action.START || action == Step.Action.CHANGE_FLAGS);
+            .anyMatch(action -> action == Step.Action.START || action == Step.Action.FIX_FLAGS);
     return starts || reason.cause().needsRecovery()
         ? steps
         : Step.concat(steps, List.of(Step.start("When that is fixed, start etcd.", null)));

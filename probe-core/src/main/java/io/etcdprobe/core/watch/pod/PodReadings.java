@@ -14,6 +14,7 @@ import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.timeline.MemberPeriod;
 import io.etcdprobe.core.timeline.MemberPeriod.State;
 import io.etcdprobe.core.watch.history.ReportedFinding;
+import io.etcdprobe.core.watch.sidecar.SidecarSummary;
 import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,6 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * All that was read about a cluster through Kubernetes, apart from the members' own responses.
@@ -101,6 +103,16 @@ public record PodReadings(
                 .thenComparingInt(WatchReport::respondingCount)
                 .thenComparing(each -> Finding.worst(each.findings()), Ranked.order())
                 .thenComparing(each -> each.doubts().isEmpty()));
+  }
+
+  /** Returns the summary of the sidecar that sees most, if the sidecars gave only summaries. */
+  public Optional<SidecarSummary> summary() {
+    return new TreeMap<>(sidecars)
+        .values().stream()
+            .flatMap(each -> Stream.ofNullable(each.summary()))
+            .max(
+                Comparator.comparingLong(SidecarSummary::reached)
+                    .thenComparing(SidecarSummary::status, Ranked.order()));
   }
 
   /** Returns the warnings in the sidecars' reports, in the order of their pods. */
