@@ -6,7 +6,7 @@
 
   <groupId>io.etcdprobe</groupId>
   <artifactId>etcd-probe-parent</artifactId>
-  <version>0.1.0</version>
+  <version>0.2.0</version>
   <packaging>pom</packaging>
   <name>etcd-probe parent</name>
   <description>Tells whether a node's disk will take the etcd control plane down.</description>

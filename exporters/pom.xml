@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.etcdprobe</groupId>
     <artifactId>etcd-probe-parent</artifactId>
-    <version>0.1.0</version>
+    <version>0.2.0</version>
   </parent>
   <artifactId>exporters</artifactId>
   <name>exporters</name>

@@ -1,4 +1,4 @@
-# Publishes the release for a tag such as v0.1.0. CONTRIBUTING.md lists the repository settings.
+# Publishes the release for a tag such as v0.2.0. CONTRIBUTING.md lists the repository settings.
 name: Release
 
 on:

@@ -1,11 +1,11 @@
 # Builds etcd-probe images for x86-64 and arm64. They contain the release archive and glibc, but no shell or package
 # manager. The default image runs the sidecar. Use --target tool for the other commands (disk, ioping, watch).
 # Build from the repository's root, after `mvn package -Pdist` or `./release`:
-#   docker build -f examples/docker/Dockerfile -t etcd-probe:0.1.0 .
+#   docker build -f examples/docker/Dockerfile -t etcd-probe:0.2.0 .
 #   docker buildx build -f examples/docker/Dockerfile --platform linux/amd64,linux/arm64 \
-#     --build-arg ARCHIVES=target/release/0.1.0 -t REGISTRY/etcd-probe:0.1.0 --push .
+#     --build-arg ARCHIVES=target/release/0.2.0 -t REGISTRY/etcd-probe:0.2.0 --push .
 ARG ARCHIVES=probe-cli/target
-ARG VERSION=0.1.0
+ARG VERSION=0.2.0
 
 # No FROM line uses TARGETARCH, because podman and buildah do not set it there.
 FROM debian:13-slim AS unpacked

@@ -19,7 +19,7 @@ services:
     restart: unless-stopped
 
   etcd-probe:
-    image: etcd-probe:0.1.0
+    image: etcd-probe:0.2.0
     command:
       - sidecar
       - --endpoints=http://127.0.0.1:2379

@@ -7,7 +7,7 @@ metadata:
   labels:
     app.kubernetes.io/name: etcd-probe
     app.kubernetes.io/instance: "etcd-probe"
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.2.0"
 spec:
   selector:
     matchLabels:
@@ -22,7 +22,7 @@ spec:
       labels:
         app.kubernetes.io/instance: etcd-probe
         app.kubernetes.io/name: etcd-probe
-        app.kubernetes.io/version: 0.1.0
+        app.kubernetes.io/version: 0.2.0
     spec:
       affinity:
         nodeAffinity:
@@ -46,7 +46,7 @@ spec:
       initContainers:
         # Checks that the test writes go to etcd's disk. Only this container sees the data directory.
         - name: check-node
-          image: "registry.example.com/etcd-probe:0.1.0"
+          image: "registry.example.com/etcd-probe:0.2.0"
           imagePullPolicy: IfNotPresent
           args:
             - sidecar
@@ -74,7 +74,7 @@ spec:
             - {name: probe-tmp, mountPath: /tmp}
       containers:
         - name: etcd-probe
-          image: "registry.example.com/etcd-probe:0.1.0"
+          image: "registry.example.com/etcd-probe:0.2.0"
           imagePullPolicy: IfNotPresent
           args:
             - sidecar

@@ -10,4 +10,4 @@ configMapGenerator:
 images:
   - name: node-problem-detector-etcd
     newName: registry.example.com/node-problem-detector-etcd
-    newTag: 0.1.0
+    newTag: 0.2.0

@@ -13,7 +13,7 @@ balancer_ip=192.0.2.10
 clustered=false
 if [[ $E2E_NODE =~ -cp-([1-3])$ ]]; then clustered=true node_name=cp-${BASH_REMATCH[1]} node_ip=192.0.2.2${BASH_REMATCH[1]}; fi
 registry=registry.example.com
-archive=${E2E_ARCHIVE:-$root/probe-cli/target/etcd-probe-0.1.0-linux-$(uname -m | tr _ -).tar.gz}
+archive=${E2E_ARCHIVE:-$root/probe-cli/target/etcd-probe-0.2.0-linux-$(uname -m | tr _ -).tar.gz}
 etcd=${E2E_ETCD:-$(printf '%s\n' "$root"/target/peers/etcd-3.5*/usr/bin/etcd | sort -V | tail -n 1)}
 PATH=${ETCD_PROBE_KUBERNETES_DIR:-$root/target/tools/kubernetes/bin}:$PATH:$root/target/tools/bin:/usr/sbin:/sbin
 

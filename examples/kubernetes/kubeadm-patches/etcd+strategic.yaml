@@ -14,7 +14,7 @@ spec:
     - name: etcd-probe
   containers:
     - name: etcd-probe
-      image: "registry.example.com/etcd-probe:0.1.0"
+      image: "registry.example.com/etcd-probe:0.2.0"
       imagePullPolicy: IfNotPresent
       args:
         - sidecar

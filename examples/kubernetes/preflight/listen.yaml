@@ -62,7 +62,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: etcd-probe
-          image: registry.example.com/etcd-probe-tool:0.1.0
+          image: registry.example.com/etcd-probe-tool:0.2.0
           # Avoids ports 2380 and 2379, which etcd may already use on this node.
           args: [preflight, listen, "--listen=:12380", --token-file=/etc/etcd-probe/token]
           resources:
@@ -127,7 +127,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: etcd-probe
-          image: registry.example.com/etcd-probe-tool:0.1.0
+          image: registry.example.com/etcd-probe-tool:0.2.0
           args: [preflight, listen, "--listen=:12380", --token-file=/etc/etcd-probe/token]
           resources:
             requests:

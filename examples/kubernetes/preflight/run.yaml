@@ -34,7 +34,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: etcd-probe
-          image: registry.example.com/etcd-probe-tool:0.1.0
+          image: registry.example.com/etcd-probe-tool:0.2.0
           args:
             - preflight
             - run

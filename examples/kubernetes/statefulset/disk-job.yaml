@@ -28,7 +28,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: etcd-probe
-          image: registry.example.com/etcd-probe:0.1.0
+          image: registry.example.com/etcd-probe:0.2.0
           command: [etcd-probe, disk, /volume]
           resources:
             # Don't set a CPU limit, because throttling would look like a slow disk.

@@ -8,7 +8,7 @@ spec:
         - name: etcd
         # `kubectl etcd-probe` finds the sidecar by the names of this container and its port.
         - name: etcd-probe
-          image: registry.example.com/etcd-probe:0.1.0
+          image: registry.example.com/etcd-probe:0.2.0
           args: [sidecar, --probe-dir=/var/lib/etcd-probe, "--listen=:9579"]
           env:
             - {name: ETCDCTL_ENDPOINTS, value: "http://127.0.0.1:2379"}

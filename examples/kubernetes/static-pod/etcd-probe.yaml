@@ -22,7 +22,7 @@ spec:
   initContainers:
     # Checks that the test writes go to etcd's disk. Only this container sees the data directory.
     - name: check-node
-      image: "registry.example.com/etcd-probe:0.1.0"
+      image: "registry.example.com/etcd-probe:0.2.0"
       imagePullPolicy: IfNotPresent
       args:
         - sidecar
@@ -50,7 +50,7 @@ spec:
         - {name: probe-tmp, mountPath: /tmp}
   containers:
     - name: etcd-probe
-      image: "registry.example.com/etcd-probe:0.1.0"
+      image: "registry.example.com/etcd-probe:0.2.0"
       imagePullPolicy: IfNotPresent
       args:
         - sidecar

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ContainersIT {
 
   /** The sidecar image that the manifests refer to. */
-  private static final String SIDECAR = "registry.example.com/etcd-probe:0.1.0";
+  private static final String SIDECAR = "registry.example.com/etcd-probe:0.2.0";
 
   /** The etcd image that kubeadm's manifest refers to. */
   private static final String ETCD = "registry.k8s.io/etcd:3.5.16-0";

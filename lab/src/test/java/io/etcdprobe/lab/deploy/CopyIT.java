@@ -57,7 +57,7 @@ class CopyIT {
 
     // Unpacking replaced the old JVM startup caches with empty files. The JVM prints no warning
     // about an empty cache file, so the output has only one line.
-    assertThat(result.output()).startsWith("etcd-probe 0.1.0").hasLineCount(1);
+    assertThat(result.output()).startsWith("etcd-probe 0.2.0").hasLineCount(1);
     assertThat(result.status()).isZero();
   }
 

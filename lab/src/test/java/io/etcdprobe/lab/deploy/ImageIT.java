@@ -148,7 +148,7 @@ class ImageIT {
             String.join(" ", libraries(Tool.distribution())));
 
     assertThat(result.output())
-        .contains("\netcd-probe 0.1.0", "exec: etcd-probe 0.1.0", "launcher: etcd-probe 0.1.0")
+        .contains("\netcd-probe 0.2.0", "exec: etcd-probe 0.2.0", "launcher: etcd-probe 0.2.0")
         .contains("probe of /probe: running")
         .contains("ended with 0")
         .doesNotContain("is writable", "missing or outdated", "Picked up");

@@ -104,7 +104,7 @@ class PackagesIT {
             """);
 
     assertThat(result.output())
-        .contains("Unpacking etcd-probe (0.1.0) over (0.0.9)")
+        .contains("Unpacking etcd-probe (0.2.0) over (0.0.9)")
         .contains("/etc/systemd/system/etcd-probe.service is from an earlier installation")
         // The user's edit of probe.yaml is kept. All other files still match the package.
         .contains("changed: ??5?????? c /etc/etcd-probe/probe.yaml");
@@ -167,7 +167,7 @@ class PackagesIT {
   private static void used(Tool.Result result) {
     assertThat(result.output())
         .contains(
-            "etcd-probe 0.1.0",
+            "etcd-probe 0.2.0",
             "the cache fits",
             "4 KiB <<< /tmp",
             "etcd-probe-disk.1.gz",
