@@ -412,6 +412,11 @@
           <version>2.9.3</version>
         </plugin>
         <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>properties-maven-plugin</artifactId>
+          <version>1.2.1</version>
+        </plugin>
+        <plugin>
           <groupId>org.vafer</groupId>
           <artifactId>jdeb</artifactId>
           <version>1.15</version>

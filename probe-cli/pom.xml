@@ -296,6 +296,26 @@
             </executions>
           </plugin>
           <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>properties-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- Reads package.build, which lay-out computes. -->
+                <id>package-build</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>read-project-properties</goal>
+                </goals>
+                <configuration>
+                  <quiet>${package.skip}</quiet>
+                  <files>
+                    <file>${project.build.directory}/package.properties</file>
+                  </files>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
             <groupId>org.vafer</groupId>
             <artifactId>jdeb</artifactId>
             <executions>
@@ -335,7 +355,9 @@
                   <skip>${package.skip}</skip>
                   <attach>false</attach>
                   <packageName>etcd-probe</packageName>
+                  <release>${package.build}</release>
                   <architecture>${package.rpm}</architecture>
+                  <outputFileName>etcd-probe-${project.version}.${package.rpm}.rpm</outputFileName>
                   <summary>Tells whether a node will take the etcd control plane down</summary>
                   <description>etcd confirms no write before its log is on the disk. Where that takes too long, members
     hold elections and the API server stalls. This tool measures a disk the way etcd writes to it, and the network

@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Installs the Debian and RPM packages on this system, as a user would. In-memory overlays cover
@@ -57,6 +59,8 @@ class PackagesIT {
       }
       """;
 
+  private static final String BUILD = "\\d{14}\\+java[\\d.]+\\+h[0-9a-f]{12}";
+
   @BeforeEach
   void requireOverlaySupport() {
     Require.root();
@@ -87,6 +91,7 @@ class PackagesIT {
             TMPDIR=/missing dpkg -i "$package"
             rm /etc/systemd/system/etcd-probe.service
             dpkg -V etcd-probe | sed 's/^/changed: /'
+            echo "kept: $(tail -n 1 /etc/etcd-probe/probe.yaml)"
             use
             # What an installation leaves that was ended by force.
             touch /usr/lib/etcd-probe/lib/classes.aot.config
@@ -104,16 +109,113 @@ class PackagesIT {
             """);
 
     assertThat(result.output())
-        .contains("Unpacking etcd-probe (0.2.0) over (0.0.9)")
+        .containsPattern("Unpacking etcd-probe \\(0.2.0\\+" + BUILD + "\\) over \\(0.0.9\\)")
         .contains("/etc/systemd/system/etcd-probe.service is from an earlier installation")
-        // The user's edit of probe.yaml is kept. All other files still match the package.
-        .contains("changed: ??5?????? c /etc/etcd-probe/probe.yaml");
-    assertThat(result.output().lines().filter(line -> line.startsWith("changed: "))).hasSize(1);
+        .contains("kept: listen: 127.0.0.1:9580")
+        .doesNotContain("changed: ");
     used(result);
     assertThat(result.output().split("and purged", 2)[0])
         .contains("/var/upper/lib/etcd-probe/history");
     assertThat(result.output().split("and purged", 2)[1]).doesNotContain("left: ");
     assertThat(result.status()).as(result.output()).isZero();
+  }
+
+  @Concurrent
+  @ParameterizedTest
+  @CsvSource({
+    "conffiles, probe.yaml, etcd-probe.env",
+    "conffiles, etcd-probe.env, probe.yaml",
+    "defaults, probe.yaml, etcd-probe.env"
+  })
+  void aptKeepsAnEditedFileAndUpdatesTheOtherWithoutATerminal(
+      String oldLayout, String edited, String untouched) throws Exception {
+    Require.programs("apt-get", "dpkg-deb");
+    Tool.Result result =
+        inLayers(
+            packaged("_amd64.deb", "_arm64.deb"),
+            "layout=%s edited=%s untouched=%s\n".formatted(oldLayout, edited, untouched)
+                + """
+                apt() { apt-get -y -o DPkg::NoTriggers=true -o DPkg::ConfigurePending=false "$@" </dev/null; }
+                # The startup cache takes long to make, and has its own test.
+                echo 'path-exclude=/usr/lib/etcd-probe/lib/make-cache' >/etc/dpkg/dpkg.cfg.d/no-cache
+                mkdir -p /tmp/old/DEBIAN /tmp/old/usr/lib/etcd-probe/lib
+                dpkg-deb -f "$package" | sed 's/^Version: .*/Version: 0.1.0/' >/tmp/old/DEBIAN/control
+                if [ $layout = conffiles ]; then
+                  # As in version 0.1.0.
+                  defaults=/tmp/old/etc/etcd-probe
+                  printf '/etc/etcd-probe/%s\\n' $edited $untouched >/tmp/old/DEBIAN/conffiles
+                else
+                  defaults=/tmp/old/usr/lib/etcd-probe/defaults
+                  dpkg-deb -I "$package" postinst | install /dev/stdin /tmp/old/DEBIAN/postinst
+                  install /bin/true /tmp/old/usr/lib/etcd-probe/lib/after-install
+                fi
+                mkdir -p $defaults
+                echo '# old default' | tee $defaults/$edited >$defaults/$untouched
+                dpkg-deb --build /tmp/old /tmp/old.deb
+                apt install /tmp/old.deb
+                echo '# edit' >>/etc/etcd-probe/$edited
+                chmod 640 /etc/etcd-probe/$untouched
+
+                cp "$package" /tmp/new.deb
+                apt install /tmp/new.deb
+                cmp /etc/etcd-probe/$untouched /usr/share/doc/etcd-probe/examples/systemd/$untouched
+                echo "mode: $(stat -c %a /etc/etcd-probe/$untouched)"
+                echo "upgraded: $(paste -s /etc/etcd-probe/$edited)"
+                apt remove etcd-probe
+                apt install /tmp/new.deb
+                echo "installed again: $(paste -s /etc/etcd-probe/$edited)"
+                apt purge etcd-probe
+                left
+                """);
+
+    assertThat(result.status()).as(result.output()).isZero();
+    assertThat(result.output())
+        .contains("upgraded: # old default\t# edit", "installed again: # old default\t# edit")
+        .contains("mode: 640")
+        .containsOnlyOnce("kept your /etc/etcd-probe/")
+        .doesNotContain("left: ");
+  }
+
+  @Concurrent
+  @Test
+  void rpmKeepsAnEditedFileAndUpdatesTheOther() throws Exception {
+    Require.programs("rpm", "rpmbuild");
+    Tool.Result result =
+        inLayers(
+            packaged(".x86_64.rpm", ".aarch64.rpm"),
+            """
+            alias rpm='rpm --dbpath /tmp/rpm'
+            cat >/tmp/old.spec <<'END'
+            Name: etcd-probe
+            Version: 0.1.0
+            Release: 1
+            Summary: old
+            License: none
+            %description
+            %install
+            mkdir -p %{buildroot}/etc/etcd-probe && cd %{buildroot}/etc/etcd-probe
+            echo '# old default' | tee probe.yaml >etcd-probe.env
+            %files
+            %config(noreplace) /etc/etcd-probe/*
+            END
+            HOME=/tmp rpmbuild --quiet -bb /tmp/old.spec
+            rpm --initdb
+            rpm -i --nodeps /tmp/rpmbuild/RPMS/*/*.rpm
+            echo '# edit' >>/etc/etcd-probe/probe.yaml
+
+            rpm -U --nodeps --excludepath /usr/lib/etcd-probe/lib/make-cache "$package" </dev/null
+            rpm -q etcd-probe
+            cmp /etc/etcd-probe/etcd-probe.env /usr/share/doc/etcd-probe/examples/systemd/etcd-probe.env
+            echo "upgraded: $(paste -s /etc/etcd-probe/probe.yaml)"
+            rpm -e etcd-probe
+            echo "removed: $(ls /etc/etcd-probe | paste -s)."
+            """);
+
+    assertThat(result.status()).as(result.output()).isZero();
+    assertThat(result.output())
+        .contains("upgraded: # old default\t# edit")
+        .contains("removed: probe.yaml.rpmnew\tprobe.yaml.rpmsave.")
+        .containsPattern("etcd-probe-0.2.0-" + BUILD);
   }
 
   @Test
@@ -195,9 +297,10 @@ class PackagesIT {
     String ending = System.getProperty("os.arch").equals("aarch64") ? onArm : onX86;
     Path target = Tool.distribution().getParent().getParent();
     try (Stream<Path> files = Files.list(target)) {
-      List<Path> found = files.filter(file -> file.toString().endsWith(ending)).toList();
+      // The directory may also contain the packages of an earlier version.
+      List<Path> found = files.filter(file -> file.toString().endsWith(ending)).sorted().toList();
       Require.that(!found.isEmpty(), "the " + ending + " of the build");
-      return found.getFirst();
+      return found.getLast();
     }
   }
 }
