@@ -6,7 +6,7 @@
 
   <groupId>io.etcdprobe</groupId>
   <artifactId>etcd-probe-parent</artifactId>
-  <version>0.1.0</version>
+  <version>0.2.0</version>
   <packaging>pom</packaging>
   <name>etcd-probe parent</name>
   <description>Tells whether a node's disk will take the etcd control plane down.</description>
@@ -410,6 +410,11 @@
           <groupId>org.cyclonedx</groupId>
           <artifactId>cyclonedx-maven-plugin</artifactId>
           <version>2.9.3</version>
+        </plugin>
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>properties-maven-plugin</artifactId>
+          <version>1.2.1</version>
         </plugin>
         <plugin>
           <groupId>org.vafer</groupId>
