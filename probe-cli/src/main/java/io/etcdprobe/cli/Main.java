@@ -144,6 +144,9 @@ public final class Main {
     PrintStream out = environment.out();
     PrintStream err = environment.err();
     OutputAudience audience = OutputAudience.of(List.of(arguments));
+    if (environment.inputs() instanceof Recording recording) {
+      root.setDefaultValueProvider(RecordingOptions.defaults(recording));
+    }
     root.setOut(new PrintWriter(out, true, out.charset()))
         .setErr(new PrintWriter(err, true, err.charset()))
         .setParameterExceptionHandler((mistake, ignored) -> {
@@ -201,14 +204,14 @@ public final class Main {
     Recording recording = options.recording(command);
     if (recording != null) {
       List<String> arguments = RecordingOptions.arguments(recording, command);
+      if (recording.command().plugin()) {
+        arguments.addFirst(KubectlPlugin.WORD);
+      }
       environment.err().println(RecordingOptions.REPLAY_WARNING);
       return run(arguments.toArray(String[]::new), environment.through(recording), raw);
     }
-    List<String> name =
-        parsed.commandSpec().userObject() instanceof KubectlPlugin
-            ? List.of(KubectlPlugin.WORD, command.name())
-            : List.of(command.name());
-    Recorder recorder = options.recorder(name, command);
+    Recorder recorder =
+        options.recorder(command, parsed.commandSpec().userObject() instanceof KubectlPlugin);
     UsesEnvironment.give(recorder == null ? environment : environment.through(recorder), command);
     try {
       return new CommandLine.RunLast().execute(parsed);

@@ -152,13 +152,14 @@ class RecordingIT {
   @Test
   void replayRefusesARecordingThatAsksForAFile() throws Exception {
     Path output = scratch.resolve("result.json");
-    List<String> arguments = List.of("check", "--output=" + output, "--");
-    new Recorder(scratch.resolve("edited"), new RecordedCommand("0", arguments)).close(_ -> {});
+    Map<String, String> given = Map.of("output", output.toString());
+    RecordedCommand command = new RecordedCommand("0", "check", false, given, Map.of(), List.of());
+    new Recorder(scratch.resolve("edited"), command).close(_ -> {});
 
     Result result = replay("check", "edited");
 
     assertRefused(result);
-    assertThat(result.err()).contains("options");
+    assertThat(result.err()).contains("unknown setting");
     assertThat(output).doesNotExist();
   }
 

@@ -62,12 +62,23 @@ public final class Recording extends Inputs {
     try (InputStream text = TraceReader.text(file, () -> Files.newInputStream(path))) {
       load(new BufferedInputStream(text));
     }
-    command = read(RecordedCommand.INPUT, () -> null);
+    command = CommandMigration.of(readCommand());
     if (command.newerThan(version)) {
       throw refusal(
           "etcd-probe %s recorded it. Replay it with that version"
               .formatted(OneLine.brief(command.version())),
           null);
+    }
+  }
+
+  private RecordedCommand readCommand() {
+    if (!tracks.containsKey(CommandMigration.CommandLine.INPUT.name())) {
+      return read(RecordedCommand.INPUT, () -> null);
+    }
+    try {
+      return read(CommandMigration.CommandLine.INPUT, () -> null).parse();
+    } catch (IllegalArgumentException invalid) {
+      throw refusal("its command line is damaged. Record it again", invalid);
     }
   }
 
@@ -101,7 +112,7 @@ public final class Recording extends Inputs {
     }
   }
 
-  /** Returns the command that was recorded. */
+  /** Returns the command that was recorded, with this version's settings. */
   public RecordedCommand command() {
     return command;
   }

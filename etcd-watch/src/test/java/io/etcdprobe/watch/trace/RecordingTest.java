@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,7 +39,7 @@ class RecordingTest {
 
   private Path record(String version, Run run) throws Exception {
     Path file = directory.resolve("trace");
-    Recorder recorder = new Recorder(file, new RecordedCommand(version, List.of("check")));
+    Recorder recorder = new Recorder(file, check(version));
     run.with(recorder);
     List<String> notices = new ArrayList<>();
     recorder.close(notices::add);
@@ -220,7 +221,7 @@ class RecordingTest {
   @Test
   void commandGoesOnIfAValueCannotBeRecorded() throws Exception {
     Path file = directory.resolve("trace");
-    Recorder recorder = new Recorder(file, new RecordedCommand("0.1.0", List.of()));
+    Recorder recorder = new Recorder(file, check("0.1.0"));
     Input<Instant> time = Input.of("time", Instant.class);
 
     assertThat(recorder.read(time, () -> Instant.MIN)).isEqualTo(Instant.MIN);
@@ -244,6 +245,10 @@ class RecordingTest {
     Path file = record("0.10.0", _ -> {});
 
     assertThatThrownBy(() -> new Recording(file, "0.9.1")).isInstanceOf(RecordingException.class);
-    assertThat(new Recording(file, "1.0.0").command().arguments()).containsExactly("check");
+    assertThat(new Recording(file, "1.0.0").command().name()).isEqualTo("check");
+  }
+
+  private static RecordedCommand check(String version) {
+    return new RecordedCommand(version, "check", false, Map.of(), Map.of(), List.of());
   }
 }

@@ -193,7 +193,7 @@ class AgreementTest {
       WatchReport open = reported.judgedAgain(reported.findings(), reported.doubts());
       reported = Assessment.of(recording.request(HISTORY, () -> null), open).addTo(open);
     }
-    if (reported == null || !recording.command().arguments().contains("check")) {
+    if (reported == null || !recording.command().name().equals("check")) {
       // No sidecar has responded, or the command is can-stop, which names no incident.
       return;
     }

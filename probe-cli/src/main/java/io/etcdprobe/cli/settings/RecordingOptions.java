@@ -11,12 +11,16 @@ import io.etcdprobe.watch.trace.Recording;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.IDefaultValueProvider;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
@@ -36,12 +40,6 @@ public final class RecordingOptions {
 
   /** The options that say how a result is shown. Only these can be given to a replay. */
   private static final Set<String> DISPLAY = Set.of("--format", "--verbose", "--no-color");
-
-  /** The options that read or write a file by themselves. A recording never has them. */
-  private static final Set<String> FILES =
-      Set.of("--trace", "--replay", "--output", "--redact", ClusterConfig.OPTION);
-
-  private static final Pattern OPTION = Pattern.compile("(?s)(--[a-z-]+)(=.*)?");
 
   @Option(
       names = "--trace",
@@ -71,57 +69,81 @@ public final class RecordingOptions {
   /**
    * Starts to record a parsed command. Returns null without {@code --trace}.
    *
-   * @param name the words that select the command, such as {@code kubectl check}
+   * @param plugin whether it runs as the kubectl plugin
    */
-  public @Nullable Recorder recorder(List<String> name, CommandSpec command) throws UsageException {
+  public @Nullable Recorder recorder(CommandSpec command, boolean plugin) throws UsageException {
     if (trace == null) {
       return null;
     }
-    List<String> arguments = new ArrayList<>(name);
-    arguments.addAll(options(command));
-    arguments.add("--");
-    command.positionalParameters().forEach(each -> arguments.addAll(each.originalStringValues()));
-    arguments.replaceAll(RecordingOptions::withoutUsers);
+    Map<String, String> given = given(command);
+    List<String> operands =
+        command.positionalParameters().stream()
+            .flatMap(each -> each.originalStringValues().stream())
+            .map(RecordingOptions::withoutUsers)
+            .toList();
+    Map<String, String> defaults = defaults(command);
+    defaults.keySet().removeAll(given.keySet());
     try {
-      return new Recorder(trace, new RecordedCommand(Version.number(), arguments));
+      return new Recorder(
+          trace,
+          new RecordedCommand(Version.number(), command.name(), plugin, given, defaults, operands));
     } catch (IOException refused) {
       throw new UsageException("--trace: " + refused.getMessage());
     }
   }
 
-  /** Returns a command's options in their long form, with those from --config and no password. */
-  private static List<String> options(CommandSpec command) {
-    ParseResult parsed = command.commandLine().getParseResult();
-    List<String> words = new ArrayList<>();
-    for (OptionSpec option : parsed.matchedOptionsSet()) {
-      if (!FILES.contains(option.longestName())) {
-        option.originalStringValues().forEach(value -> words.add(word(option, value)));
+  /** Returns the settings from the command line and from --config, without passwords. */
+  private static Map<String, String> given(CommandSpec command) {
+    Map<String, String> configured = new HashMap<>();
+    ClusterConfig.of(command).values().forEach((key, value) -> configured.put(key.option(), value));
+    Map<String, String> given = new HashMap<>();
+    for (RecordedSetting setting : RecordedSetting.values()) {
+      OptionSpec option = command.findOption(setting.option());
+      String value = option == null ? null : configured.get(setting.option());
+      if (option != null && command.commandLine().getParseResult().hasMatchedOption(option)) {
+        value =
+            isSwitch(option)
+                ? String.valueOf(option.<Object>getValue())
+                : String.join(",", option.originalStringValues());
+      }
+      if (value != null) {
+        given.put(
+            setting.key(),
+            switch (setting) {
+              case PASSWORD -> HIDDEN;
+              case USER -> withoutPassword(value);
+              default -> withoutUsers(value);
+            });
       }
     }
-    ClusterConfig.of(command)
-        .values()
-        .forEach((setting, value) -> {
-          OptionSpec option = command.findOption(setting.option());
-          if (option != null && !parsed.hasMatchedOption(option)) {
-            words.add(word(option, value));
-          }
-        });
-    words.removeIf(String::isEmpty);
-    return words;
+    return given;
   }
 
-  private static String word(OptionSpec option, String value) {
-    String name = option.longestName();
-    if (option.arity().max() == 0) {
-      return value.equals("false") ? "" : name;
+  /** Returns the defaults that a command's options declare. A switch is off by default. */
+  private static Map<String, String> defaults(CommandSpec command) {
+    Map<String, String> defaults = new HashMap<>();
+    for (RecordedSetting setting : RecordedSetting.values()) {
+      OptionSpec option = command.findOption(setting.option());
+      if (option != null && (option.defaultValue() != null || isSwitch(option))) {
+        defaults.put(setting.key(), Objects.requireNonNullElse(option.defaultValue(), "false"));
+      }
     }
-    return name
-        + "="
-        + switch (name) {
-          case "--password" -> HIDDEN;
-          case "--user" -> withoutPassword(value);
-          default -> value;
-        };
+    return defaults;
+  }
+
+  /** Returns the defaults of a recorded command, which replace those of this version. */
+  public static IDefaultValueProvider defaults(Recording recording) {
+    Map<String, String> byOption = new HashMap<>();
+    recording
+        .command()
+        .defaults()
+        .forEach((key, value) ->
+            RecordedSetting.of(key).ifPresent(setting -> byOption.put(setting.option(), value)));
+    return each -> each instanceof OptionSpec option ? byOption.get(option.longestName()) : null;
+  }
+
+  private static boolean isSwitch(OptionSpec option) {
+    return option.arity().max() == 0;
   }
 
   /** Hides the password in {@code NAME:PASSWORD}. */
@@ -162,36 +184,40 @@ public final class RecordingOptions {
   }
 
   /**
-   * Returns the recorded command line, with the display options of the replay.
+   * Returns today's command line for a recording, with the display options of the replay.
    *
-   * @throws RecordingException if it is of another command, or would make the replay touch a file
+   * @throws RecordingException if it is of another command, or has an unknown setting
    */
   public static List<String> arguments(Recording recording, CommandSpec command) {
-    List<String> recorded = recording.command().arguments();
-    int end = recorded.indexOf("--");
-    int start = !recorded.isEmpty() && recorded.getFirst().equals("kubectl") ? 2 : 1;
-    if (end < start || !recorded.subList(start, end).stream().allMatch(RecordingOptions::isSafe)) {
-      throw recording.refusal("it has options that no recording has", null);
-    }
-    String name = recorded.get(start - 1);
-    if (!name.equals(command.name())) {
+    RecordedCommand recorded = recording.command();
+    if (!recorded.name().equals(command.name())) {
       throw recording.refusal(
-          "it is a recording of %1$s. Use etcd-probe %1$s --replay".formatted(OneLine.brief(name)),
+          "it is a recording of %1$s. Use etcd-probe %1$s --replay"
+              .formatted(OneLine.brief(recorded.name())),
           null);
     }
-    List<String> given = options(command);
-    List<String> arguments = new ArrayList<>(recorded.subList(0, end));
-    arguments.removeIf(word -> given.stream().anyMatch(own -> name(own).equals(name(word))));
-    arguments.addAll(given);
-    arguments.addAll(recorded.subList(end, recorded.size()));
+    Map<String, String> settings = new TreeMap<>(recorded.given());
+    settings.putAll(given(command));
+    List<String> arguments = new ArrayList<>(List.of(recorded.name()));
+    settings.forEach((key, value) -> {
+      String name =
+          RecordedSetting.of(key)
+              .orElseThrow(() ->
+                  recording.refusal(
+                      "it has the unknown setting '%s'. Either it is damaged, or a newer etcd-probe"
+                              .formatted(OneLine.brief(key))
+                          + " recorded it and you need that version",
+                      null))
+              .option();
+      OptionSpec option = command.findOption(name);
+      if (option == null || !isSwitch(option)) {
+        arguments.add(name + "=" + value);
+      } else if (value.equals("true")) {
+        arguments.add(name);
+      }
+    });
+    arguments.add("--");
+    arguments.addAll(recorded.operands());
     return arguments;
-  }
-
-  private static boolean isSafe(String word) {
-    return OPTION.matcher(word).matches() && !FILES.contains(name(word));
-  }
-
-  private static String name(String word) {
-    return word.split("=", 2)[0];
   }
 }
