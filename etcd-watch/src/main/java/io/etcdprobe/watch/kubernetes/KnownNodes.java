@@ -1,6 +1,9 @@
 package io.etcdprobe.watch.kubernetes;
 
 import io.etcdprobe.core.common.json.Json;
+import io.etcdprobe.core.common.json.StoredJson;
+import io.etcdprobe.core.common.json.StoredJson.UnreadableException;
+import io.etcdprobe.fsync.host.UnreadableFiles;
 import io.etcdprobe.watch.client.access.ClientUrl;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * What the plugin remembers about a control plane, for the time when its API server is down.
@@ -41,19 +45,27 @@ record KnownNodes(List<Node> nodes, boolean chart, String runtime) {
     nodes = List.copyOf(nodes);
   }
 
-  /** Returns the nodes in a file, or empty if it is missing or damaged. */
-  static Optional<KnownNodes> read(Path file) {
+  /**
+   * Returns the nodes in a file, or empty if it is missing or unreadable.
+   *
+   * @param notices receives one line if the file is damaged or from a newer version
+   */
+  static Optional<KnownNodes> read(Path file, Consumer<String> notices) {
     try {
-      return Optional.ofNullable(
-          Json.mapper().readValue(Files.readAllBytes(file), KnownNodes.class));
-    } catch (IOException unusable) {
+      return Optional.of(StoredJson.read(Files.readAllBytes(file), KnownNodes.class));
+    } catch (UnreadableException unreadable) {
+      notices.accept(
+          file + " " + unreadable.getMessage() + ", so the nodes of the last run are unknown.");
+      return Optional.empty();
+    } catch (IOException missing) {
       return Optional.empty();
     }
   }
 
   /** Saves the nodes in a file that only this user can read, if that is possible. */
   void write(Path file) {
-    if (read(file).equals(Optional.of(this))) {
+    Optional<KnownNodes> before = read(file, _ -> {});
+    if (before.equals(Optional.of(this))) {
       return;
     }
     try {
@@ -61,6 +73,9 @@ record KnownNodes(List<Node> nodes, boolean chart, String runtime) {
       Path draft = Files.createTempFile(directory, "nodes", ".tmp");
       try {
         Files.write(draft, Json.mapper().writeValueAsBytes(this));
+        if (before.isEmpty()) {
+          UnreadableFiles.setAside(file);
+        }
         Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
       } finally {
         Files.deleteIfExists(draft);

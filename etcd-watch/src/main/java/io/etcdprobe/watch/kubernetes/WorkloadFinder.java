@@ -15,6 +15,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -24,12 +25,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param cache the directory in which nodes are remembered; null if there is none
  * @param sidecarsSuffice whether the command can work with only the sidecars' reports and histories
+ * @param notices receives one line if the remembered nodes cannot be read
  */
 public record WorkloadFinder(
     Kubectl kubectl,
     PodCluster.ExitReader exitReader,
     @Nullable Path cache,
-    boolean sidecarsSuffice) {
+    boolean sidecarsSuffice,
+    Consumer<String> notices) {
 
   /** The port of a sidecar, unless the chart sets another. */
   public static final int SIDECAR_PORT = 9579;
@@ -60,7 +63,7 @@ public record WorkloadFinder(
       Future<PodCluster> listed =
           calls.start(() -> PodCluster.of(PodSet.find(kubectl, "", ""), exitReader));
       Optional<Path> file = file();
-      Optional<KnownNodes> known = file.flatMap(KnownNodes::read);
+      Optional<KnownNodes> known = file.flatMap(each -> KnownNodes.read(each, notices));
       String problem = sidecarsSuffice && known.isPresent() ? problem(listed) : null;
       if (problem != null) {
         NodeSidecars sidecars = ask(known.get(), "The API server " + problem + ".");

@@ -83,6 +83,23 @@ public final class TraceReader implements AutoCloseable {
     }
   }
 
+  /** Returns whether a regular file is a trace in a newer format. */
+  public static boolean isNewer(Path file) {
+    try (InputStream _ = text(file.toString(), () -> Files.newInputStream(file))) {
+      return false;
+    } catch (IOException unreadable) {
+      return unreadable.getCause() instanceof NewerException;
+    }
+  }
+
+  private static final class NewerException extends IOException {
+    private static final long serialVersionUID = 1;
+
+    NewerException() {
+      super("a newer etcd-probe recorded it. Replay it with that version");
+    }
+  }
+
   private static void checkHeader(InputStream in) throws IOException {
     String expected = TraceEncoder.HEADER;
     String header = new String(in.readNBytes(expected.length()), StandardCharsets.UTF_8);
@@ -90,9 +107,7 @@ public final class TraceReader implements AutoCloseable {
       throw new IOException("it is not a trace. Record one with --trace FILE");
     }
     if (!header.replace('\r', '\n').equals(expected)) {
-      throw expected.startsWith(header)
-          ? new EOFException()
-          : new IOException("a newer etcd-probe recorded it. Replay it with that version");
+      throw expected.startsWith(header) ? new EOFException() : new NewerException();
     }
   }
 

@@ -28,8 +28,8 @@ import java.util.function.Consumer;
  * error, tracing stops and the watch continues.
  *
  * <p>The file is renamed to FILE.1 when it reaches the size limit. A trace from an earlier run is
- * renamed in the same way. Each file can be replayed on its own. A file that is not a trace is
- * never replaced.
+ * renamed in the same way. Each file can be replayed on its own. A file that is not a trace, or has
+ * a newer format, is never replaced.
  */
 public final class TraceWriter implements AutoCloseable {
 
@@ -171,6 +171,10 @@ public final class TraceWriter implements AutoCloseable {
       return false;
     }
     if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+      if (TraceReader.isNewer(file)) {
+        throw new IOException(
+            file.getFileName() + " is a trace from a newer etcd-probe. Choose another name");
+      }
       try (InputStream in = Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS)) {
         String start =
             new String(in.readNBytes(TraceEncoder.MAGIC.length()), StandardCharsets.UTF_8);

@@ -230,4 +230,15 @@ class TraceFileTest {
         .hasMessageContaining(name + " exists and is not a trace");
     assertThat(other).hasContent("precious");
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"trace", "trace.1"})
+  void neverReplacesTraceOfANewerVersion(String name) throws IOException {
+    Path file = write("trace", readings().subList(0, 1));
+    Path newer = Files.writeString(directory.resolve(name), "etcd-probe trace 2\n");
+
+    assertThatThrownBy(() -> TraceWriter.open(file, _ -> {}))
+        .hasMessageContaining(name + " is a trace from a newer etcd-probe");
+    assertThat(newer).hasContent("etcd-probe trace 2\n");
+  }
 }

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.etcdprobe.core.common.json.Json;
+import io.etcdprobe.core.common.json.StoredJson;
 import java.io.IOException;
 import java.util.Objects;
 
@@ -95,8 +96,7 @@ public final class ResultObject {
    */
   public boolean isOf(String known) throws ResultException {
     String schema = schema();
-    String family = known.substring(0, known.lastIndexOf('/') + 1);
-    if (!schema.equals(known) && schema.startsWith(family)) {
+    if (StoredJson.isOtherVersion(schema, known)) {
       throw new ResultException(
           "a newer etcd-probe wrote it (%s, but this version reads %s). Use the newer version"
               .formatted(schema, known));

@@ -5,6 +5,7 @@ import io.etcdprobe.cli.common.UsesEnvironment;
 import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.installation.Shell;
 import io.etcdprobe.core.common.text.Argument.Trusted;
+import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.explain.MemberLog;
 import io.etcdprobe.core.watch.pod.PodReadings;
@@ -94,7 +95,11 @@ public final class KubernetesOptions extends UsesEnvironment implements AutoClos
       List<URI> pages = pages();
       WorkloadFinder finder =
           new WorkloadFinder(
-              new Kubectl(program), KubernetesOptions::lastProcess, cache(), sidecarsSuffice);
+              new Kubectl(program),
+              KubernetesOptions::lastProcess,
+              cache(),
+              sidecarsSuffice,
+              problem -> environment().err().println("etcd-probe: " + OneLine.of(problem)));
       pods =
           new Pods(
               environment().inputs(),

@@ -1,7 +1,10 @@
 package io.etcdprobe.watch.live.loop;
 
 import io.etcdprobe.core.common.json.Json;
+import io.etcdprobe.core.common.json.StoredJson;
+import io.etcdprobe.core.common.json.StoredJson.UnreadableException;
 import io.etcdprobe.core.watch.protect.ProtectionState;
+import io.etcdprobe.fsync.host.UnreadableFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -34,12 +37,15 @@ final class ProtectionFile implements AutoCloseable {
 
   private static final Duration CLOSING = Duration.ofMillis(300);
 
+  private static final int MAX_BYTES = 1_000_000;
+
   private final Path file;
   private final Consumer<String> notices;
   private Thread worker;
   private Instant readDeadline;
   private volatile @Nullable ProtectionState loaded;
   private volatile boolean failing;
+  private volatile boolean unreadable;
   private ProtectionState latest = ProtectionState.EMPTY;
   private ProtectionState written = ProtectionState.EMPTY;
   private Instant writtenAt = Instant.MIN;
@@ -54,21 +60,21 @@ final class ProtectionFile implements AutoCloseable {
     this.file = directory.resolve("protect-" + clusterId + ".json");
     this.notices = notices;
     this.readDeadline = now.plusSeconds(5);
-    this.worker = start(() -> loaded = read(file, now, notices));
+    this.worker = start(() -> loaded = read(now));
   }
 
-  private static ProtectionState read(Path file, Instant now, Consumer<String> notices) {
+  private ProtectionState read(Instant now) {
     try (InputStream in = Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS)) {
-      ProtectionState state = Json.mapper().readValue(in, ProtectionState.class);
-      if (state == null) {
-        throw new IOException("no state");
-      }
-      return state;
+      return StoredJson.read(in.readNBytes(MAX_BYTES), ProtectionState.class);
     } catch (NoSuchFileException first) {
       return ProtectionState.EMPTY;
-    } catch (IOException unreadable) {
+    } catch (IOException failed) {
+      unreadable = true;
+      String problem =
+          failed instanceof UnreadableException ? failed.getMessage() : "is unreadable";
       notices.accept(
-          file + " is unreadable, so earlier moves are unknown. Protection is suspended for 10m.");
+          "%s %s, so earlier moves are unknown. Protection is suspended for 10m."
+              .formatted(file, problem));
       return ProtectionState.EMPTY.suspended(now);
     }
   }
@@ -113,6 +119,10 @@ final class ProtectionFile implements AutoCloseable {
             Json.mapper().writeValueAsBytes(state),
             StandardOpenOption.WRITE,
             LinkOption.NOFOLLOW_LINKS);
+        if (unreadable) {
+          UnreadableFiles.setAside(file);
+          unreadable = false;
+        }
         Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
       } finally {
         Files.deleteIfExists(fresh);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.etcdprobe.core.watch.protect.ProtectionState;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ProtectionFileTest {
@@ -59,7 +61,7 @@ class ProtectionFileTest {
     Files.writeString(directory.resolve("protect-c1.json"), content);
 
     assertThat(load("c1").suspendedUntil()).isEqualTo(NOW.plusSeconds(600));
-    assertThat(notices).singleElement().asString().contains("protect-c1.json is unreadable");
+    assertThat(notices).singleElement().asString().contains("protect-c1.json is damaged");
   }
 
   @Test
@@ -74,5 +76,44 @@ class ProtectionFileTest {
     }
 
     assertThat(notices).singleElement().asString().startsWith("cannot write ");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'{\"term\":', is damaged", "'{\"schema\":\"etcd-probe/protect/v2\"}', a newer"})
+  void keepsAnUnreadableFileUnderAnotherName(String content, String message) throws IOException {
+    Path path = Files.writeString(directory.resolve("protect-c1.json"), content);
+
+    save("c1", STATE);
+
+    assertThat(load("c1")).isEqualTo(STATE);
+    assertThat(Path.of(path + ".unreadable")).hasContent(content);
+    assertThat(notices).singleElement().asString().contains(message);
+  }
+
+  @Test
+  void readsAndWritesTheStoredFormat() throws IOException {
+    Path stored = Path.of("../lab/stored/d28312567/protect.json");
+    Files.copy(stored, directory.resolve("protect-c1.json"));
+
+    ProtectionState state = load("c1");
+    save("c2", state);
+
+    assertThat(state.recovering()).hasSize(1);
+    assertThat(directory.resolve("protect-c2.json"))
+        .as("a new format needs a file in lab/stored")
+        .hasSameTextualContentAs(stored);
+    assertThat(notices).isEmpty();
+  }
+
+  private void save(String cluster, ProtectionState state) {
+    Path path = directory.resolve("protect-" + cluster + ".json");
+    try (ProtectionFile file = new ProtectionFile(directory, cluster, NOW, notices::add)) {
+      await("the file is written")
+          .ignoreException(NoSuchFileException.class)
+          .until(() -> {
+            file.save(state, NOW);
+            return Files.readString(path).contains("\"term\":" + state.term());
+          });
+    }
   }
 }
