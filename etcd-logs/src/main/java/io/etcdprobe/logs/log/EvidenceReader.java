@@ -85,8 +85,7 @@ public final class EvidenceReader {
 
   private static final String COLLECT = "Collect it from a node that runs etcd";
 
-  private static final String PROBE_OUTPUT =
-      "is output of etcd-probe. Pass the sidecar's history instead (/api/v1/history)";
+  private static final String RESULT = "is an etcd-probe result, not a log or metrics";
 
   /** Limits the nesting depth, because an archive may contain itself. */
   private static final int MAX_ARCHIVE_DEPTH = 4;
@@ -320,7 +319,7 @@ public final class EvidenceReader {
     if (facts.useful()) {
       sources.add(facts);
     } else if (facts.kind() == Kind.HISTORY) {
-      // One note is enough for all files of an older version.
+      // One note is enough for all files of a newer version.
       if (sources.stream().noneMatch(each -> Objects.equals(each.problem(), facts.problem()))) {
         sources.add(facts);
       }
@@ -456,7 +455,8 @@ public final class EvidenceReader {
           ? null
           : page(raw, member, path);
     }
-    String traced = HistoryFiles.traceId(path.substring(path.lastIndexOf('/') + 1));
+    String fileName = path.substring(path.lastIndexOf('/') + 1);
+    String traced = HistoryFiles.traceId(fileName);
     if (traced != null && !isNested()) {
       return SourceFacts.unread(name, "is a trace. Pass its directory, or use watch --replay");
     }
@@ -478,16 +478,22 @@ public final class EvidenceReader {
       return missed(
           name, (broken instanceof EOFException ? TRUNCATED : "") + Decompression.reason(broken));
     }
-    FileType content = FileType.of(head);
+    FileType content = HistoryFiles.holdsRecords(fileName) ? FileType.HISTORY : FileType.of(head);
     return switch (content) {
       case METRICS -> page(in, name, path);
       case QUERY -> refuse(name, MetricsSources.SEVERAL_SCRAPES);
-      case HISTORY -> histories.read(in, name);
+      case HISTORY -> recorded(histories.read(in, name));
       case LINES -> log(in, head, name, path);
       case TAR, ZIP -> archive(content, in, name, path);
       case PACKED -> missed(name, "has an unsupported compression format. Unpack it first");
-      case RESULT -> SourceFacts.unread(name, "is an etcd-probe result, not a log or metrics");
+      case RESULT -> SourceFacts.unread(name, RESULT);
     };
+  }
+
+  /** A record that was not read may hold an incident, so the result cannot be OK. */
+  private SourceFacts recorded(SourceFacts facts) {
+    incomplete |= facts.problem() != null;
+    return facts;
   }
 
   private SourceFacts page(InputStream in, String name, String path) {
@@ -502,7 +508,8 @@ public final class EvidenceReader {
     if (export != null) {
       return refuse(name, export);
     }
-    LogReader.Reading log = logs.start(head, name, path);
+    EventLines saved = histories.eventLines();
+    LogReader.Reading log = logs.start(head, name, path, saved);
     String problem = null;
     try {
       log.read(in);
@@ -513,8 +520,13 @@ public final class EvidenceReader {
       truncatedLogs.add(name);
       problem = TRUNCATED + Decompression.reason(cut);
     }
-    if (log.isProbeOutput()) {
-      return isNested() ? SourceFacts.unread(name, PROBE_OUTPUT) : refuse(name, PROBE_OUTPUT);
+    problem = saved.problem() == null ? problem : saved.problem();
+    if (!saved.isEmpty() && log.understood() == 0 && log.unread() == null) {
+      long lines = log.facts(null).lines();
+      return recorded(new SourceFacts(name, Kind.HISTORY, lines, saved.understood(), problem));
+    }
+    if (log.isProbeOutput() && saved.isEmpty()) {
+      return SourceFacts.unread(name, RESULT);
     }
     String lost = log.unread();
     if (problem == null && lost != null && log.understood() == 0) {

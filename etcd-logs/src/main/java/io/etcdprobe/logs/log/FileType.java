@@ -2,7 +2,6 @@ package io.etcdprobe.logs.log;
 
 import io.etcdprobe.watch.compress.Archives;
 import io.etcdprobe.watch.compress.Decompression;
-import io.etcdprobe.watch.history.HistoryFiles;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -29,7 +28,7 @@ enum FileType {
 
   private static final int MARKED = Decompression.BUFFER_BYTES;
   private static final int FIRST_LINES = 20;
-  private static final String RECORD = "{\"schema\":\"" + HistoryFiles.SCHEMA;
+  private static final String RECORD = "{\"schema\":\"etcd-probe/history/";
 
   private static final Pattern SERIES =
       Pattern.compile(

@@ -1,13 +1,17 @@
 package io.etcdprobe.logs.log;
 
-import io.etcdprobe.core.common.text.Plural;
+import io.etcdprobe.core.common.json.StoredJson;
+import io.etcdprobe.core.common.json.StoredJson.UnreadableException;
 import io.etcdprobe.core.explain.HistoryCoverage;
 import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.explain.evidence.SourceFacts;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.HistoryInterval;
 import io.etcdprobe.core.watch.history.HistoryRecord;
-import io.etcdprobe.watch.history.HistoryFiles;
+import io.etcdprobe.core.watch.history.RecordedFinding;
+import io.etcdprobe.core.watch.history.SavedEvents;
+import io.etcdprobe.watch.client.parse.HistoryParser;
+import io.etcdprobe.watch.history.SkippedRecords;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,7 +26,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.commons.io.input.BoundedInputStream;
 
-/** Collects the records of sidecars' histories, from their files or from their HTTP endpoint. */
+/** Collects the records of sidecars' histories, from their files, their HTTP endpoint or events. */
 final class HistorySources {
   /** More than the largest response of {@code /api/v1/history}. */
   private static final long MAX_BYTES = 16_000_000;
@@ -30,13 +34,14 @@ final class HistorySources {
   private final List<HistoryInterval> intervals = new ArrayList<>();
   private final List<HistoryRecord> records = new ArrayList<>();
   private final Map<String, String> traces = new HashMap<>();
+  private final SavedEvents events = new SavedEvents();
   private Instant time = Instant.EPOCH;
 
   /** Reads lines that each hold a {@link History}. */
   SourceFacts read(InputStream in, String name) {
     long lines = 0;
     long understood = 0;
-    boolean older = false;
+    SkippedRecords skipped = SkippedRecords.NONE;
     try {
       BufferedReader reader =
           new BufferedReader(
@@ -45,29 +50,46 @@ final class HistorySources {
                   StandardCharsets.UTF_8));
       for (String line = reader.readLine(); line != null; line = reader.readLine()) {
         byte[] bytes = line.getBytes(StandardCharsets.UTF_8);
-        if (HistoryFiles.isOlder(bytes, 0, bytes.length)) {
-          older = true;
+        if (line.isBlank()) {
           continue;
         }
-        History part = HistoryFiles.parse(bytes, 0, bytes.length);
-        lines += line.isEmpty() ? 0 : 1;
-        if (part != null) {
-          add(part);
+        lines++;
+        try {
+          add(HistoryParser.parse(StoredJson.parse(bytes, 0, bytes.length)));
           understood++;
+        } catch (UnreadableException unreadable) {
+          skipped = skipped.and(unreadable);
         }
       }
     } catch (IOException cut) {
       lines++;
+      skipped = skipped.and(cut);
     }
-    String problem = "has " + Plural.of(lines - understood, "damaged record");
     return new SourceFacts(
-        name,
-        SourceFacts.Kind.HISTORY,
-        lines,
-        understood,
-        lines != understood
-            ? problem
-            : older ? "has records of an older version, which were ignored" : null);
+        name, SourceFacts.Kind.HISTORY, lines, understood, skipped.describe("has"));
+  }
+
+  /** Returns a reader for the events and reports in the next file. */
+  EventLines eventLines() {
+    return new EventLines(events);
+  }
+
+  /** Adds the saved events, except those of a finding that a history has with its periods. */
+  private void addEvents() {
+    History saved = events.history();
+    List<RecordedFinding> known =
+        records.stream().flatMap(each -> each.findings().stream()).toList();
+    List<HistoryRecord> others =
+        saved.records().stream()
+            .filter(each -> each.findings().stream().noneMatch(one -> isIn(known, one)))
+            .toList();
+    add(new History(saved.time(), saved.intervals(), others));
+  }
+
+  private static boolean isIn(List<RecordedFinding> known, RecordedFinding one) {
+    return known.stream()
+        .filter(each -> each.finding().isSameAs(one.finding()))
+        .anyMatch(each -> !each.from().isAfter(one.to()) && !each.to().isBefore(one.from()));
   }
 
   void add(History part) {
@@ -106,6 +128,7 @@ final class HistorySources {
    * @param logged the IDs of the clusters in the logs. If there are any, only these are considered
    */
   Selection select(long from, long to, Set<String> logged) {
+    addEvents();
     History all =
         new History(
                 time,

@@ -151,9 +151,16 @@ final class LineDecoder {
       return text == null ? zap(line.substring(at), origin(prefix, member), "") : text;
     }
     at = near(line, PROBE);
-    return at < 0 || isInJournalMessage(line.substring(0, at), line)
+    return at < 0 || isInJournalMessage(line.substring(0, at), line) || quotes(line, at)
         ? journal(line, member, true)
         : LogRecord.of(Format.PROBE, member, line.substring(at));
+  }
+
+  /** Returns whether another program's message has begun before an index of a line. */
+  private static boolean quotes(String line, int at) {
+    int tag = line.indexOf(": ", 0, at);
+    return (tag >= 0 && !line.substring(tag + 1, at).isBlank())
+        || hasClientHeader(line.substring(0, at));
   }
 
   /** Returns whether a prefix ends inside a message that etcd 3.4 sent to journald. */

@@ -74,12 +74,13 @@ public final class LogReader {
    * @param head the start of the log's content
    * @param source the file name to show to the user
    * @param path the file's path. It shows which files are rotated parts of the same log.
+   * @param saved receives the lines of etcd-probe itself
    */
-  Reading start(String head, String source, String path) {
+  Reading start(String head, String source, String path, EventLines saved) {
     LogFile file = new LogFile(source, head, new TimestampParser(zone), range);
     streams.file(path);
     controlPlane.file(file);
-    return new Reading(file);
+    return new Reading(file, saved);
   }
 
   /**
@@ -132,6 +133,7 @@ public final class LogReader {
   final class Reading {
 
     private final LogFile file;
+    private final EventLines saved;
     private final LineDecoder decoder;
     private final ForeignLines foreign;
     private final StartFailures starts;
@@ -157,8 +159,9 @@ public final class LogReader {
 
     private final SplitLines splits = new SplitLines();
 
-    private Reading(LogFile file) {
+    private Reading(LogFile file, EventLines saved) {
       this.file = file;
+      this.saved = saved;
       this.yamlExport =
           LogName.MANIFEST.matcher(file.source()).matches() && !file.head().contains("apiVersion");
       this.decoder = new LineDecoder(file.times());
@@ -178,6 +181,7 @@ public final class LogReader {
       if (etcdFormatLines == 0
           && understood == 0
           && !ofProbe
+          && saved.isEmpty()
           && (number <= UntimedLines.MAX_LINES || file.head().startsWith("panic: "))
           && streams.program().mayBeEtcd()) {
         long all = number;
@@ -337,6 +341,7 @@ public final class LogReader {
         // A node's journal has these lines too, and they can quote the errors of etcd.
         // Only the first line says what the file is, because a client may have written a later one.
         ofProbe |= number == 1;
+        saved.read(record.message());
         return false;
       }
       Timestamp time = record.time();

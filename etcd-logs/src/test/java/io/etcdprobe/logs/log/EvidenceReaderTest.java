@@ -1,7 +1,6 @@
 package io.etcdprobe.logs.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.etcdprobe.core.explain.Confidence;
@@ -295,23 +294,11 @@ class EvidenceReaderTest {
 
   private static final String EVENT =
       """
-      {"schema":"etcd-probe/event/v1","time":"2026-12-18T19:32:32Z","event":"began","member":"m2","text":"etcdserver: request timed out"}
+      {"schema":"etcd-probe/event/v1","time":"2026-12-18T19:32:32Z","event":"began","member":"m2","cause":"slow-requests","severity":"warning","since":"2026-12-18T19:32:32Z","text":"etcdserver: request timed out","advice":[],"duration_ns":0}
       """;
 
-  @ParameterizedTest
-  @ValueSource(strings = {"", "Dec 18 19:32:32 node2 etcd-probe[17]: "})
-  void asksForTheHistoryInsteadOfSavedEvents(String prefix) throws IOException {
-    Path events = Files.writeString(directory.resolve("events.jsonl"), prefix + EVENT);
-
-    assertThatThrownBy(() -> explained(events))
-        .isInstanceOf(UnsupportedInputException.class)
-        .hasMessageEndingWith(
-            "events.jsonl is output of etcd-probe. Pass the sidecar's history instead"
-                + " (/api/v1/history)");
-  }
-
   @Test
-  void skipsEventsOfTheSidecarBetweenTheLinesOfEtcd() throws IOException {
+  void doesNotTakeEventsOfTheSidecarForLinesOfEtcd() throws IOException {
     Path log = LOGS.resolve("3.5.30").resolve("m3.log");
     Path mixed = Files.writeString(directory.resolve("m3.log"), EVENT + Files.readString(log));
 

@@ -2,6 +2,8 @@ package io.etcdprobe.watch.history;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.etcdprobe.core.common.json.Json;
+import io.etcdprobe.core.common.json.StoredJson;
+import io.etcdprobe.core.common.json.StoredJson.UnreadableException;
 import io.etcdprobe.core.watch.heatmap.Heatmap;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.HistoryInterval;
@@ -9,9 +11,13 @@ import io.etcdprobe.core.watch.history.HistoryRecord;
 import io.etcdprobe.core.watch.history.HistoryRecorder;
 import io.etcdprobe.core.watch.history.Roster;
 import io.etcdprobe.fsync.host.ForeignFiles;
+import io.etcdprobe.watch.client.parse.HistoryParser;
+import io.etcdprobe.watch.trace.TraceReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -21,6 +27,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -34,9 +41,6 @@ import org.jspecify.annotations.Nullable;
  * @param directory the directory that holds the files
  */
 public record HistoryFiles(Path directory) {
-
-  /** The value of the {@code schema} key in each line. */
-  public static final String SCHEMA = "etcd-probe/history/v1";
 
   /** The size at which a day's latencies are no longer saved. Seven members need about 300 kB. */
   static final long DAY_BYTES = 1_500_000;
@@ -54,14 +58,16 @@ public record HistoryFiles(Path directory) {
   static final Pattern INCIDENT =
       Pattern.compile("incident-(" + HistoryRecord.ID + ")\\.(json|json\\.new|trace\\.gz)");
 
+  /** Matches a boot ID and whether the sidecar was stopped. A new file is empty. */
+  private static final Pattern BOOT = Pattern.compile("([\\w-]{36}\n(stopped\n)?)?");
+
   /**
    * The content of a directory.
    *
    * @param history all records, of any age and cluster
-   * @param damaged the number of lines and files that could not be used
-   * @param older whether some lines have the format of an older version, and were ignored
+   * @param skipped the lines and files that could not be used
    */
-  public record Content(History history, int damaged, boolean older) {}
+  public record Content(History history, SkippedRecords skipped) {}
 
   private record Line(String schema, @JsonUnwrapped History history) {}
 
@@ -78,15 +84,56 @@ public record HistoryFiles(Path directory) {
     return directory.resolve("members");
   }
 
-  /** Returns the saved member list, or null if there is none or it is damaged. */
+  Path boot() {
+    return directory.resolve("boot");
+  }
+
+  /** Returns the saved member list, or null if there is none or it is unreadable. */
   @Nullable Roster readRoster() {
     try {
-      Roster saved =
-          Json.mapper().readValue(ForeignFiles.read(roster(), (int) INCIDENT_BYTES), Roster.class);
-      return saved != null && saved.usable() ? saved : null;
-    } catch (IOException | RuntimeException missingOrDamaged) {
+      return parseRoster(bytes(roster()));
+    } catch (IOException missingOrUnreadable) {
       return null;
     }
+  }
+
+  private static Roster parseRoster(byte[] bytes) throws UnreadableException {
+    Roster saved = StoredJson.read(bytes, Roster.class);
+    if (!saved.usable()) {
+      throw new UnreadableException(false);
+    }
+    return saved;
+  }
+
+  /**
+   * Returns what this version cannot read in one of the files, which may not exist. Of a trace,
+   * only the version is checked.
+   */
+  SkippedRecords unreadable(Path file) {
+    try {
+      if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+        return SkippedRecords.NONE;
+      } else if (file.equals(roster())) {
+        parseRoster(bytes(file));
+      } else if (file.equals(boot())) {
+        if (!BOOT.matcher(new String(bytes(file), StandardCharsets.UTF_8)).matches()) {
+          throw new UnreadableException(false);
+        }
+      } else if (holdsRecords(String.valueOf(file.getFileName()))) {
+        return parse(bytes(file), SkippedRecords.NONE, _ -> {});
+      } else if (TraceReader.isNewer(file)) {
+        throw new UnreadableException(true);
+      }
+      return SkippedRecords.NONE;
+    } catch (IOException unreadable) {
+      return SkippedRecords.NONE.and(unreadable);
+    }
+  }
+
+  /** Returns whether a file has the name of a day's latencies or of an incident's record. */
+  public static boolean holdsRecords(String fileName) {
+    return LATENCY.matcher(fileName).matches()
+        || (INCIDENT.matcher(fileName).matches() && fileName.endsWith(".json"));
   }
 
   Path latency(Instant time) {
@@ -137,42 +184,50 @@ public record HistoryFiles(Path directory) {
     List<HistoryInterval> intervals = new ArrayList<>();
     List<HistoryRecord> records = new ArrayList<>();
     Instant yesterday = now.minus(Heatmap.DAY);
-    int damaged = 0;
-    boolean older = false;
+    Consumer<History> collect =
+        part -> {
+          for (HistoryInterval each : part.intervals()) {
+            intervals.add(each.to().isBefore(yesterday) ? each.withoutCounts() : each);
+          }
+          records.addAll(part.records());
+        };
+    SkippedRecords skipped = SkippedRecords.NONE;
     for (Path file :
         Stream.concat(newest(".json", 3 * HistoryRecorder.MAX_RECORDS), newest(".jsonl", MAX_DAYS))
             .toList()) {
-      byte[] bytes;
       try {
-        bytes =
-            ForeignFiles.read(
-                file, (int) (file.toString().endsWith(".json") ? INCIDENT_BYTES : DAY_BYTES));
+        skipped = parse(bytes(file), skipped, collect);
       } catch (NoSuchFileException deleted) {
-        continue;
+        // The sidecar has just deleted it.
       } catch (AccessDeniedException denied) {
         throw denied;
       } catch (IOException unreadable) {
-        damaged++;
-        continue;
-      }
-      for (int from = 0, to; from < bytes.length; from = to + 1) {
-        to = endOfLine(bytes, from);
-        if (isOlder(bytes, from, to)) {
-          older = true;
-          continue;
-        }
-        History part = parse(bytes, from, to);
-        if (part == null) {
-          damaged += to > from ? 1 : 0;
-          continue;
-        }
-        part.intervals()
-            .forEach(
-                each -> intervals.add(each.to().isBefore(yesterday) ? each.withoutCounts() : each));
-        records.addAll(part.records());
+        skipped = skipped.and(unreadable);
       }
     }
-    return new Content(new History(now, intervals, records), damaged, older);
+    return new Content(new History(now, intervals, records), skipped);
+  }
+
+  private static byte[] bytes(Path file) throws IOException {
+    return ForeignFiles.read(
+        file, (int) (file.toString().endsWith(".jsonl") ? DAY_BYTES : INCIDENT_BYTES));
+  }
+
+  /** Passes on each readable line, and returns the given counts plus the other lines. */
+  private static SkippedRecords parse(
+      byte[] bytes, SkippedRecords before, Consumer<History> parts) {
+    SkippedRecords skipped = before;
+    for (int from = 0, to; from < bytes.length; from = to + 1) {
+      to = endOfLine(bytes, from);
+      try {
+        if (to > from) {
+          parts.accept(HistoryParser.parse(StoredJson.parse(bytes, from, to)));
+        }
+      } catch (UnreadableException unreadable) {
+        skipped = skipped.and(unreadable);
+      }
+    }
+    return skipped;
   }
 
   private Stream<Path> newest(String extension, int count) throws IOException {
@@ -189,24 +244,9 @@ public record HistoryFiles(Path directory) {
     return end;
   }
 
-  /** Returns whether a line is from a version that saved incidents instead of periods. */
-  public static boolean isOlder(byte[] bytes, int from, int to) {
-    return new String(bytes, from, to - from, StandardCharsets.ISO_8859_1)
-        .contains(",\"incidents\":[");
-  }
-
-  /** Returns the record in a part of an array, or null if it is damaged. */
-  public static @Nullable History parse(byte[] bytes, int from, int to) {
-    try {
-      return Json.mapper().readValue(bytes, from, to - from, History.class);
-    } catch (IOException | RuntimeException invalid) {
-      return null;
-    }
-  }
-
   /** Returns a history as a line of JSON in UTF-8, with its line feed. */
   static byte[] line(History part) throws IOException {
-    return (Json.mapper().writeValueAsString(new Line(SCHEMA, part)) + "\n")
+    return (Json.mapper().writeValueAsString(new Line(HistoryParser.SCHEMA, part)) + "\n")
         .getBytes(StandardCharsets.UTF_8);
   }
 }

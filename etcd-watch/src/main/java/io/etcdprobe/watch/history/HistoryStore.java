@@ -1,7 +1,6 @@
 package io.etcdprobe.watch.history;
 
 import io.etcdprobe.core.common.latency.LatencyText;
-import io.etcdprobe.core.common.text.Plural;
 import io.etcdprobe.core.explain.Assessment;
 import io.etcdprobe.core.explain.LiveAssessment;
 import io.etcdprobe.core.finding.Severity;
@@ -406,16 +405,18 @@ public final class HistoryStore implements AutoCloseable {
       synchronized (this) {
         stalls = null;
       }
-      if (content.damaged() > 0) {
-        notices.accept(
-            "skipped %s in %s"
-                .formatted(Plural.of(content.damaged(), "damaged record"), target.directory()));
-      }
-      if (content.older()) {
-        notices.accept("ignored the records of an older version in " + target.directory());
-      }
+      report(content.skipped(), target.directory());
+      report(target.unreadable(target.roster()), target.roster());
+      report(target.unreadable(target.boot()), target.boot());
       traces = target.traces();
       loaded = true;
+    }
+  }
+
+  private void report(SkippedRecords skipped, Path place) {
+    String text = skipped.describe("skipped");
+    if (text != null) {
+      notices.accept(text + " in " + place);
     }
   }
 

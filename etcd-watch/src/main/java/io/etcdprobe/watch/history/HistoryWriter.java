@@ -7,6 +7,7 @@ import io.etcdprobe.core.watch.history.HistoryRecord;
 import io.etcdprobe.core.watch.history.Roster;
 import io.etcdprobe.core.watch.window.WatchReadings;
 import io.etcdprobe.fsync.host.ForeignFiles;
+import io.etcdprobe.fsync.host.UnreadableFiles;
 import io.etcdprobe.watch.trace.TraceEncoder;
 import java.io.Closeable;
 import java.io.IOException;
@@ -33,7 +34,10 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -42,14 +46,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the files of a history, and keeps them within 50 MB. It locks the directory, and touches
- * only files with the names that it uses itself. Every method can block. Not thread-safe.
+ * only files with the names that it uses itself. It never deletes or replaces a record that it
+ * cannot read. Every method can block. Not thread-safe.
  */
 final class HistoryWriter implements Closeable {
 
   /** A week, and the part of a day before it. */
   private static final int DAYS = 8;
 
-  /** The size of all traces together. */
+  /** The size of all traces and all unreadable files together. */
   static final long TRACES_BYTES = 28_000_000;
 
   /** The size at which a trace ends. */
@@ -66,6 +71,10 @@ final class HistoryWriter implements Closeable {
 
   private final HistoryFiles files;
   private final FileChannel lock;
+
+  /** The files that a newer version wrote, so that they are not read again after each write. */
+  private final Set<Path> newer = new HashSet<>();
+
   private @Nullable Trace trace;
   private @Nullable SidecarSocket socket;
 
@@ -122,7 +131,7 @@ final class HistoryWriter implements Closeable {
   /** Returns when a sidecar last started or stopped in this directory, or null if none has. */
   @Nullable Instant markedAt() throws IOException {
     try {
-      return Files.getLastModifiedTime(bootFile(), LinkOption.NOFOLLOW_LINKS).toInstant();
+      return Files.getLastModifiedTime(files.boot(), LinkOption.NOFOLLOW_LINKS).toInstant();
     } catch (NoSuchFileException first) {
       return null;
     }
@@ -130,9 +139,10 @@ final class HistoryWriter implements Closeable {
 
   /** Marks this sidecar as running, and returns how the previous one ended. */
   Previous markRunning() throws IOException {
+    setAsideIfUnreadable(files.boot());
     ByteBuffer boot = ByteBuffer.wrap(Files.readAllBytes(BOOT_ID));
     ByteBuffer earlier = ByteBuffer.allocate(boot.remaining() + 1);
-    try (FileChannel mark = open(bootFile(), StandardOpenOption.CREATE)) {
+    try (FileChannel mark = open(files.boot(), StandardOpenOption.CREATE)) {
       mark.read(earlier, 0);
       mark.write(boot.duplicate(), 0);
       mark.truncate(boot.remaining());
@@ -149,14 +159,11 @@ final class HistoryWriter implements Closeable {
 
   /** Adds a line to the boot ID in the mark, which says that this sidecar was stopped. */
   void markStopped() throws IOException {
-    try (FileChannel mark = open(bootFile(), StandardOpenOption.CREATE)) {
+    setAsideIfUnreadable(files.boot());
+    try (FileChannel mark = open(files.boot(), StandardOpenOption.CREATE)) {
       String boot = Files.readString(BOOT_ID);
       mark.write(StandardCharsets.US_ASCII.encode(boot + "stopped\n"), 0);
     }
-  }
-
-  private Path bootFile() {
-    return files.directory().resolve("boot");
   }
 
   private Path lockFile() {
@@ -257,11 +264,19 @@ final class HistoryWriter implements Closeable {
     try (FileChannel file = open(fresh, StandardOpenOption.CREATE_NEW)) {
       Channels.newOutputStream(file).write(line);
       file.force(false);
+      setAsideIfUnreadable(target);
       Files.move(fresh, target, StandardCopyOption.ATOMIC_MOVE);
     } finally {
       Files.deleteIfExists(fresh);
     }
     syncDirectory();
+  }
+
+  private void setAsideIfUnreadable(Path file) throws IOException {
+    if (!files.unreadable(file).equals(SkippedRecords.NONE)) {
+      UnreadableFiles.setAside(file);
+      newer.remove(file);
+    }
   }
 
   private void syncDirectory() throws IOException {
@@ -275,6 +290,7 @@ final class HistoryWriter implements Closeable {
     Trace open = trace;
     if (open == null || !open.id.equals(incidentId)) {
       endTrace();
+      setAsideIfUnreadable(files.trace(incidentId));
       Files.deleteIfExists(files.trace(incidentId));
       FileChannel file = open(files.trace(incidentId), StandardOpenOption.CREATE_NEW);
       try {
@@ -312,22 +328,60 @@ final class HistoryWriter implements Closeable {
    */
   void prune(Instant now, Set<String> incidents) throws IOException {
     List<Path> days = new ArrayList<>();
-    long traces = 0;
+    Map<String, Path> traces = new LinkedHashMap<>();
     for (Path file : files.list().reversed()) {
       Matcher name = HistoryFiles.matcher(HistoryFiles.INCIDENT, file);
       if (!name.matches()) {
         days.add(file);
-        continue;
-      }
-      boolean isTrace = name.group(2).equals("trace.gz");
-      boolean wanted = incidents.contains(name.group(1)) && !name.group(2).endsWith(".new");
-      traces += wanted && isTrace ? Files.size(file) : 0;
-      if (!wanted || (isTrace && traces > TRACES_BYTES)) {
-        Files.deleteIfExists(file);
+      } else if (name.group(2).equals("trace.gz")) {
+        traces.put(name.group(1), file);
+      } else if (!incidents.contains(name.group(1)) || name.group(2).endsWith(".new")) {
+        discard(file);
       }
     }
     days.sort(Comparator.comparingLong(file -> daysFrom(now, file)));
     for (Path file : days.subList(Math.min(DAYS, days.size()), days.size())) {
+      discard(file);
+    }
+    pruneTraces(traces, incidents);
+  }
+
+  /** Deletes the traces of dropped incidents, and the oldest ones for which there is no space. */
+  private void pruneTraces(Map<String, Path> newestFirst, Set<String> incidents)
+      throws IOException {
+    Set<Path> kept = new HashSet<>(newer);
+    ForeignFiles.list(files.directory()).stream()
+        .filter(file -> String.valueOf(file.getFileName()).contains(UnreadableFiles.SUFFIX))
+        .forEach(kept::add);
+    newestFirst.forEach((id, file) -> {
+      // The trace may be all that is left of an incident.
+      Path record = files.incident(id);
+      if (kept.contains(record) || kept.contains(Path.of(record + UnreadableFiles.SUFFIX))) {
+        kept.add(file);
+      }
+    });
+    newestFirst.values().removeAll(kept);
+    long bytes = kept.stream().mapToLong(file -> file.toFile().length()).sum();
+    for (Map.Entry<String, Path> each : newestFirst.entrySet()) {
+      boolean wanted = incidents.contains(each.getKey());
+      bytes += wanted ? Files.size(each.getValue()) : 0;
+      if (!wanted || bytes > TRACES_BYTES) {
+        discard(each.getValue());
+      }
+    }
+  }
+
+  /** Deletes a file if it is readable. A newer version's file stays where that version finds it. */
+  private void discard(Path file) throws IOException {
+    if (newer.contains(file)) {
+      return;
+    }
+    SkippedRecords unreadable = files.unreadable(file);
+    if (unreadable.newer() > 0) {
+      newer.add(file);
+    } else if (unreadable.damaged() > 0) {
+      UnreadableFiles.setAside(file);
+    } else {
       Files.deleteIfExists(file);
     }
   }

@@ -3,6 +3,8 @@ package io.etcdprobe.watch.trace;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import io.etcdprobe.core.common.json.Json;
+import io.etcdprobe.core.watch.history.History;
+import io.etcdprobe.watch.client.parse.HistoryParser;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +20,8 @@ record DocumentCodec(Class<?> type) implements Codec {
 
   @Override
   public Object read(JsonParser in, @Nullable Object previous) throws IOException {
-    return Json.mapper().readValue(in, type);
+    return type == History.class
+        ? HistoryParser.parse(Json.mapper().readTree(in))
+        : Json.mapper().readValue(in, type);
   }
 }

@@ -71,7 +71,7 @@ class HistoryKillIT {
       HistoryFiles.Content after = files.read(WeekBuilder.START);
       assertThat(Files.readAllLines(log))
           .allMatch(line -> line.contains("previous sidecar crashed"));
-      assertThat(after.damaged()).isZero();
+      assertThat(after.skipped().damaged()).isZero();
       assertThat(after.history().intervals()).containsAll(before.intervals());
       if (after.history().records().size() < HistoryRecorder.MAX_RECORDS) {
         assertThat(after.history().records()).containsAll(before.records());

@@ -23,6 +23,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -30,10 +31,12 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class HistoryStoreTest {
@@ -74,7 +77,7 @@ class HistoryStoreTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"", "null", "{}", "[1]", "{\"cluster_id\":", "a1>zz", "\"m2\">null", "c1>../x"})
-  void ignoresADamagedMemberListAndReplacesIt(String damage) throws IOException {
+  void setsADamagedMemberListAside(String damage) throws IOException {
     Roster roster =
         new Roster(
             "c1",
@@ -96,10 +99,12 @@ class HistoryStoreTest {
             : Files.readString(files.roster()).replace(change[0], change[1]));
 
     assertThat(files.readRoster()).isNull();
+    String damaged = Files.readString(files.roster());
     open(directory()).keep(roster);
 
     Waits.await("the list is saved").until(() -> roster.equals(files.readRoster()));
-    assertThat(notices).isEmpty();
+    assertThat(notices).containsExactly("skipped 1 damaged record in " + files.roster());
+    assertThat(directory().resolve("members.unreadable")).hasContent(damaged);
   }
 
   /** Waits until a store can lock the directory. */
@@ -356,5 +361,126 @@ class HistoryStoreTest {
     assertThat(store.problem()).isNull();
     store.close();
     awaitSaved(store);
+  }
+
+  private static final String NEWER = "{\"schema\":\"etcd-probe/history/v2\"}\n";
+
+  private void copyStored(String history) throws IOException {
+    new HistoryWriter(new HistoryFiles(directory())).close();
+    try (Stream<Path> files = Files.list(Path.of("../lab/stored", history))) {
+      for (Path file : files.toList()) {
+        write(String.valueOf(file.getFileName()), "");
+        Files.write(directory().resolve(file.getFileName()), Files.readAllBytes(file));
+      }
+    }
+  }
+
+  private Path write(String name, String content) throws IOException {
+    Path file = Files.writeString(directory().resolve(name), content);
+    return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "64fd08651/history-disk, 2026-12-31T00:00:00Z, 1, 1",
+    "a74b17a01/history, 2027-01-10T00:00:00Z, 1, 2",
+    "d28312567/history-of-three, 2027-01-10T00:00:00Z, 9, 14"
+  })
+  void continuesTheHistoryOfAnEarlierBuild(String history, Instant now, int records, int intervals)
+      throws IOException {
+    copyStored(history);
+    List<Path> before = new HistoryFiles(directory()).list();
+
+    HistoryStore store = new HistoryStore(directory(), () -> now, notices::add, () -> new byte[0]);
+    store.close();
+    Waits.await("the history is loaded").until(() -> !store.snapshot().records().isEmpty());
+    awaitUnlocked();
+
+    assertThat(store.snapshot().records()).hasSize(records);
+    assertThat(store.snapshot().intervals())
+        .hasSize(intervals)
+        .anyMatch(each -> each.tested().isPositive());
+    assertThat(new HistoryFiles(directory()).list()).isEqualTo(before);
+    assertThat(notices).isEmpty();
+  }
+
+  @Test
+  void readsAndWritesTheStoredMemberListAndBootMark() throws IOException {
+    copyStored("d28312567/history-of-three");
+    HistoryFiles files = new HistoryFiles(directory());
+    String stored = Files.readString(files.roster());
+    Roster roster = Objects.requireNonNull(files.readRoster());
+
+    try (HistoryWriter writer = new HistoryWriter(files)) {
+      writer.write(roster);
+      assertThat(writer.markRunning()).isEqualTo(HistoryWriter.Previous.REBOOTED);
+    }
+
+    assertThat(roster.own().orElseThrow().name()).isEqualTo("m2");
+    assertThat(files.roster()).as("a new format needs a file in lab/stored").hasContent(stored);
+  }
+
+  @Test
+  void keepsTheFilesOfANewerVersionInPlaceAndDamagedOnesAside() throws IOException {
+    new HistoryWriter(new HistoryFiles(directory())).close();
+    List<Path> kept =
+        List.of(
+            write("incident-20261101T000000Z.json", NEWER),
+            write("incident-20261101T000000Z.trace.gz", "its trace"),
+            write("incident-20261102T000000Z.trace.gz", "the trace of a damaged record"),
+            write("incident-20261103T000000Z.trace.gz", "etcd-probe trace 2\n"),
+            write("latency-2020-01-01.jsonl", NEWER));
+    List<Path> damaged =
+        List.of(
+            write("incident-20261102T000000Z.json", "damaged"),
+            write("latency-2020-01-02.jsonl", "damaged"),
+            write("boot", "damaged"));
+    for (int day = 1; day <= 8; day++) {
+      write("latency-2026-11-0" + day + ".jsonl", "");
+    }
+
+    recordAStall();
+
+    assertThat(kept).allMatch(Files::exists);
+    assertThat(damaged)
+        .allSatisfy(file -> assertThat(Path.of(file + ".unreadable")).hasContent("damaged"));
+    assertThat(notices)
+        .containsExactly(
+            "skipped 2 damaged records and 2 records from a newer etcd-probe in " + directory(),
+            "skipped 1 damaged record in " + directory().resolve("boot"));
+  }
+
+  @Test
+  void keepsTheLinesOfANewerVersionWhenItNeedsTheirFile() throws IOException {
+    History week = recordAStall();
+    HistoryFiles files = new HistoryFiles(directory());
+    Path record = Files.writeString(files.incident(week.records().getFirst().id()), NEWER);
+    Path day = Files.writeString(files.latency(week.intervals().getFirst().from()), NEWER);
+
+    try (HistoryWriter writer = new HistoryWriter(files)) {
+      writer.write(week.records().getFirst());
+      writer.write(week.intervals().getFirst());
+    }
+
+    assertThat(Path.of(record + ".unreadable")).hasContent(NEWER);
+    assertThat(day).content().startsWith(NEWER);
+    assertThat(read().history().records()).isEqualTo(week.records());
+    assertThat(read().history().intervals()).contains(week.intervals().getFirst());
+  }
+
+  @Test
+  void makesRoomForUnreadableFilesByDeletingTraces() throws IOException {
+    String id = recordAStall().records().getFirst().id();
+    HistoryFiles files = new HistoryFiles(directory());
+    Path aside = directory().resolve("latency-2020-01-01.jsonl.unreadable");
+    try (RandomAccessFile large = new RandomAccessFile(aside.toFile(), "rw");
+        HistoryWriter writer = new HistoryWriter(files)) {
+      large.setLength(HistoryWriter.TRACES_BYTES);
+      assertThat(files.trace(id)).exists();
+      writer.prune(cluster.now(), Set.of(id));
+    }
+
+    assertThat(files.trace(id)).doesNotExist();
+    assertThat(aside).exists();
   }
 }

@@ -71,7 +71,7 @@ import picocli.CommandLine.Spec;
       "",
       "Reads logs of etcd 3.4 to 3.7, also from journald, kubectl, Docker or syslog. Reads metrics"
           + " from Prometheus, or one saved /metrics page per member."
-          + " Also reads a sidecar's history, and directories such as a"
+          + " Also reads a sidecar's history and events, and directories such as a"
           + " must-gather."
     },
     footer = {"The connection options apply to Prometheus."},

@@ -2,7 +2,6 @@ package io.etcdprobe.cli.settings;
 
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.common.UsesEnvironment;
-import io.etcdprobe.core.common.text.Plural;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.watch.history.HistoryFiles;
 import io.etcdprobe.watch.trace.Input;
@@ -120,11 +119,10 @@ public final class HistoryOption extends UsesEnvironment {
       Read read = task.get(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
       HistoryFiles.Content content = read.content();
       History all = content.history();
+      String skipped = content.skipped().describe("skipped");
       return new Found(
           all.at(now).last(History.WEEK),
-          content.damaged() == 0
-              ? content.older() ? "ignored the records of an older version in " + directory : null
-              : "skipped " + Plural.of(content.damaged(), "damaged record") + " in " + directory,
+          skipped == null ? null : skipped + " in " + directory,
           read.traces());
     } catch (TimeoutException hangs) {
       return new Found(History.empty(now), "reading " + directory + " timed out after 10s");

@@ -265,7 +265,9 @@ class ExplainHistoryTest {
     Files.writeString(directory.resolve("latency-2026-12-01.jsonl"), "{\"sche\n");
     watched("03:00:00");
 
-    assertThat(explain()).contains("5m of history", "has 1 damaged record");
+    assertThat(explain())
+        .startsWith("UNKNOWN")
+        .contains("03:00:00 to 03:05:00", "has 1 damaged record");
   }
 
   @Test
@@ -286,29 +288,12 @@ class ExplainHistoryTest {
   }
 
   @Test
-  void ignoresTheRecordsOfAnOlderVersionWithANote() throws IOException {
+  void isNotOkWithARecordOfANewerVersion() throws IOException {
     Files.writeString(
-        directory.resolve("incident-" + ID + ".json"),
-        """
-        {"schema":"etcd-probe/history/v1","time":"2026-12-01T03:16:00Z","intervals":[],"incidents":[{"id":"%s"}]}
-        """
-            .formatted(ID));
+        directory.resolve("incident-" + ID + ".json"), "{\"schema\":\"etcd-probe/history/v2\"}");
     watched("03:00:00");
 
-    assertThat(explain()).startsWith("OK").contains("older version").doesNotContain("damaged");
-  }
-
-  @Test
-  void asksForTheHistoryIfADirectoryHasOnlyEvents() throws IOException {
-    Files.writeString(
-        directory.resolve("events.log"),
-        """
-        {"schema":"etcd-probe/event/v1","time":"2026-12-01T03:15:02Z","event":"began","cluster":null,"member":"m1","cause":"disk-stall","severity":"critical","since":"2026-12-01T03:15:02Z","text":"a WAL write has hung for 1.87s","advice":[]}
-        """);
-
-    assertThat(explain())
-        .startsWith("UNKNOWN")
-        .containsIgnoringWhitespaces("Pass the sidecar's history instead");
+    assertThat(explain()).startsWith("UNKNOWN").contains("1 record from a newer etcd-probe");
   }
 
   private static Finding stall(Cause cause, WaitReason reason) {

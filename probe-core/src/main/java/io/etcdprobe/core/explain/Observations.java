@@ -173,10 +173,10 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
           continue;
         }
         Finding open = record.stillOpen(finding).orElse(null);
-        claims.add(
-            claim(
-                new Claim.Polled(
-                    record.id(), record.observer(), finding, open == null, lasts ? open : null)));
+        Claim.Polled polled =
+            new Claim.Polled(
+                record.id(), record.observer(), finding, open == null, lasts ? open : null);
+        claims.add(claim(polled, !record.periods().isEmpty()));
       }
       record.leaderChanges().forEach(change -> changes.put(change, record.id()));
     }
@@ -257,7 +257,15 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
   }
 
   static Claim claim(Claim.Polled polled) {
-    Event.Origin origin = origin(polled.record());
+    return claim(polled, true);
+  }
+
+  /**
+   * Returns the claim of a finding. Events and the first layout of the history have no periods, so
+   * there the finding itself shows an outage.
+   */
+  private static Claim claim(Claim.Polled polled, boolean hasPeriods) {
+    Event.Origin origin = origin(hasPeriods ? polled.record() : "");
     RecordedFinding recorded = Objects.requireNonNull(polled.finding());
     Finding finding = recorded.finding();
     TimeRange time = TimeRange.of(recorded.from(), recorded.to());
@@ -273,6 +281,7 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
             && finding.cause().isEvent()
             && !recorded.explains()
             && finding.member().equals(Finding.CLUSTER);
+    boolean lingered = !hasPeriods && polled.ended();
     Confidence confidence =
         recorded.measured() || !recorded.disrupted() ? Confidence.HIGH : Confidence.MEDIUM;
     return new Claim(
@@ -295,12 +304,14 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
             .filter(_ -> finding.cause().isEvent())
             .map(kind ->
                 new Harm(
-                    counted(kind),
+                    hasPeriods ? counted(kind) : kind,
                     finding.member().equals(Finding.CLUSTER)
                         ? List.of()
                         : List.of(finding.member()),
                     recorded.from(),
-                    kind == Harm.Kind.LEADER_LOST ? recorded.from() : recorded.to()))
+                    kind == Harm.Kind.LEADER_LOST
+                        ? recorded.from()
+                        : lingered && kind.outage() ? recorded.lastSeen() : recorded.to()))
             .toList(),
         polled);
   }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.etcdprobe.core.common.json.Json;
 import io.etcdprobe.core.common.json.JsonErrors;
+import io.etcdprobe.core.common.json.StoredJson.UnreadableException;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.ReadError.Kind;
 import io.etcdprobe.core.watch.history.History;
@@ -74,12 +75,13 @@ public final class VerdictParser {
    */
   public static History history(InputStream in) throws SourceException, IOException {
     try (JsonParser json = JsonSource.of(BoundedInput.of(in, MAX_HISTORY_BYTES))) {
-      History history = Json.mapper().readValue(json, History.class);
-      if (history == null) {
-        throw new UnexpectedException();
-      }
-      return history;
-    } catch (BoundedInput.ExceededException | JsonProcessingException | UnexpectedException other) {
+      json.nextToken();
+      JsonSource.require(json, JsonToken.START_OBJECT);
+      return HistoryParser.parse(Json.mapper().readTree(json));
+    } catch (BoundedInput.ExceededException
+        | JsonProcessingException
+        | UnexpectedException
+        | UnreadableException other) {
       throw new SourceException(
           Kind.GARBAGE, "the response is not a history that this version can read", other);
     }

@@ -50,7 +50,7 @@ final class RecordBuffer {
   /** How often a changing record is saved. A long one is saved less often. */
   private static final Duration SAVE = Duration.ofSeconds(5);
 
-  private static final DateTimeFormatter ID =
+  static final DateTimeFormatter ID =
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
   private record Key(String member, Cause cause) {

@@ -189,6 +189,11 @@ public record RecordedFinding(Finding finding, Instant from, Instant to) {
     return new RecordedFinding(longer, from, end);
   }
 
+  /** Returns when the problem of an ended finding was last seen, which is before it closed. */
+  public Instant lastSeen() {
+    return Collections.max(List.of(from, to.minusNanos(Thresholds.LINGER_NANOS)));
+  }
+
   /** Returns about when the longest stall began. */
   public Instant longestStallAt() {
     StallPeriod period = finding.latestStall();
