@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.etcdprobe.core.common.json.Json;
 import io.etcdprobe.core.common.json.JsonErrors;
+import io.etcdprobe.core.common.json.StoredJson.UnreadableException;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.ReadError.Kind;
 import io.etcdprobe.core.watch.history.History;
@@ -74,7 +75,7 @@ public final class VerdictParser {
    * @throws IOException if reading the stream fails
    */
   public static History history(InputStream in) throws SourceException, IOException {
-    return read(in, MAX_HISTORY_BYTES, History.class, "history");
+    return read(in, MAX_HISTORY_BYTES, "history", json -> HistoryParser.parse(Json.mapper().readTree(json)));
   }
 
   /**
@@ -84,18 +85,23 @@ public final class VerdictParser {
    * @throws IOException if reading the stream fails
    */
   public static SidecarSummary summary(InputStream in) throws SourceException, IOException {
-    return read(in, MAX_BYTES, SidecarSummary.class, "summary");
+    return read(in, MAX_BYTES, "summary", json -> Json.mapper().readValue(json, SidecarSummary.class));
   }
 
-  private static <T> T read(InputStream in, long maxBytes, Class<T> type, String name)
+  private interface ObjectParser<T> {
+    T parse(JsonParser json) throws IOException;
+  }
+
+  private static <T> T read(InputStream in, long maxBytes, String name, ObjectParser<T> parser)
       throws SourceException, IOException {
     try (JsonParser json = JsonSource.of(BoundedInput.of(in, maxBytes))) {
-      T value = Json.mapper().readValue(json, type);
-      if (value == null) {
-        throw new UnexpectedException();
-      }
-      return value;
-    } catch (BoundedInput.ExceededException | JsonProcessingException | UnexpectedException other) {
+      json.nextToken();
+      JsonSource.require(json, JsonToken.START_OBJECT);
+      return parser.parse(json);
+    } catch (BoundedInput.ExceededException
+        | JsonProcessingException
+        | UnexpectedException
+        | UnreadableException other) {
       throw new SourceException(
           Kind.GARBAGE, "the response is not a " + name + " that this version can read", other);
     }
