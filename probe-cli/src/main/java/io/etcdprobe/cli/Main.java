@@ -12,6 +12,7 @@ import io.etcdprobe.cli.ioping.IopingCommand;
 import io.etcdprobe.cli.settings.AccessOptions;
 import io.etcdprobe.cli.settings.KubernetesOptions;
 import io.etcdprobe.cli.settings.RecordingOptions;
+import io.etcdprobe.cli.settings.SidecarLogin;
 import io.etcdprobe.cli.usage.Help;
 import io.etcdprobe.cli.usage.Mistakes;
 import io.etcdprobe.core.common.text.OneLine;
@@ -210,8 +211,11 @@ public final class Main {
       environment.err().println(RecordingOptions.REPLAY_WARNING);
       return run(arguments.toArray(String[]::new), environment.through(recording), raw);
     }
-    Recorder recorder =
-        options.recorder(command, parsed.commandSpec().userObject() instanceof KubectlPlugin);
+    boolean plugin = parsed.commandSpec().userObject() instanceof KubectlPlugin;
+    if (!plugin && !environment.inputs().replayed()) {
+      SidecarLogin.offerTo(command, environment.variables());
+    }
+    Recorder recorder = options.recorder(command, plugin);
     UsesEnvironment.give(recorder == null ? environment : environment.through(recorder), command);
     try {
       return new CommandLine.RunLast().execute(parsed);
