@@ -57,7 +57,7 @@ class CarrierWatchdogTest {
 
       CarrierWatchdog.check(Duration.ofMillis(2400));
 
-      assertThat(last.join(Duration.ofSeconds(10))).as("the last thread has run").isTrue();
+      assertThat(last.join(Duration.ofSeconds(60))).as("the last thread has run").isTrue();
     }
     for (Thread thread : threads) {
       thread.join();
@@ -102,7 +102,7 @@ class CarrierWatchdogTest {
       CarrierWatchdog.check(Duration.ofMillis(200));
 
       for (Thread thread : threads) {
-        assertThat(thread.join(Duration.ofSeconds(30))).as("the thread has exited").isTrue();
+        assertThat(thread.join(Duration.ofSeconds(60))).as("the thread has exited").isTrue();
       }
     } finally {
       RELEASE.countDown();

@@ -14,6 +14,7 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -97,7 +98,7 @@ class SidecarSocketTest {
     Waits.await("a response")
         .untilAsserted(() ->
             assertThat(
-                    SidecarSocket.ask(directory, SidecarSocket.LIMIT)
+                    SidecarSocket.ask(directory, Duration.ofSeconds(30))
                         .exceptionally(_ -> null)
                         .join())
                 .isEqualTo(RESPONSE));

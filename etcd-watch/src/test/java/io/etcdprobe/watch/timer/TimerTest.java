@@ -18,9 +18,16 @@ class TimerTest {
   void doesNotRunCanceledTask() throws Exception {
     AtomicBoolean happened = new AtomicBoolean();
     CompletableFuture<Boolean> later = new CompletableFuture<>();
-    Future<?> off = Timer.after(2000 * MILLI, () -> happened.set(true));
-    var _ = Timer.after(2050 * MILLI, () -> later.complete(happened.get()));
-    off.cancel(false);
+
+    // The timer has one thread, so no other task can start before this one has returned.
+    var _ =
+        Timer.after(
+            0,
+            () -> {
+              Future<?> off = Timer.after(MILLI, () -> happened.set(true));
+              var _ = Timer.after(2 * MILLI, () -> later.complete(happened.get()));
+              off.cancel(false);
+            });
 
     assertThat(later.get(20, TimeUnit.SECONDS)).isFalse();
   }

@@ -22,7 +22,6 @@ import java.net.SocketException;
 import java.net.http.HttpClient;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -212,22 +211,29 @@ class HttpListenerTest {
   @Test
   void stillServesRequestsWhileItDisconnectsIdleAndSlowClients() throws Exception {
     List<Socket> others = new ArrayList<>();
+    // The first request loads classes, which must not use up the time that the server gives a
+    // client.
+    assertThat(Listeners.get(listener, "/metrics").statusCode()).isEqualTo(200);
     try {
       for (int i = 0; i < 100; i++) {
         Socket other = new Socket(InetAddress.getLoopbackAddress(), listener.address().getPort());
-        other.setSoTimeout(12_000);
+        other.setSoTimeout(60_000);
         others.add(other);
         if (i % 2 == 0) {
           other.getOutputStream().write("GET /metrics HT".getBytes(StandardCharsets.US_ASCII));
         }
       }
 
-      long start = System.nanoTime();
-      HttpResponse<String> response = Listeners.get(listener, "/metrics");
-      Duration took = Duration.ofNanos(System.nanoTime() - start);
-
-      assertThat(response.statusCode()).isEqualTo(200);
-      assertThat(took).isLessThan(Duration.ofSeconds(3));
+      try (Socket slow = connectAndSend(listener, "GET /metrics HT");
+          Socket whole =
+              connectAndSend(listener, "GET /metrics HTTP/1.1\r\nHost: localhost\r\n\r\n")) {
+        assertThat(whole.getInputStream().readNBytes(12)).asString().isEqualTo("HTTP/1.1 200");
+        slow.getOutputStream()
+            .write("TP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+        assertThat(slow.getInputStream().read())
+            .as("the response did not wait until the slow clients were disconnected")
+            .isEqualTo('H');
+      }
       assertThat(platformThreads()).isLessThanOrEqualTo(3);
       assertThat(others.get(0).getInputStream().read())
           .as("a client that sent half a request")
@@ -258,12 +264,13 @@ class HttpListenerTest {
       List<Socket> flood = new ArrayList<>();
       for (int i = 0; i < 200; i++) {
         Socket socket = new Socket(InetAddress.getLoopbackAddress(), flooded.address().getPort());
-        socket.setSoTimeout(2_000);
+        socket.setSoTimeout(60_000);
         flood.add(socket);
       }
-      assertThat(flood.getLast().getInputStream().read())
-          .as("a connection over the limit")
-          .isEqualTo(-1);
+      try (Socket last =
+          connectAndSend(flooded, "GET /-/healthy HTTP/1.1\r\nHost: localhost\r\n\r\n")) {
+        assertThat(closedByServer(last)).as("a connection over the limit is closed").isTrue();
+      }
       for (Socket socket : flood) {
         socket.close();
       }
@@ -324,7 +331,7 @@ class HttpListenerTest {
 
   private static Socket connectAndSend(HttpListener listener, String text) throws IOException {
     Socket socket = new Socket(InetAddress.getLoopbackAddress(), listener.address().getPort());
-    socket.setSoTimeout(10_000);
+    socket.setSoTimeout(60_000);
     socket.getOutputStream().write(text.getBytes(StandardCharsets.US_ASCII));
     return socket;
   }
@@ -457,7 +464,7 @@ class HttpListenerTest {
   private static String raw(String request) throws IOException {
     try (Socket socket =
         new Socket(InetAddress.getLoopbackAddress(), listener.address().getPort())) {
-      socket.setSoTimeout(10_000);
+      socket.setSoTimeout(60_000);
       socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
       return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException reset) {

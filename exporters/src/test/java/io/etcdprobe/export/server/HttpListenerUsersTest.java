@@ -7,6 +7,7 @@ import at.favre.lib.crypto.bcrypt.BCrypt;
 import at.favre.lib.crypto.bcrypt.LongPasswordStrategies;
 import io.etcdprobe.export.SidecarReports;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.http.HttpClient;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -26,6 +28,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -131,9 +134,8 @@ class HttpListenerUsersTest {
     long known = Long.MAX_VALUE;
     long wrong = Long.MAX_VALUE;
     long unknown = Long.MAX_VALUE;
-    // Send the three kinds of request in turn and keep the fastest time of each, because other load
-    // on the machine only adds time. Run up to 60 rounds if the times still differ.
-    for (int round = 0; round < 6 || (round < 60 && !alike(wrong, unknown)); round++) {
+    // Keep the lowest time of each kind, because the first checks run before they are compiled.
+    for (int round = 0; round < 6; round++) {
       known = Math.min(known, nanos("prometheus", "right"));
       wrong = Math.min(wrong, nanos("prometheus", "wrong" + round));
       unknown = Math.min(unknown, nanos("nobody", "wrong" + round));
@@ -143,14 +145,21 @@ class HttpListenerUsersTest {
     assertThat(known).isLessThan(wrong / 2);
   }
 
-  private static boolean alike(long one, long other) {
-    return Math.max(one, other) / 2 < Math.min(one, other);
+  /** Returns the CPU time of a request's password check, which other load does not change. */
+  private long nanos(String name, String password) throws Exception {
+    Map<Long, Long> before = checkerCpuNanos();
+    ask("/-/healthy", name, password);
+    return checkerCpuNanos().entrySet().stream()
+        .mapToLong(each -> Math.max(0, each.getValue() - before.getOrDefault(each.getKey(), 0L)))
+        .sum();
   }
 
-  private long nanos(String name, String password) throws Exception {
-    long start = System.nanoTime();
-    ask("/-/healthy", name, password);
-    return System.nanoTime() - start;
+  /** Returns the CPU time of each thread that checks passwords, by its ID. */
+  private static Map<Long, Long> checkerCpuNanos() {
+    return Thread.getAllStackTraces().keySet().stream()
+        .filter(thread -> thread.getName().startsWith("etcd-probe-http-passwords"))
+        .map(Thread::threadId)
+        .collect(Collectors.toMap(id -> id, ManagementFactory.getThreadMXBean()::getThreadCpuTime));
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.etcdprobe.fsync.disk;
 
 import io.etcdprobe.core.common.latency.Phase;
+import io.etcdprobe.core.common.timing.NanoClock;
 import io.etcdprobe.core.common.timing.Schedule;
 import io.etcdprobe.core.disk.EarlyEnd;
 import io.etcdprobe.core.disk.WriteCounter;
@@ -9,6 +10,7 @@ import io.etcdprobe.fsync.pattern.wal.Wal;
 import io.etcdprobe.fsync.posix.Posix;
 import io.etcdprobe.fsync.posix.PosixException;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +43,8 @@ final class MeasuredLoop {
   /** The value of {@link #underWaySince} when no write is in progress. */
   static final long IDLE = Long.MIN_VALUE;
 
+  private final NanoClock clock;
+  private final LongConsumer park;
   private final DurableWriter writer;
   private final double ratePerSecond;
   private final long[] intended;
@@ -90,6 +94,35 @@ final class MeasuredLoop {
       StallLog stalls,
       @Nullable EarlyEnd early,
       @Nullable WriteCounter writes) {
+    this(
+        System::nanoTime,
+        LockSupport::parkNanos,
+        writer,
+        ratePerSecond,
+        sizeBytes,
+        slowest,
+        stalls,
+        early,
+        writes);
+  }
+
+  /**
+   * Creates a loop on any clock.
+   *
+   * @param park sleeps on that clock, in the manner of {@link LockSupport#parkNanos(long)}
+   */
+  MeasuredLoop(
+      NanoClock clock,
+      LongConsumer park,
+      DurableWriter writer,
+      double ratePerSecond,
+      int sizeBytes,
+      SlowestOperations slowest,
+      StallLog stalls,
+      @Nullable EarlyEnd early,
+      @Nullable WriteCounter writes) {
+    this.clock = clock;
+    this.park = park;
     this.writer = writer;
     this.ratePerSecond = ratePerSecond;
     this.intended = new long[largestBatch(ratePerSecond, sizeBytes)];
@@ -128,7 +161,7 @@ final class MeasuredLoop {
     while (!over()) {
       step();
     }
-    return System.nanoTime() - start;
+    return clock.nanoTime() - start;
   }
 
   /**
@@ -142,7 +175,7 @@ final class MeasuredLoop {
     batches = 0;
     late = 0;
     done = 0;
-    start = System.nanoTime();
+    start = clock.nanoTime();
     lastEnd = start;
     schedule = new Schedule(start, ratePerSecond == 0 ? 1 : ratePerSecond);
   }
@@ -152,7 +185,7 @@ final class MeasuredLoop {
     return stopped
         || done >= limit
         || writer.finished()
-        || (nanos > 0 && System.nanoTime() - start >= nanos);
+        || (nanos > 0 && clock.nanoTime() - start >= nanos);
   }
 
   /**
@@ -162,7 +195,7 @@ final class MeasuredLoop {
    * @return whether a batch was made durable
    */
   boolean step() throws PosixException, InterruptedException {
-    long now = System.nanoTime();
+    long now = clock.nanoTime();
     int batch;
     if (ratePerSecond == 0) {
       intended[0] = now;
@@ -196,7 +229,7 @@ final class MeasuredLoop {
   private void sleepUntil(long arrival, long end, long now) {
     long wait = Math.min(arrival - now, end == Long.MAX_VALUE ? Long.MAX_VALUE : end - now);
     if (wait > 0) {
-      LockSupport.parkNanos(this, wait);
+      park.accept(wait);
     }
   }
 
@@ -213,24 +246,24 @@ final class MeasuredLoop {
 
   private long durable(PhaseRecorders recorders, int batch)
       throws PosixException, InterruptedException {
-    long began = System.nanoTime();
+    long began = clock.nanoTime();
     underWaySince = began;
     for (int i = 0; i < batch; i++) {
       writer.append();
     }
-    long start = System.nanoTime();
+    long start = clock.nanoTime();
     long end;
     Phase longest;
     if (writer.full()) {
       writer.cut();
-      end = System.nanoTime();
+      end = clock.nanoTime();
       recorders.segmentCut.record(end - start);
       longest = Phase.SEGMENT_CUT;
     } else {
       writer.write();
-      long written = System.nanoTime();
+      long written = clock.nanoTime();
       writer.sync();
-      end = System.nanoTime();
+      end = clock.nanoTime();
       if (writer.writesApart()) {
         recorders.write.record(written - start);
       } else {

@@ -30,7 +30,7 @@ class MeasuredLoopTest {
     disk.stallAt = 50;
     disk.stallNanos = 200 * MILLI;
     StallLog stalls = new StallLog(100 * MILLI);
-    MeasuredLoop loop = new MeasuredLoop(disk, 1000, new SlowestOperations(), stalls);
+    MeasuredLoop loop = disk.loop(1000, stalls);
 
     Map<Phase, LatencyProfile> profiles = run(loop, 0, 600);
 
@@ -53,7 +53,7 @@ class MeasuredLoopTest {
     disk.stallNanos = 200 * MILLI;
     disk.stallsInAppend = true;
     StallLog stalls = new StallLog(100 * MILLI);
-    MeasuredLoop loop = new MeasuredLoop(disk, 0, new SlowestOperations(), stalls);
+    MeasuredLoop loop = disk.loop(0, stalls);
 
     Map<Phase, LatencyProfile> profiles = run(loop, 0, 23);
 
@@ -100,8 +100,7 @@ class MeasuredLoopTest {
   @Test
   @Timeout(30)
   void endsAtTimeLimitEvenIfNoProposalArrives() throws Exception {
-    MeasuredLoop loop =
-        new MeasuredLoop(new Scripted(), 0.001, new SlowestOperations(), new StallLog(100 * MILLI));
+    MeasuredLoop loop = new Scripted().loop(0.001, new StallLog(100 * MILLI));
 
     Map<Phase, LatencyProfile> profiles = run(loop, 50 * MILLI, 0);
 
@@ -127,7 +126,7 @@ class MeasuredLoopTest {
     loop.stop();
     LockSupport.unpark(runner);
 
-    assertThat(runner.join(java.time.Duration.ofSeconds(10))).isTrue();
+    assertThat(runner.join(java.time.Duration.ofSeconds(25))).isTrue();
   }
 
   private static Map<Phase, LatencyProfile> run(MeasuredLoop loop, long nanos, long count)
@@ -149,6 +148,21 @@ class MeasuredLoopTest {
     private int syncs;
     private int inBatch;
     private int largestBatch;
+    private long now;
+
+    /** Returns a loop on this disk whose time passes only in a stall or a sleep. */
+    MeasuredLoop loop(double ratePerSecond, StallLog stalls) {
+      return new MeasuredLoop(
+          () -> now,
+          nanos -> now += nanos,
+          this,
+          ratePerSecond,
+          1,
+          new SlowestOperations(),
+          stalls,
+          null,
+          null);
+    }
 
     @Override
     public void append() {
@@ -179,10 +193,7 @@ class MeasuredLoopTest {
 
     private void stall() {
       if (syncs == stallAt) {
-        long end = System.nanoTime() + stallNanos;
-        while (end - System.nanoTime() > 0) {
-          LockSupport.parkNanos(end - System.nanoTime());
-        }
+        now += stallNanos;
       }
     }
 

@@ -1,6 +1,5 @@
 package io.etcdprobe.watch.client.http;
 
-import io.etcdprobe.watch.timer.Timer;
 import java.util.concurrent.Future;
 
 /** Closes a connection at a deadline, which aborts the call that is blocked on it. */
@@ -10,9 +9,9 @@ final class CallTimeout implements AutoCloseable {
   private final Future<?> expiry;
   private volatile boolean expired;
 
-  CallTimeout(Connection connection, long nanosLeft) {
+  CallTimeout(Connection connection, DeadlineClock clock, long deadline) {
     this.connection = connection;
-    this.expiry = Timer.after(nanosLeft, this::expire);
+    this.expiry = clock.after(deadline - clock.nanoTime(), this::expire);
   }
 
   private void expire() {

@@ -63,6 +63,7 @@ public final class MemberHttp implements AutoCloseable {
   private final HostResolver host;
   private final NameService names;
   private final Duration timeout;
+  private DeadlineClock clock = DeadlineClock.SYSTEM;
 
   /** Returns more header lines for a server with these certificates, each ending with CRLF. */
   private final Function<List<X509Certificate>, String> headers;
@@ -147,6 +148,12 @@ public final class MemberHttp implements AutoCloseable {
     this.timeout = timeout;
     this.headers = headers;
     this.refusal = names.refusal(this.endpoint);
+  }
+
+  /** Measures the timeout on another clock. Call this method before the first request. */
+  MemberHttp on(DeadlineClock other) {
+    clock = other;
+    return this;
   }
 
   /**
@@ -277,7 +284,7 @@ public final class MemberHttp implements AutoCloseable {
       var _ = firstEnded.await(timeout.toNanos() / 4, TimeUnit.NANOSECONDS);
     }
     try {
-      return answer(path, reading, System.nanoTime() + timeout.toNanos());
+      return answer(path, reading, clock.nanoTime() + timeout.toNanos());
     } catch (SourceException fault) {
       throw fault.at(endpoint + path);
     } catch (IOException closed) {
@@ -326,7 +333,7 @@ public final class MemberHttp implements AutoCloseable {
    */
   private boolean servesOnlyGrpc(@Nullable SSLContext identity, long deadline)
       throws InterruptedException, IOException {
-    if (!grpcCheckLock.tryLock(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+    if (!grpcCheckLock.tryLock(deadline - clock.nanoTime(), TimeUnit.NANOSECONDS)) {
       return false;
     }
     try {
@@ -345,7 +352,7 @@ public final class MemberHttp implements AutoCloseable {
     } catch (SourceException gone) {
       return false;
     }
-    try (CallTimeout limit = new CallTimeout(connection, deadline - System.nanoTime())) {
+    try (CallTimeout limit = new CallTimeout(connection, clock, deadline)) {
       connection.offerHttp2();
       connection.handshake(endpoint.host(), endpoint.port());
       return connection.sendsHttp2Preface() && !limit.expired();
@@ -365,7 +372,7 @@ public final class MemberHttp implements AutoCloseable {
     List<InetSocketAddress> addresses = addresses(deadline);
     SourceException fault = null;
     for (int i = 0; i < addresses.size(); i++) {
-      long now = System.nanoTime();
+      long now = clock.nanoTime();
       long share = (deadline - now) / (addresses.size() - i);
       Connection connection = connections.create(identity);
       try {
@@ -376,7 +383,7 @@ public final class MemberHttp implements AutoCloseable {
         fault = fault == null || fault.kind() != Kind.REFUSED ? failed : fault;
         continue;
       }
-      String distrust = names.distrust(connection.socket(), deadline - System.nanoTime());
+      String distrust = names.distrust(connection.socket(), deadline - clock.nanoTime());
       if (distrust == null) {
         return connection;
       }
@@ -416,7 +423,7 @@ public final class MemberHttp implements AutoCloseable {
   private List<InetSocketAddress> addresses(long deadline)
       throws SourceException, InterruptedException {
     try {
-      return host.addresses(deadline - System.nanoTime());
+      return host.addresses(deadline - clock.nanoTime());
     } catch (TimeoutException noAddress) {
       throw TransportFault.unconnected(timeout, noAddress);
     } catch (UnknownHostException unknown) {
@@ -427,7 +434,7 @@ public final class MemberHttp implements AutoCloseable {
   private <T> T exchange(
       Connection connection, boolean fresh, String path, Reading<T> reading, long deadline)
       throws SourceException, InterruptedException, ClosedMeanwhileException {
-    try (CallTimeout limit = new CallTimeout(connection, deadline - System.nanoTime())) {
+    try (CallTimeout limit = new CallTimeout(connection, clock, deadline)) {
       try {
         if (fresh && ofPeer != null && endpoint.secure()) {
           connection.handshakeWithPeer(ofPeer, endpoint, timeout);

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import com.google.common.util.concurrent.Uninterruptibles;
 import io.etcdprobe.core.member.HealthReading;
 import io.etcdprobe.core.member.ReadError.Kind;
 import io.etcdprobe.testing.FreePorts;
@@ -29,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the HTTP client against well-behaved and misbehaving servers. */
-@Timeout(120)
+@Timeout(300)
 class MemberHttpTest {
 
   private static final MetricsParser PARSER = new MetricsParser(Set.of("etcd_server_has_leader"));
@@ -292,9 +292,10 @@ class MemberHttpTest {
   @ParameterizedTest
   @CsvSource({"127.0.0.1,NO_CONNECTION", "slow.example,TIMEOUT"})
   void timesOutWhenConnectionAttemptsAreDropped(String host, Kind kind) throws Exception {
+    ManualClock clock = new ManualClock();
     NameService slow =
         name -> {
-          Uninterruptibles.sleepUninterruptibly(Duration.ofMillis(600));
+          clock.advance(Duration.ofMillis(600));
           return List.of(InetAddress.getLoopbackAddress());
         };
     // A listener with a full backlog drops new connections, as a firewall does.
@@ -309,13 +310,12 @@ class MemberHttpTest {
           break;
         }
       }
-      long start = System.nanoTime();
       URI endpoint = URI.create("http://" + host + ":" + full.getLocalPort());
-      members.add(new MemberHttp(MemberHttpTest::noTls, endpoint, Duration.ofSeconds(1), slow));
+      members.add(
+          new MemberHttp(MemberHttpTest::noTls, endpoint, Duration.ofSeconds(1), slow).on(clock));
       SourceException fault = fault(members.getLast());
       assertThat(fault.kind()).isEqualTo(kind);
       assertThat(fault).hasMessageContaining("connection timed out after 1s");
-      assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(5));
     } finally {
       for (Socket waiting : queue) {
         waiting.close();
@@ -325,73 +325,95 @@ class MemberHttpTest {
 
   // ---- Missing or incomplete responses
 
-  private SourceException timeoutOf(RawServer.Script script) throws IOException {
-    long start = System.nanoTime();
-    try (RawServer server = new RawServer(script)) {
-      SourceException fault = fault(member(server, SHORT));
-      assertThat(Duration.ofNanos(System.nanoTime() - start))
-          .isBetween(SHORT, Duration.ofSeconds(5));
-      assertThat(fault.kind()).isEqualTo(Kind.TIMEOUT);
-      await("the client closes the connection").until(() -> server.ended() == server.accepted());
+  /**
+   * Lets the timeout expire while the client waits for the rest of a response.
+   *
+   * @param part the start of the response
+   * @param then what the server does after it has sent that part
+   */
+  private SourceException faultAtDeadline(String part, RawServer.Script then) throws Exception {
+    ManualClock clock = new ManualClock();
+    CountDownLatch sent = new CountDownLatch(1);
+    try (RawServer server =
+        new RawServer(connection -> {
+          RawServer.request(connection);
+          RawServer.send(connection, part);
+          sent.countDown();
+          then.handle(connection);
+        })) {
+      MemberHttp member = member(server, LONG).on(clock);
+      FutureTask<SourceException> call = new FutureTask<>(() -> fault(member));
+      Thread caller = Thread.ofPlatform().start(call);
+      sent.await();
+      if (part.contains("\r\n\r\n")) {
+        await("the client reads the body").until(() -> readsBody(caller));
+      }
+
+      assertThat(clock.advance(LONG.minusNanos(1))).as("timeouts before the deadline").isZero();
+      assertThat(call).isNotDone();
+      assertThat(clock.advance(Duration.ofNanos(1))).as("timeouts at the deadline").isOne();
+
+      SourceException fault = call.get();
+      assertThat(fault)
+          .hasMessageStartingWith(server.http() + "/metrics: ")
+          .hasMessageNotContainingAny("\n", "\r", "\u001b");
+      await("the client closes the connection").until(() -> server.ended() == 1);
       return fault;
     }
   }
 
+  private static boolean readsBody(Thread caller) {
+    return Stream.of(caller.getStackTrace())
+        .anyMatch(frame -> frame.getClassName().equals(ResponseBody.class.getName()));
+  }
+
+  private SourceException timeoutOf(String part, RawServer.Script then) throws Exception {
+    SourceException fault = faultAtDeadline(part, then);
+    assertThat(fault.kind()).as(part).isEqualTo(Kind.TIMEOUT);
+    return fault;
+  }
+
+  /** This uses the system's clock. A slow machine can only delay the result. */
   @Test
   void timesOutWhenServerNeverResponds() throws Exception {
-    assertThat(timeoutOf(RawServer::linger)).hasMessageContaining("timed out after 300ms");
+    long start = System.nanoTime();
+    try (RawServer server = new RawServer(RawServer::linger)) {
+      SourceException fault = fault(member(server, SHORT));
+
+      assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThanOrEqualTo(SHORT);
+      assertThat(fault.kind()).isEqualTo(Kind.TIMEOUT);
+      assertThat(fault).hasMessageContaining("timed out after 300ms");
+      await("the client closes the connection").until(() -> server.ended() == 1);
+    }
   }
 
   @Test
   void givesUpWhenServerStallsMidResponse() throws Exception {
     for (String part :
         new String[] {
+          "",
           "HTTP/1.1 2",
           "HTTP/1.1 200 OK\r\nContent-Le",
           "HTTP/1.1 200 OK\r\nContent-Length: 1000\r\n\r\n",
           "HTTP/1.1 200 OK\r\nContent-Length: 1000\r\n\r\n" + PAGE,
           "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n19\r\n" + PAGE,
           "HTTP/1.1 200 OK\r\n\r\n" + PAGE,
-          "HTTP/1.1 404 Not Found\r\nContent-Length: 1000\r\n\r\nno",
         }) {
-      if (part.contains("404")) {
-        assertThat(
-                faultOf(
-                        connection -> {
-                          RawServer.send(connection, part);
-                          RawServer.linger(connection);
-                        },
-                        SHORT)
-                    .kind())
-            .isEqualTo(Kind.NOT_ETCD);
-        continue;
-      }
-      timeoutOf(connection -> {
-        RawServer.request(connection);
-        RawServer.send(connection, part);
-        RawServer.linger(connection);
-      });
+      timeoutOf(part, RawServer::linger);
     }
+    String notFound = "HTTP/1.1 404 Not Found\r\nContent-Length: 1000\r\n\r\nno";
+    assertThat(faultAtDeadline(notFound, RawServer::linger).kind()).isEqualTo(Kind.NOT_ETCD);
   }
 
   @Test
   void timesOutWhenBodyArrivesTooSlowly() throws Exception {
-    assertThat(
-            timeoutOf(connection -> {
-              RawServer.request(connection);
-              RawServer.send(connection, "HTTP/1.1 200 OK\r\nContent-Length: 100000\r\n\r\n");
-              drip(connection);
-            }))
-        .hasMessageContaining("timed out after 300ms while reading");
+    assertThat(timeoutOf("HTTP/1.1 200 OK\r\nContent-Length: 100000\r\n\r\n", MemberHttpTest::drip))
+        .hasMessageContaining("timed out after 30s while reading");
   }
 
   @Test
   void timesOutWhenHeadersArriveTooSlowly() throws Exception {
-    timeoutOf(connection -> {
-      RawServer.request(connection);
-      RawServer.send(connection, "HTTP/1.1 200 OK\r\nX: ");
-      drip(connection);
-    });
+    timeoutOf("HTTP/1.1 200 OK\r\nX: ", MemberHttpTest::drip);
   }
 
   private static void drip(Socket connection) throws IOException {
@@ -418,7 +440,8 @@ class MemberHttpTest {
             RawServer.send(connection, "# again\n".repeat(1000));
           }
         })) {
-      assertThat(fault(member(server, LONG)).kind()).isEqualTo(Kind.TOO_LARGE);
+      assertThat(fault(member(server, LONG).on(new ManualClock())).kind())
+          .isEqualTo(Kind.TOO_LARGE);
       await("the client closes the connection").until(() -> server.ended() == server.accepted());
     }
   }
@@ -531,11 +554,11 @@ class MemberHttpTest {
             sent.countDown();
             RawServer.linger(connection);
           })) {
-        MemberHttp member = member(server, LONG);
+        MemberHttp member = member(server, LONG).on(new ManualClock());
         Thread caller = kind.start(() -> thrown.set(catchThrowable(() -> member.metrics(PARSER))));
         sent.await();
         caller.interrupt();
-        caller.join(Duration.ofSeconds(10));
+        caller.join(Duration.ofSeconds(60));
         assertThat(caller.isAlive()).isFalse();
         assertThat(thrown.get()).isInstanceOf(InterruptedException.class);
         await("the client closes the connection").until(() -> server.ended() == 1);

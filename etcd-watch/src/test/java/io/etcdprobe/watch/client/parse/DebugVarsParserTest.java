@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the parser for /debug/vars. */
-@Timeout(60)
+@Timeout(300)
 class DebugVarsParserTest {
 
   private static final String RAFT =

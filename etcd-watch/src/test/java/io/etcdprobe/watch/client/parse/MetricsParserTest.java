@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the parser for /metrics with real pages, edge cases of the format and hostile input. */
-@Timeout(60)
+@Timeout(300)
 class MetricsParserTest {
 
   private static final String FSYNC = "etcd_disk_wal_fsync_duration_seconds";

@@ -1,6 +1,5 @@
 package io.etcdprobe.watch.live.loop;
 
-import static io.etcdprobe.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.finding.MemberReport;
@@ -14,7 +13,7 @@ import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.member.StatusReading;
 import io.etcdprobe.watch.client.grpc.LateResponse;
-import io.etcdprobe.watch.timer.SleepClock;
+import io.etcdprobe.watch.timer.ScriptedClock;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -23,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -30,13 +30,17 @@ import org.junit.jupiter.api.Timeout;
  * Tests a watch when a member's address differs from its URL in the member list. The members are
  * fakes that respond immediately.
  */
-@Timeout(60)
+@Timeout(ScriptedClock.TEST_SECONDS)
 class WatchFollowTest {
 
   private static final URI HERE = URI.create("http://127.0.0.1:2379");
   private static final URI FIRST = URI.create("http://10.0.0.1:2379");
   private static final URI SECOND = URI.create("http://10.0.0.2:2379");
   private static final URI MOVED = URI.create("https://10.0.0.2:2379");
+
+  private static final long MINUTE = Duration.ofMinutes(1).toNanos();
+
+  private final ScriptedClock clock = new ScriptedClock();
 
   /** Maps an address to the ID of the member that responds there. */
   private final Map<URI, String> memberAt = new ConcurrentHashMap<>();
@@ -45,6 +49,11 @@ class WatchFollowTest {
   private final AtomicInteger refused = new AtomicInteger();
   private volatile List<MemberInfo> listed = List.of();
 
+  @AfterEach
+  void endThreads() {
+    clock.run(0);
+  }
+
   @Test
   void doesNotCountMemberTwiceIfItHasTwoAddresses() {
     listed = List.of(member("1", "m1", FIRST), member("2", "m2", SECOND));
@@ -52,16 +61,19 @@ class WatchFollowTest {
     try (Watch watch = watch(HERE, SECOND)) {
       // Nothing responds at the configured endpoint HERE yet, so the watch cannot know that HERE
       // belongs to m1. Instead, the watch finds m1 through its URL in the member list.
-      await("m1 is found").until(() -> names(watch).contains("m1"));
+      clock.runUntil("m1 is found", MINUTE, () -> names(watch).contains("m1"));
       assertThat(polled).contains(FIRST);
 
       memberAt.put(HERE, "1");
-      await("the member is identified again").until(() -> names(watch).equals(List.of("m1", "m2")));
+      clock.runUntil(
+          "the member is identified again", MINUTE, () -> names(watch).equals(List.of("m1", "m2")));
 
       int before = refused.get();
       memberAt.remove(HERE);
-      await("connections to the local address are refused")
-          .until(() -> refused.get() >= before + 10);
+      clock.runUntil(
+          "connections to the local address are refused",
+          MINUTE,
+          () -> refused.get() >= before + 10);
       assertThat(reachable(watch)).as("the member responds at its other address").isEqualTo(2);
       assertThat(names(watch)).containsExactly("m1", "m2");
     }
@@ -72,13 +84,15 @@ class WatchFollowTest {
     listed = List.of(member("1", "m1", FIRST), member("2", "m2", SECOND));
     memberAt.putAll(Map.of(HERE, "1", SECOND, "2"));
     try (Watch watch = watch(HERE)) {
-      await("both members respond").until(() -> reachable(watch) == 2);
+      clock.runUntil("both members respond", MINUTE, () -> reachable(watch) == 2);
 
       memberAt.remove(SECOND);
       memberAt.put(MOVED, "2");
       listed = List.of(member("1", "m1", FIRST), member("2", "m2", MOVED));
-      await("the member responds again")
-          .until(() -> reachable(watch) == 2 && polled.contains(MOVED));
+      clock.runUntil(
+          "the member responds again",
+          MINUTE,
+          () -> reachable(watch) == 2 && polled.contains(MOVED));
       assertThat(names(watch)).containsExactly("m1", "m2");
     }
   }
@@ -86,7 +100,7 @@ class WatchFollowTest {
   private Watch watch(URI... endpoints) {
     Duration often = Duration.ofMillis(20);
     return new Watch(
-        SleepClock.SYSTEM,
+        clock,
         new WatchOptions(
             List.of(endpoints), often, new Canary("key", false), true, null, often, false),
         FakeSource::new,
@@ -123,7 +137,7 @@ class WatchFollowTest {
     }
 
     private <T> ReadResult<T> outcome(Answer<T> answer) {
-      long now = System.nanoTime();
+      long now = clock.nanoTime();
       String id = memberAt.get(endpoint);
       refused.addAndGet(id == null ? 1 : 0);
       return id == null

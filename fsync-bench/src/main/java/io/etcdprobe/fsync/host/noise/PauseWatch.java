@@ -1,6 +1,7 @@
 package io.etcdprobe.fsync.host.noise;
 
 import io.etcdprobe.core.common.stall.StallOrigin;
+import io.etcdprobe.core.common.timing.NanoClock;
 import io.etcdprobe.core.watch.window.ProbeDelay;
 import io.etcdprobe.fsync.host.facts.CpuTimes;
 import io.etcdprobe.fsync.host.facts.ProcFs;
@@ -60,6 +61,9 @@ public final class PauseWatch implements StallOrigins, AutoCloseable {
   private final CpuThrottling throttle;
   private final ProcFs proc;
 
+  /** The clock of the measured operations. */
+  private final NanoClock clock;
+
   private Supplier<@Nullable CpuTimes> marked = () -> null;
 
   private long markedThrottle = -1;
@@ -68,13 +72,15 @@ public final class PauseWatch implements StallOrigins, AutoCloseable {
   private volatile boolean expecting;
   private volatile long expected;
 
-  PauseWatch(Path proc, Path groups) {
+  PauseWatch(Path proc, Path groups, NanoClock clock) {
+    this.clock = clock;
     this.proc = new ProcFs(proc);
     throttle = new CpuThrottling(proc, groups);
   }
 
   public static PauseWatch start() {
-    PauseWatch watch = new PauseWatch(Path.of("/proc"), Path.of("/sys/fs/cgroup"));
+    PauseWatch watch =
+        new PauseWatch(Path.of("/proc"), Path.of("/sys/fs/cgroup"), System::nanoTime);
     watch.meter.start(Thread.Builder::start);
     return watch;
   }
@@ -109,7 +115,7 @@ public final class PauseWatch implements StallOrigins, AutoCloseable {
   public void mark() {
     marked = proc.cpuSnapshot();
     markedThrottle = throttle.nanos();
-    markedAt = System.nanoTime();
+    markedAt = clock.nanoTime();
     markedRunDelay = RunDelay.ofThisThread(proc.root());
   }
 
@@ -117,7 +123,7 @@ public final class PauseWatch implements StallOrigins, AutoCloseable {
   public StallOrigin originOf(long startNanos, long endNanos) {
     long waited = runDelayWithin(endNanos - startNanos);
     settle(endNanos);
-    long now = System.nanoTime();
+    long now = clock.nanoTime();
     CpuTimes before = marked.get();
     CpuTimes after = proc.cpu();
     if (before != null
@@ -150,7 +156,7 @@ public final class PauseWatch implements StallOrigins, AutoCloseable {
    */
   private long runDelayWithin(long measuredNanos) {
     long total = RunDelay.ofThisThread(proc.root());
-    long outside = System.nanoTime() - markedAt - measuredNanos;
+    long outside = clock.nanoTime() - markedAt - measuredNanos;
     return total < 0 || markedRunDelay < 0 ? 0 : total - markedRunDelay - outside;
   }
 

@@ -195,24 +195,29 @@ class NoiseMonitorTest {
     PauseLog hiccups = new PauseLog(16);
     PauseHistogram meter = new PauseHistogram(hiccups);
     meter.start();
+    await("ten wake-ups").until(() -> meter.soFar().getTotalCount() >= 10);
     long from = System.nanoTime();
-    await("50ms have passed").until(() -> System.nanoTime() - from > 50 * MILLI);
     meter.reset();
     LatencyProfile late = meter.finish();
 
-    assertThat(late.count()).isLessThan(2);
+    assertThat(late.count()).isLessThanOrEqualTo(mostWakeUpsSince(from));
   }
 
   @Test
   void measuresWakeUpDelay() {
     PauseHistogram meter = new PauseHistogram(new PauseLog(16));
-    meter.start();
     long from = System.nanoTime();
-    await("100ms have passed").until(() -> System.nanoTime() - from > 100 * MILLI);
+    meter.start();
+    await("ten wake-ups").until(() -> meter.soFar().getTotalCount() >= 10);
     LatencyProfile late = meter.finish();
 
-    assertThat(late.count()).isBetween(1L, 100L);
+    assertThat(late.count()).isBetween(10L, mostWakeUpsSince(from));
     assertThat(late.minNanos()).isPositive();
+  }
+
+  /** The meter sleeps for 5ms at a time. */
+  private static long mostWakeUpsSince(long from) {
+    return 1 + (System.nanoTime() - from) / (5 * MILLI);
   }
 
   @Test

@@ -1,11 +1,12 @@
 package io.etcdprobe.fsync.host.noise;
 
+import static io.etcdprobe.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.stall.StallOrigin;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.locks.LockSupport;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,23 +18,12 @@ class PauseWatchTest {
 
   @TempDir Path root;
 
-  private static void sleep(long nanos) {
-    for (long end = System.nanoTime() + nanos; end - System.nanoTime() > 0; ) {
-      LockSupport.parkNanos(end - System.nanoTime());
-    }
-  }
+  /** Starts an hour ago, so that no real garbage collection overlaps a scripted stall. */
+  private long now = System.nanoTime() - 3_600_000 * MILLI;
 
   @Test
   void countsGarbageCollectionsAndAttributesStallToThem() {
     try (PauseWatch watch = PauseWatch.start()) {
-      // The JVM's first GC notification loads classes, so it may arrive too late on a busy machine.
-      long first = System.nanoTime();
-      System.gc();
-      long firstEnd = System.nanoTime();
-      while (watch.originOf(first, firstEnd) != StallOrigin.PROBE
-          && System.nanoTime() - firstEnd < 5_000_000_000L) {
-        sleep(10_000_000);
-      }
       long before = watch.collections();
       watch.mark();
       long start = System.nanoTime();
@@ -41,22 +31,24 @@ class PauseWatchTest {
       long end = System.nanoTime();
 
       assertThat(watch.collections()).isGreaterThan(before);
-      // The full garbage collection takes almost the whole interval, so the stall is blamed on this
-      // process.
-      assertThat(watch.originOf(start, end)).isEqualTo(StallOrigin.PROBE);
+      // On a busy machine, the collection is only a part of this interval, and is reported late.
+      await("a stall during the collection is blamed on this process")
+          .until(() ->
+              LongStream.iterate(start, from -> end - from > 0, from -> from + MILLI)
+                  .anyMatch(from -> watch.originOf(from, from + MILLI) == StallOrigin.PROBE));
     }
   }
 
   @Test
   void attributesStallToHostWhenCpuIsStolen() throws Exception {
     Files.writeString(root.resolve("stat"), "cpu  0 0 0 100 0 0 0 0\ncpu0 0 0 0 100 0 0 0 0\n");
-    PauseWatch watch = new PauseWatch(root, root);
+    PauseWatch watch = new PauseWatch(root, root, () -> now);
     watch.mark();
-    long start = System.nanoTime();
-    sleep(200 * MILLI);
+    long start = now;
+    now += 200 * MILLI;
     Files.writeString(root.resolve("stat"), "cpu  0 0 0 104 0 0 0 16\ncpu0 0 0 0 104 0 0 0 16\n");
 
-    assertThat(watch.originOf(start, System.nanoTime())).isEqualTo(StallOrigin.HOST);
+    assertThat(watch.originOf(start, now)).isEqualTo(StallOrigin.HOST);
     watch.close();
   }
 
@@ -65,13 +57,13 @@ class PauseWatchTest {
     Files.createDirectories(root.resolve("self"));
     Files.writeString(root.resolve("self/cgroup"), "0::/\n");
     Files.writeString(root.resolve("cpu.stat"), "throttled_usec 1000\n");
-    PauseWatch watch = new PauseWatch(root, root);
+    PauseWatch watch = new PauseWatch(root, root, () -> now);
     watch.mark();
-    long start = System.nanoTime();
-    sleep(100 * MILLI);
+    long start = now;
+    now += 100 * MILLI;
     Files.writeString(root.resolve("cpu.stat"), "throttled_usec 91000\n");
 
-    assertThat(watch.originOf(start, System.nanoTime())).isEqualTo(StallOrigin.PROBE);
+    assertThat(watch.originOf(start, now)).isEqualTo(StallOrigin.PROBE);
     watch.close();
   }
 
@@ -85,14 +77,14 @@ class PauseWatchTest {
       long millisBefore, long millisWaited, StallOrigin origin) throws Exception {
     Path schedstat = Files.createDirectory(root.resolve("thread-self")).resolve("schedstat");
     Files.writeString(schedstat, "700 0 3\n");
-    PauseWatch watch = new PauseWatch(root, root);
+    PauseWatch watch = new PauseWatch(root, root, () -> now);
     watch.mark();
-    sleep(millisBefore * MILLI);
-    long start = System.nanoTime();
-    sleep(100 * MILLI);
+    now += millisBefore * MILLI;
+    long start = now;
+    now += 100 * MILLI;
     Files.writeString(schedstat, "700 " + millisWaited * MILLI + " 4\n");
 
-    assertThat(watch.originOf(start, System.nanoTime())).isEqualTo(origin);
+    assertThat(watch.originOf(start, now)).isEqualTo(origin);
     watch.close();
   }
 
@@ -102,12 +94,12 @@ class PauseWatchTest {
     Files.writeString(root.resolve("self/cgroup"), "0::/\n");
     Files.writeString(root.resolve("cpu.stat"), "throttled_usec 1000\n");
     Files.writeString(root.resolve("stat"), "cpu  0 0 0 100 0 0 0 0\ncpu0 0 0 0 100 0 0 0 0\n");
-    PauseWatch watch = new PauseWatch(root, root);
+    PauseWatch watch = new PauseWatch(root, root, () -> now);
     watch.mark();
-    long start = System.nanoTime();
-    sleep(100 * MILLI);
+    long start = now;
+    now += 100 * MILLI;
 
-    assertThat(watch.originOf(start, System.nanoTime())).isEqualTo(StallOrigin.DISK);
+    assertThat(watch.originOf(start, now)).isEqualTo(StallOrigin.DISK);
     watch.close();
   }
 

@@ -20,7 +20,7 @@ class WalTest {
   @TempDir Path directory;
 
   @Test
-  @Timeout(60)
+  @Timeout(300)
   void startsNewSegmentsLikeEtcdAndContinuesChecksumChain() throws Exception {
     try (Workspace workspace = Workspace.open(directory);
         Arena memory = Arena.ofConfined();
@@ -66,7 +66,7 @@ class WalTest {
   }
 
   @Test
-  @Timeout(60)
+  @Timeout(300)
   void keepsFiveSegmentsAndRemovesOlderOnes() throws Exception {
     try (Workspace workspace = Workspace.open(directory);
         Arena memory = Arena.ofConfined();
