@@ -38,14 +38,19 @@
          Guava. -->
     <errorprone.off>-Xep:DirectInvocationOnMock:OFF -Xep:MockNotUsedInProduction:OFF -Xep:DoNotMock:OFF -Xep:TruthIncompatibleType:OFF -Xep:JUnit3TestNotRun:OFF -Xep:MissingFail:OFF -Xep:AssertThrowsMinimizer:OFF -Xep:FloggerArgumentToString:OFF -Xep:FloggerSplitLogStatement:OFF -Xep:FutureTransformAsync:OFF -Xep:ForOverride:OFF -Xep:LenientFormatStringValidation:OFF -Xep:ExpensiveLenientFormatString:OFF -Xep:PreconditionsInvalidPlaceholder:OFF -Xep:CheckNotNullMultipleTimes:OFF -Xep:JodaWithDurationAddedLong:OFF -Xep:PrivateSecurityContractProtoAccess:OFF -Xep:ASTHelpersSuggestions:OFF -Xep:MemoizeConstantVisitorStateLookups:OFF -Xep:TypeEquals:OFF</errorprone.off>
 
+    <errorprone.options>-XepDisableWarningsInGeneratedCode -Xep:LongDoubleConversion:OFF -Xep:MixedMutabilityReturnType:OFF ${errorprone.off}</errorprone.options>
+    <nullaway.options>-Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Spec</nullaway.options>
+
     <!-- Compiling inside Maven's own JVM is faster than starting one for each module. -->
     <toolchain.jdk.mode>IfMatch</toolchain.jdk.mode>
     <!-- A Git revision. Spotless checks only the files that differ from it. -->
     <format.since>NONE</format.since>
 
-    <!-- The tag of the unit tests to leave out, and the tags of the integration tests to run. -->
+    <!-- The tags of the unit tests to leave out, and the tags of the integration tests to run. -->
     <test.excluded>slow</test.excluded>
     <test.integration>smoke</test.integration>
+    <!-- Whether a sweep takes only a sample of its cases. See Sweeps. -->
+    <test.sample>false</test.sample>
     <!-- Whether the tests use only the etcd on the PATH. -->
     <test.oneVersion>false</test.oneVersion>
     <!-- Only probe-cli has smoke tests. -->
@@ -438,6 +443,9 @@
           <version>${surefire.version}</version>
           <configuration>
             <excludedGroups>${test.excluded}</excludedGroups>
+            <systemPropertyVariables>
+              <test.sample>${test.sample}</test.sample>
+            </systemPropertyVariables>
             <forkCount>${test.forks}</forkCount>
             <!-- Starts the longest tests early: those in the packages trace, server and preflight. -->
             <runOrder>reversealphabetical</runOrder>
@@ -549,6 +557,14 @@
       </build>
     </profile>
     <profile>
+      <!-- For ./verify: leaves out the tests with @Sweep, and lets the other sweeps take a sample of their cases. -->
+      <id>sample</id>
+      <properties>
+        <test.excluded>slow,sweep</test.excluded>
+        <test.sample>true</test.sample>
+      </properties>
+    </profile>
+    <profile>
       <!-- Adds static analysis, and the integration tests without @Nightly. Some of them also need -Pdist. -->
       <id>full</id>
       <properties>
@@ -586,17 +602,35 @@
             </executions>
           </plugin>
           <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>exempt-tests</id>
+                <phase>generate-test-sources</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${maven.multiModuleProjectDirectory}/build/lint</executable>
+                  <arguments>
+                    <argument>--error-prone</argument>
+                    <argument>${project.basedir}/target/exempt-tests.args</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
               <fork>true</fork>
               <compilerArgs>
-                <arg>-Xlint:all,-processing,-classfile,-serial</arg>
                 <arg>-Werror</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -Xep:LongDoubleConversion:OFF -Xep:MixedMutabilityReturnType:OFF ${errorprone.off} -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Spec</arg>
                 <!-- The compiler runs for only seconds, so it is faster without the optimizing JIT (C2) and the
                      parallel collector. -->
                 <arg>-J-XX:TieredStopAtLevel=1</arg>
@@ -627,18 +661,31 @@
             </configuration>
             <executions>
               <execution>
+                <id>default-compile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>-Xlint:all,-processing,-classfile,-serial</arg>
+                    <arg>-Xplugin:ErrorProne ${errorprone.options} ${nullaway.options}</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+              <execution>
                 <id>default-testCompile</id>
                 <configuration>
-                  <compilerArgs combine.self="override">
+                  <compilerArgs combine.children="append">
                     <!-- The lab's tests use etcd-probe.jar, whose manifest names libraries that are elsewhere until it
                          is installed. -->
                     <arg>-Xlint:all,-processing,-classfile,-serial,-path</arg>
-                    <arg>-Werror</arg>
-                    <arg>-parameters</arg>
-                    <arg>-J-XX:TieredStopAtLevel=1</arg>
-                    <arg>-J-XX:+UseSerialGC</arg>
+                    <!-- The path is relative to the module, because this option is split at spaces. -->
+                    <arg>-Xplugin:ErrorProne ${errorprone.options} @target/exempt-tests.args</arg>
                   </compilerArgs>
-                  <annotationProcessorPaths combine.self="override" />
+                  <annotationProcessorPaths combine.self="override">
+                    <path>
+                      <groupId>com.google.errorprone</groupId>
+                      <artifactId>error_prone_core</artifactId>
+                      <version>${errorprone.version}</version>
+                    </path>
+                  </annotationProcessorPaths>
                   <proc>none</proc>
                 </configuration>
               </execution>

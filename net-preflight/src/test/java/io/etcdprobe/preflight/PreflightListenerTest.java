@@ -15,6 +15,7 @@ import io.etcdprobe.preflight.wire.Message;
 import io.etcdprobe.preflight.wire.PreflightException;
 import io.etcdprobe.preflight.wire.Token;
 import io.etcdprobe.testing.FreePorts;
+import io.etcdprobe.testing.Sweeps;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -52,6 +53,19 @@ class PreflightListenerTest {
   private Token token;
   private PreflightListener listener;
   private InetSocketAddress address;
+  private long lastRead = System.nanoTime();
+  private long ticks;
+
+  /**
+   * Follows the real time, but by at most 10ms for each call. So a pause of this process uses up
+   * neither a timeout nor the time for a transfer.
+   */
+  private synchronized long nanoTime() {
+    long now = System.nanoTime();
+    ticks += Math.min(now - lastRead, 10_000_000);
+    lastRead = now;
+    return ticks;
+  }
 
   @BeforeEach
   void listen() throws Exception {
@@ -64,7 +78,7 @@ class PreflightListenerTest {
     return PreflightListener.open(
         new PreflightListener.Options(List.of(addresses), token, "1.0"),
         logLines::add,
-        System::nanoTime,
+        this::nanoTime,
         Clock.systemUTC());
   }
 
@@ -75,17 +89,20 @@ class PreflightListenerTest {
 
   @Test
   void probesOnRequestAndAbortsProbeWhenClientDisconnects() throws Exception {
-    try (AuthenticatedConnection caller = AuthenticatedConnection.call(address, token, 5_000)) {
+    try (AuthenticatedConnection caller =
+        AuthenticatedConnection.call(address, token, TIMEOUT_MILLIS)) {
       long minute = Duration.ofMinutes(1).toNanos();
       caller.send(
           new Message.ProbeLatency(
               List.of("127.0.0.1"), List.of(address.getPort()), minute, 10_000_000, 100_000_000));
       // The listener reports progress every second while it probes.
-      assertThat(caller.receive(10_000)).isInstanceOf(Message.Step.class);
+      assertThat(caller.receive(TIMEOUT_MILLIS)).isInstanceOf(Message.Step.class);
     }
 
     // This listener acts as both members.
+    long start = System.nanoTime();
     List<PathRecord> records = mesh("1.0");
+    long took = System.nanoTime() - start;
 
     assertThat(records).hasSize(2);
     for (PathRecord path : records) {
@@ -94,7 +111,7 @@ class PreflightListenerTest {
       UdpTrace udp = path.udp();
       assertThat(udp.size()).isEqualTo(100);
       assertThat(udp.got().all().count()).isEqualTo(100);
-      assertThat(udp.roundTripNanos(7)).isBetween(1L, 1_000_000_000L);
+      assertThat(udp.roundTripNanos(7)).isBetween(1L, took);
       assertThat(path.heartbeats().answered().all().count()).isEqualTo(10);
       assertThat(path.appends().answered().all().count()).isEqualTo(20);
       assertThat(path.appends().corrupted()).isZero();
@@ -135,7 +152,7 @@ class PreflightListenerTest {
                 Duration.ofMillis(200),
                 Double.POSITIVE_INFINITY,
                 version),
-            System::nanoTime,
+            this::nanoTime,
             Clock.systemUTC());
     mesh.run(
         new Mesh.Observer() {
@@ -161,7 +178,7 @@ class PreflightListenerTest {
   void countsUnauthenticatedClientsWithoutRespondingOrLogging() throws Exception {
     byte[] valid = hello();
     Random random = new Random(1);
-    int strangers = 5000;
+    int strangers = Sweeps.count(5000);
     for (int i = 0; i < strangers; i++) {
       byte[] bytes = valid.clone();
       switch (i % 4) {
@@ -343,20 +360,20 @@ class PreflightListenerTest {
               .session();
       DatagramCodec codec = new DatagramCodec(connection, session);
       byte[] unproved = bytes(codec.write(Kind.WANT, 1, 1000, 0, DatagramCodec.HEADER_BYTES));
-      assertThat(responses(prober, unproved)).as("without a cookie").isEmpty();
+      assertThat(responses(prober, unproved, 0)).as("without a cookie").isEmpty();
 
       ByteBuffer fits =
           ByteBuffer.wrap(
-              responses(prober, bytes(codec.write(Kind.LARGE, 2, 0, 0, 200))).getFirst());
+              responses(prober, bytes(codec.write(Kind.LARGE, 2, 0, 0, 200)), 1).getFirst());
       Datagram response = codec.read(fits);
       assertThat(response).isNotNull();
       assertThat(response.value()).isEqualTo(200);
       byte[] wanted =
           bytes(codec.write(Kind.WANT, 3, 1000, response.cookie(), DatagramCodec.HEADER_BYTES));
-      assertThat(responses(prober, wanted))
+      assertThat(responses(prober, wanted, 1))
           .singleElement()
           .satisfies(it -> assertThat(it).hasSize(1000));
-      assertThat(responses(prober, wanted)).as("responses to a replayed datagram").isEmpty();
+      assertThat(responses(prober, wanted, 0)).as("responses to a replayed datagram").isEmpty();
     }
   }
 
@@ -367,15 +384,17 @@ class PreflightListenerTest {
   }
 
   /**
-   * Sends a datagram and returns all responses. It stops waiting after 500ms without a response.
+   * Sends a datagram and returns all responses. It waits long for the expected number of them, and
+   * then 500ms for any others.
    */
-  private List<byte[]> responses(DatagramSocket prober, byte[] bytes) throws IOException {
+  private List<byte[]> responses(DatagramSocket prober, byte[] bytes, int expected)
+      throws IOException {
     prober.send(new DatagramPacket(bytes, bytes.length, address));
-    prober.setSoTimeout(500);
     List<byte[]> responses = new ArrayList<>();
     try {
       while (true) {
         DatagramPacket response = new DatagramPacket(new byte[2000], 2000);
+        prober.setSoTimeout(responses.size() < expected ? TIMEOUT_MILLIS : 500);
         prober.receive(response);
         responses.add(Arrays.copyOf(response.getData(), response.getLength()));
       }

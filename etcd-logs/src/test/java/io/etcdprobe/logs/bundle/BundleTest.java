@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.logs.log.EvidenceReader;
+import io.etcdprobe.testing.Sweep;
 import io.etcdprobe.watch.compress.Archives;
 import io.etcdprobe.watch.compress.Decompression;
 import io.etcdprobe.watch.discovery.LogSource;
@@ -51,6 +52,7 @@ class BundleTest {
     }
   }
 
+  @Sweep
   @ParameterizedTest
   @MethodSource("logs")
   void explainGivesTheSameVerdictForTheBundleOfALog(String file) throws Exception {

@@ -6,6 +6,7 @@ import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.evidence.CountedWarning;
 import io.etcdprobe.logs.catalog.MessageCatalog;
 import io.etcdprobe.logs.scrub.LogScrubber;
+import io.etcdprobe.testing.Sweeps;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -125,7 +126,9 @@ class ForeignTextTest {
                 + " TEXT",
             "TIME m1 k3s[812]: I1201 06:30:01.000000 812 httplog.go:1] \"HTTP\""
                 + " URI=\"/etcd/QUOTED\"");
-    return Stream.of(json, text, other).flatMap(each -> each).map(Carrier::new);
+    return Sweeps.sample(
+        Stream.of(json, text, other).flatMap(each -> each).map(Carrier::new).toList(), 6)
+        .stream();
   }
 
   /**

@@ -6,6 +6,7 @@ import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.evidence.MemberCoverage;
+import io.etcdprobe.testing.Sweep;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -81,6 +82,7 @@ class HostileFormatsTest {
     }
   }
 
+  @Sweep
   @ParameterizedTest
   @ValueSource(
       strings = {

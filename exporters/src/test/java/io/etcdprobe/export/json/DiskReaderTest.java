@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.etcdprobe.core.disk.DiskReport;
 import io.etcdprobe.export.Mutations;
 import io.etcdprobe.export.Reports;
+import io.etcdprobe.testing.Sweeps;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -97,7 +98,7 @@ class DiskReaderTest {
   @Test
   void throwsOnlyResultExceptionWhenAnyValueInAResultIsReplaced() throws Exception {
     int refused = 0;
-    List<byte[]> documents = Mutations.of(written(Reports.stalling()));
+    List<byte[]> documents = Sweeps.sample(Mutations.of(written(Reports.stalling())), 100);
     for (byte[] document : documents) {
       refused += isRejected(document) ? 1 : 0;
     }
@@ -109,7 +110,8 @@ class DiskReaderTest {
     byte[] written = written(Reports.stalling());
     SplittableRandom random = new SplittableRandom(7);
     int refused = 0;
-    for (int i = 0; i < 2000; i++) {
+    int tries = Sweeps.count(2000);
+    for (int i = 0; i < tries; i++) {
       byte[] damaged = written.clone();
       for (int k = random.nextInt(1, 4); k > 0; k--) {
         damaged[random.nextInt(damaged.length)] = (byte) random.nextInt(32, 127);
@@ -119,7 +121,7 @@ class DiskReaderTest {
       }
       refused += isRejected(damaged) ? 1 : 0;
     }
-    assertThat(refused).isBetween(500, 1999);
+    assertThat(refused).isBetween(tries / 4, tries - 1);
   }
 
   @Test

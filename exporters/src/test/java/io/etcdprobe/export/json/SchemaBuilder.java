@@ -41,7 +41,8 @@ final class SchemaBuilder {
 
   private static final Pattern RANGE = Pattern.compile("\\b(\\d+) (?:to (\\d+)\\b|or more\\b)");
 
-  private final RecordDocs docs = new RecordDocs();
+  /** Shared, because most documents use the same records, and parsing their sources is slow. */
+  private static final RecordDocs DOCS = new RecordDocs();
 
   /**
    * The number of times that each class is used. A class that is used more than once gets a shared
@@ -65,7 +66,7 @@ final class SchemaBuilder {
     Map<String, Object> schema = new LinkedHashMap<>();
     schema.put("$schema", "https://json-schema.org/draft/2020-12/schema");
     schema.put("$id", "urn:" + format.replace('/', ':'));
-    schema.put("description", builder.docs.of(result));
+    schema.put("description", DOCS.of(result));
     Map<String, Object> members = members("schema", members("const", format));
     members.putAll(builder.properties(type));
     schema.putAll(object(members));
@@ -114,7 +115,7 @@ final class SchemaBuilder {
       if (property.getGetter().hasAnnotation(JsonUnwrapped.class)) {
         members.putAll(properties(property.getPrimaryType()));
       } else {
-        String meaning = docs.of(owner.getRawClass(), property.getInternalName());
+        String meaning = DOCS.of(owner.getRawClass(), property.getInternalName());
         members.put(property.getName(), described(meaning, schema(property, meaning)));
       }
     }
@@ -203,7 +204,7 @@ final class SchemaBuilder {
     Class<?> keys = map.getKeyType().getRawClass();
     Map<String, Object> members = new LinkedHashMap<>();
     for (Object each : keys.getEnumConstants()) {
-      String what = docs.of(keys, ((Enum<?>) each).name());
+      String what = DOCS.of(keys, ((Enum<?>) each).name());
       members.put(
           ((Keyed) each).key(), described(what, schema(map.getContentType(), nullable, what)));
     }
@@ -213,7 +214,7 @@ final class SchemaBuilder {
   private Map<String, Object> columns(JavaType row) {
     Map<String, Object> members = new LinkedHashMap<>();
     for (BeanPropertyDefinition property : describe(row).findProperties()) {
-      String meaning = docs.of(row.getRawClass(), property.getInternalName());
+      String meaning = DOCS.of(row.getRawClass(), property.getInternalName());
       members.put(
           property.getName(),
           described(
@@ -236,7 +237,7 @@ final class SchemaBuilder {
     }
     String name = type.getSimpleName();
     if (!definitions.containsKey(name)) {
-      definitions.put(name, described(docs.of(type), schema.get()));
+      definitions.put(name, described(DOCS.of(type), schema.get()));
     }
     Map<String, Object> reference = members("$ref", "#/$defs/" + name);
     return nullable ? members("anyOf", List.of(reference, members("type", "null"))) : reference;

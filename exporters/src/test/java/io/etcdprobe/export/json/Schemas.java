@@ -13,7 +13,9 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Loads the published JSON schemas into a standard validator, as a user would. */
 public final class Schemas {
@@ -21,10 +23,12 @@ public final class Schemas {
   private static final JsonSchemaFactory FACTORY =
       JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012);
 
+  private static final Map<String, JsonSchema> PARSED = new ConcurrentHashMap<>();
+
   private Schemas() {}
 
   public static JsonSchema of(String name) {
-    return FACTORY.getSchema(text(name));
+    return PARSED.computeIfAbsent(name, _ -> FACTORY.getSchema(text(name)));
   }
 
   /**

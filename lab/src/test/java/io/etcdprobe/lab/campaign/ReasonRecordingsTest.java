@@ -11,6 +11,7 @@ import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.testing.Generated;
+import io.etcdprobe.testing.Sweep;
 import io.etcdprobe.watch.trace.Replay;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Replays real runs of {@code check} for the reasons that the campaign does not cause. */
+@Sweep
 class ReasonRecordingsTest {
 
   private static final Path RECORDINGS = Path.of("waits/recordings");

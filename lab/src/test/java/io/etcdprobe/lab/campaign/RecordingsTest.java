@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.etcdprobe.cli.Main;
 import io.etcdprobe.testing.Generated;
+import io.etcdprobe.testing.Sweeps;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -55,7 +56,7 @@ class RecordingsTest {
   @TestFactory
   List<DynamicContainer> replays() throws IOException {
     List<DynamicContainer> cases = new ArrayList<>();
-    for (RecordedCase recorded : RecordedCase.in(RECORDINGS)) {
+    for (RecordedCase recorded : Sweeps.sample(RecordedCase.in(RECORDINGS), 4)) {
       RecordedCase.Truth truth = recorded.truth();
       List<Replay> replays =
           Stream.of(truth.seen().check(), truth.seen().second())

@@ -27,6 +27,8 @@ import io.etcdprobe.core.watch.window.MemberWindow;
 import io.etcdprobe.export.html.WeekEntry;
 import io.etcdprobe.export.prometheus.SidecarMetrics;
 import io.etcdprobe.lab.trace.NodeOutputs.Series;
+import io.etcdprobe.testing.Sweep;
+import io.etcdprobe.testing.Sweeps;
 import io.etcdprobe.watch.trace.Input;
 import io.etcdprobe.watch.trace.Replay;
 import java.io.BufferedInputStream;
@@ -96,8 +98,12 @@ class AgreementTest {
   /** Returns the recorded files with or without readings, the largest first. */
   private static List<Path> files(boolean readings) throws IOException {
     try (Stream<Path> files = Files.walk(Path.of(""))) {
-      return files
-          .filter(each -> each.toString().endsWith(".trace.xz") && !each.startsWith("target"))
+      List<Path> all =
+          files
+              .filter(each -> each.toString().endsWith(".trace.xz") && !each.startsWith("target"))
+              .sorted()
+              .toList();
+      return Sweeps.sample(all, 8).stream()
           .filter(each -> hasReadings(each) == readings)
           .sorted(Comparator.comparing((Path each) -> -each.toFile().length()))
           .toList();
@@ -176,6 +182,7 @@ class AgreementTest {
 
   /** Such a command has only asked the sidecars, or has found etcd stopped. */
   @Execution(ExecutionMode.CONCURRENT)
+  @Sweep
   @ParameterizedTest
   @MethodSource("recordingsWithoutReadings")
   void checkNamesWhatTheSidecarReported(Path trace) throws Exception {

@@ -11,6 +11,8 @@ import io.etcdprobe.export.text.FindingImpactText;
 import io.etcdprobe.export.text.StepText;
 import io.etcdprobe.lab.scenario.Scenario;
 import io.etcdprobe.lab.scenario.ScenarioFile;
+import io.etcdprobe.testing.Sweep;
+import io.etcdprobe.testing.Sweeps;
 import io.etcdprobe.watch.trace.Replay;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,7 +49,7 @@ class CorpusTest {
 
   @BeforeAll
   static void replay() throws IOException {
-    cases = TraceCase.in(TRACES);
+    cases = Sweeps.sample(TraceCase.in(TRACES), 8);
     outcomes = Corpus.replay(cases);
   }
 
@@ -65,6 +67,7 @@ class CorpusTest {
         .containsExactlyInAnyOrderElementsOf(trace.knownMistakes());
   }
 
+  @Sweep
   @Test
   void findingsAreShortAndInPlainEnglish() {
     assertThat(outcomes.stream().flatMap(outcome -> outcome.examples().stream()))
@@ -129,6 +132,7 @@ class CorpusTest {
         .allSatisfy(outcome -> assertThat(outcome.wrongMoves()).as(outcome.name()).isEmpty());
   }
 
+  @Sweep
   @Test
   void protectOptionTransfersLeadershipInEveryKubernetesTraceWithSlowLeader() {
     assertThat(outcomes)
@@ -137,6 +141,7 @@ class CorpusTest {
         .allSatisfy(outcome -> assertThat(outcome.moves()).as(outcome.name()).isNotEmpty());
   }
 
+  @Sweep
   @Test
   void scoreboardHasTheCurrentScore() throws IOException {
     String saved = Files.readString(TRACES.resolveSibling("scoreboard.md"));
@@ -150,6 +155,7 @@ class CorpusTest {
     return table.replaceAll("\\| -?[0-9.]+s ", "| ");
   }
 
+  @Sweep
   @Test
   void controlPlanePageHasTheCurrentScore() {
     String page = ControlPlanePage.of(outcomes);
@@ -162,7 +168,7 @@ class CorpusTest {
 
   @Test
   void everyScenarioHasATrace() throws IOException {
-    assertThat(cases.stream().map(trace -> trace.name().replaceFirst("\\..*", "")))
+    assertThat(TraceCase.in(TRACES).stream().map(trace -> trace.name().replaceFirst("\\..*", "")))
         .as("record it with lab/run scenario NAME --traces lab/traces")
         .containsAll(
             ScenarioFile.readAll(Path.of("scenarios")).stream().map(Scenario::name).toList());

@@ -6,6 +6,7 @@ import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.watch.judge.ClusterJudge;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.WatchReadings;
+import io.etcdprobe.testing.Sweeps;
 import io.etcdprobe.watch.trace.TraceReader;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -49,7 +50,9 @@ class UnreadableDataTest {
     List<String> faults = new ArrayList<>();
     String last = windows.getLast().members().getLast().endpoint();
     for (Set<String> missing :
-        Stream.concat(parts.stream().map(Set::of), Stream.of(CLIENT_PORT)).toList()) {
+        Stream.concat(
+                Sweeps.sample(List.copyOf(parts), 10).stream().map(Set::of), Stream.of(CLIENT_PORT))
+            .toList()) {
       warnings(windows, new Omission(missing::contains, _ -> true))
           .forEach(found -> faults.add("without " + missing + ": " + found));
       warnings(windows, new Omission(missing::contains, member -> member.endpoint().equals(last)))

@@ -7,6 +7,7 @@ import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.watch.judge.ClusterJudge;
 import io.etcdprobe.core.watch.judge.Rules;
 import io.etcdprobe.core.watch.window.WatchReadings;
+import io.etcdprobe.testing.Sweeps;
 import io.etcdprobe.watch.trace.TraceReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,15 +42,19 @@ class WithoutCausesTest {
     recordings()
         .filter(each -> RECORDED_FAULT.matcher(each.name()).matches())
         .forEach(each -> traces.add(each.trace()));
-    return traces;
+    return Sweeps.sample(traces, 4);
   }
 
   static Stream<Path> healthy() throws IOException {
-    return Stream.concat(TraceCase.in(Path.of("traces")).stream(), recordings())
-        .filter(each -> each.name().contains("healthy"))
-        // The scoreboard lists its warning, about a pause on an overloaded machine, as a mistake.
-        .filter(each -> !each.name().equals("kubernetes-healthy.3.5.30.1"))
-        .map(TraceCase::trace);
+    List<Path> traces =
+        Stream.concat(TraceCase.in(Path.of("traces")).stream(), recordings())
+            .filter(each -> each.name().contains("healthy"))
+            // The scoreboard lists its warning, about a pause on an overloaded machine, as a
+            // mistake.
+            .filter(each -> !each.name().equals("kubernetes-healthy.3.5.30.1"))
+            .map(TraceCase::trace)
+            .toList();
+    return Sweeps.sample(traces, 1).stream();
   }
 
   /** Leaves out the commands that only asked a sidecar, because they have no readings. */

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.etcdprobe.cli.Main;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.lab.campaign.Answer;
+import io.etcdprobe.testing.Sweeps;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -71,7 +72,7 @@ class TrialReplayTest {
       }
     }
     assertThat(tests).isNotEmpty();
-    return tests;
+    return Sweeps.sample(tests, 4);
   }
 
   private static void judge(Path recording, Truth truth) throws IOException {

@@ -33,6 +33,7 @@ import io.etcdprobe.core.watch.history.PeerView;
 import io.etcdprobe.core.watch.history.RecordedFinding;
 import io.etcdprobe.core.watch.history.WeekBuilder;
 import io.etcdprobe.testing.RecordBuilder;
+import io.etcdprobe.testing.Sweep;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -551,6 +552,7 @@ class WrongPeerTest {
   }
 
   /** Use {@code -Dseeds=1000} for a longer search. */
+  @Sweep
   @ParameterizedTest
   @EnumSource
   void isNeverMilderWithRandomRecords(Fault fault) {

@@ -7,6 +7,7 @@ import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.Thresholds;
+import io.etcdprobe.testing.Sweep;
 import io.etcdprobe.watch.timer.ScriptedClock;
 import java.net.URI;
 import java.time.Duration;
@@ -60,6 +61,7 @@ class StallByScriptTest {
   }
 
   /** The link delays only the clients of that follower. At 10s, polling has not slowed down yet. */
+  @Sweep
   @ParameterizedTest
   @CsvSource({"1, 10, 250", "2, 10, 250", "1, 60, 250", "2, 60, 250", "2, 61, 400", "2, 62, 1400"})
   void reportsTheSlowLinkOfAnotherFollowerWhileItLasts(
@@ -130,6 +132,7 @@ class StallByScriptTest {
   }
 
   /** The pauses recur in step with the polling, so a read per second would see the same part. */
+  @Sweep
   @ParameterizedTest
   @ValueSource(longs = {0, 400, 800, 1200, 1600, 2000, 2400})
   void keepsReportingShortPausesOfAnotherMemberThatRecur(long offsetMillis) {

@@ -7,6 +7,7 @@ import io.etcdprobe.core.canstop.StopPurpose;
 import io.etcdprobe.core.canstop.StopVerdict;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.testing.Sweep;
 import io.etcdprobe.watch.timer.ScriptedClock;
 import java.net.URI;
 import java.time.Duration;
@@ -74,6 +75,7 @@ class StopByScriptTest {
     member(id).silentUntil = clock.nanoTime() + 13 * SECOND / 10;
   }
 
+  @Sweep
   @ParameterizedTest
   @CsvSource({"3, 4, 60", "1, 12, 60", "3, 30, 86"})
   void saysNoBetweenTheRecurringPausesOfANeededVoter(String id, int period, int quiet) {
@@ -144,6 +146,7 @@ class StopByScriptTest {
     assertThat(members.values()).allMatch(each -> each.writes > 0);
   }
 
+  @Sweep
   @Test
   void repeatsARefusedWriteOnlyAfterMinutes() {
     member("1").forbidsWrites = true;

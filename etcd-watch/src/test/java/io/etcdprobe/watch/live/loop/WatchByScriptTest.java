@@ -14,6 +14,7 @@ import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.watch.window.MemberWindow;
 import io.etcdprobe.testing.Steps;
+import io.etcdprobe.testing.Sweep;
 import io.etcdprobe.watch.timer.ScriptedClock;
 import java.io.IOException;
 import java.net.URI;
@@ -274,6 +275,7 @@ class WatchByScriptTest {
    * If the watch forgot the cluster size, the lost-quorum alert would resolve while all members are
    * still down.
    */
+  @Sweep
   @Test
   void remembersClusterSizeDuringLongOutage() {
     seconds(40);
@@ -582,6 +584,7 @@ class WatchByScriptTest {
    * 130s before. If the database fills up too fast for that, the warning must come within 20s after
    * the growth starts.
    */
+  @Sweep
   @ParameterizedTest(name = "{1} MB/s after {0} s")
   @CsvSource({"0, 2.4, 81", "60, 2.4, 81", "0, 1.3, 150", "60, 1.3, 150", "60, 0.4, 487"})
   void warnsAboutRapidGrowthLongBeforeQuotaIsReached(

@@ -15,8 +15,10 @@ import io.etcdprobe.export.Reports;
 import io.etcdprobe.export.text.StepText;
 import io.etcdprobe.export.text.Style;
 import io.etcdprobe.testing.RecordBuilder;
+import io.etcdprobe.testing.Sweeps;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
@@ -116,7 +118,7 @@ class DiskTextTest {
   void neverExceedsPageWidth() {
     for (DiskReport report :
         List.of(Reports.healthy(), Reports.stalling(), Reports.empty(), Reports.hostile())) {
-      for (int width = 40; width <= 200; width++) {
+      for (int width : Sweeps.sample(IntStream.rangeClosed(40, 200).boxed().toList(), 10)) {
         int most = width;
         assertThat(text(report, new Style(false, true, width, true)).lines())
             .allMatch(line -> line.length() <= most, "at most " + most + " wide");

@@ -29,6 +29,7 @@ import io.etcdprobe.export.Explanations;
 import io.etcdprobe.export.text.StepText;
 import io.etcdprobe.export.text.Style;
 import io.etcdprobe.export.text.TextWidth;
+import io.etcdprobe.testing.Sweep;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -96,6 +97,7 @@ class OneScreenTest {
     }
   }
 
+  @Sweep
   @ParameterizedTest
   @EnumSource(Cause.class)
   void keepsTheErrorAndAllAdviceWhenTheScreenIsFull(Cause cause) {

@@ -13,6 +13,7 @@ import io.etcdprobe.core.finding.StallPeriod;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.sidecar.HostReading;
 import io.etcdprobe.testing.MemoryDirectory;
+import io.etcdprobe.testing.Sweep;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -123,6 +124,7 @@ class Cgroup2Test {
    *
    * @param hostPid whether the pod can see the host's processes
    */
+  @Sweep
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void identifiesWhoCausedEachPeriodOfDiskLoadInRecording(boolean hostPid) throws IOException {

@@ -2,6 +2,7 @@ package io.etcdprobe.lab.night.score;
 
 import io.etcdprobe.lab.night.Entry;
 import io.etcdprobe.testing.Generated;
+import io.etcdprobe.testing.Sweep;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Replays the sidecars of the saved nights, and scores them. See {@code lab/night.md}. */
+@Sweep
 class NightReplayTest {
 
   /** The rows of the score that depend only on the rules and the history. */

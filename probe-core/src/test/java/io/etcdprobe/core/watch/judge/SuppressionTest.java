@@ -12,6 +12,7 @@ import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.sidecar.PeerConnection;
 import io.etcdprobe.core.watch.sidecar.PeerReading;
 import io.etcdprobe.core.watch.sidecar.TcpConnection;
+import io.etcdprobe.testing.Sweep;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -172,6 +173,7 @@ class SuppressionTest {
    * Covers a cause that is present, unconfirmed or over, and an effect that is reported or does
    * harm.
    */
+  @Sweep
   @ParameterizedTest
   @MethodSource("rows")
   void noRowMakesAReportedOrHarmfulProblemMilder(Suppression row) {
