@@ -62,6 +62,7 @@ public final class MemberHttp implements AutoCloseable {
   private final HostResolver host;
   private final NameService names;
   private final Duration timeout;
+  private DeadlineClock clock = DeadlineClock.SYSTEM;
 
   /** More header lines, each ending with CRLF. */
   private final String headers;
@@ -137,6 +138,12 @@ public final class MemberHttp implements AutoCloseable {
     this.timeout = timeout;
     this.headers = headers;
     this.refusal = names.refusal(this.endpoint);
+  }
+
+  /** Measures the timeout on another clock. Call this method before the first request. */
+  MemberHttp on(DeadlineClock other) {
+    clock = other;
+    return this;
   }
 
   /**
@@ -267,7 +274,7 @@ public final class MemberHttp implements AutoCloseable {
       var _ = firstEnded.await(timeout.toNanos() / 4, TimeUnit.NANOSECONDS);
     }
     try {
-      return answer(path, reading, System.nanoTime() + timeout.toNanos());
+      return answer(path, reading, clock.nanoTime() + timeout.toNanos());
     } catch (SourceException fault) {
       throw fault.at(endpoint + path);
     } catch (IOException closed) {
@@ -316,7 +323,7 @@ public final class MemberHttp implements AutoCloseable {
    */
   private boolean servesOnlyGrpc(@Nullable SSLContext identity, long deadline)
       throws InterruptedException, IOException {
-    if (!grpcCheckLock.tryLock(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+    if (!grpcCheckLock.tryLock(deadline - clock.nanoTime(), TimeUnit.NANOSECONDS)) {
       return false;
     }
     try {
@@ -335,7 +342,7 @@ public final class MemberHttp implements AutoCloseable {
     } catch (SourceException gone) {
       return false;
     }
-    try (CallTimeout limit = new CallTimeout(connection, deadline - System.nanoTime())) {
+    try (CallTimeout limit = new CallTimeout(connection, clock, deadline)) {
       connection.offerHttp2();
       connection.handshake(endpoint.host(), endpoint.port());
       return connection.sendsHttp2Preface() && !limit.expired();
@@ -355,7 +362,7 @@ public final class MemberHttp implements AutoCloseable {
     List<InetSocketAddress> addresses = addresses(deadline);
     SourceException fault = null;
     for (int i = 0; i < addresses.size(); i++) {
-      long now = System.nanoTime();
+      long now = clock.nanoTime();
       long share = (deadline - now) / (addresses.size() - i);
       Connection connection = connections.create(identity);
       try {
@@ -366,7 +373,7 @@ public final class MemberHttp implements AutoCloseable {
         fault = fault == null || fault.kind() != Kind.REFUSED ? failed : fault;
         continue;
       }
-      String distrust = names.distrust(connection.socket(), deadline - System.nanoTime());
+      String distrust = names.distrust(connection.socket(), deadline - clock.nanoTime());
       if (distrust == null) {
         return connection;
       }
@@ -406,7 +413,7 @@ public final class MemberHttp implements AutoCloseable {
   private List<InetSocketAddress> addresses(long deadline)
       throws SourceException, InterruptedException {
     try {
-      return host.addresses(deadline - System.nanoTime());
+      return host.addresses(deadline - clock.nanoTime());
     } catch (TimeoutException noAddress) {
       throw TransportFault.unconnected(timeout, noAddress);
     } catch (UnknownHostException unknown) {
@@ -417,7 +424,7 @@ public final class MemberHttp implements AutoCloseable {
   private <T> T exchange(
       Connection connection, boolean fresh, String path, Reading<T> reading, long deadline)
       throws SourceException, InterruptedException, ClosedMeanwhileException {
-    try (CallTimeout limit = new CallTimeout(connection, deadline - System.nanoTime())) {
+    try (CallTimeout limit = new CallTimeout(connection, clock, deadline)) {
       try {
         if (fresh && ofPeer != null && endpoint.secure()) {
           connection.handshakeWithPeer(ofPeer, endpoint, timeout);
