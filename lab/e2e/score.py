@@ -19,7 +19,8 @@ PAGE_WITHIN = 60
 
 def claims(document):
     """Returns the member and the cause of each warning in the JSON of check, of explain, or of a sidecar."""
-    found = [(each["member"], each["cause"]) for each in (document.get("watch") or document).get("findings", []) if each["severity"] != "info"]
+    state = document.get("watch") or document.get("summary") or document
+    found = [(each["member"], each["cause"]) for each in state.get("findings", []) if each["severity"] != "info"]
     found += [(each["member"], each["cause"]) for each in document.get("blames", [])]
     for each in earlier(document):
         if each["cause"]:

@@ -146,10 +146,12 @@ class LoginMatrixIT {
             directory, variables, "top", "--scan-time=1s", "--timeout=30s", "--user=root");
     CompletableFuture<Result> byFile = start(List.of("top", "--scan-time=1s", config));
     List<String> besideSidecar = List.of("env", "ETCD_PROBE_CONFIG=" + config.split("=", 2)[1]);
-    ProbeProcess asSidecar = ProbeProcess.start(directory, besideSidecar, "top", "--scan-time=1s", "--timeout=30s");
+    ProbeProcess asSidecar =
+        ProbeProcess.start(directory, besideSidecar, "top", "--scan-time=1s", "--timeout=30s");
     CompletableFuture<Result> discovered =
         start(List.of("top", "--scan-time=1s", endpoints, "--user=root:secret"));
-    for (Result result : List.of(byVariables.await(), byFile.join(), asSidecar.await(), discovered.join())) {
+    for (Result result :
+        List.of(byVariables.await(), byFile.join(), asSidecar.await(), discovered.join())) {
       assertThat(result.status()).as("%s", result).isZero();
     }
 
@@ -165,7 +167,11 @@ class LoginMatrixIT {
     // The sidecar's password is not for an endpoint that the user names.
     List<String> named = new ArrayList<>(List.of("top", "--scan-time=1s", "--timeout=30s"));
     named.addAll(flags(NOBODY));
-    assertThat(ProbeProcess.start(directory, besideSidecar, named.toArray(String[]::new)).await().err()).contains("--user");
+    assertThat(
+            ProbeProcess.start(directory, besideSidecar, named.toArray(String[]::new))
+                .await()
+                .err())
+        .contains("--user");
   }
 
   private void expectRefused(List<Login> logins) throws IOException {

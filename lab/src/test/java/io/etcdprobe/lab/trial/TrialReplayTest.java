@@ -122,7 +122,8 @@ class TrialReplayTest {
 
   private static List<Claim> claims(JsonNode result) {
     List<Claim> claims = new ArrayList<>();
-    for (JsonNode finding : result.at("/watch/findings")) {
+    for (JsonNode finding :
+        result.path(result.hasNonNull("watch") ? "watch" : "summary").path("findings")) {
       if (!finding.path("severity").asText().equals("info")) {
         claims.add(new Claim(finding.path("member").asText(), finding.path("cause").asText()));
       }

@@ -33,7 +33,11 @@ public final class SidecarLogin {
     }
     try {
       ClusterConfig config = new ClusterConfig.Loader().convert(file);
-      if (config.value(ClusterOptions.PASSWORD_FILE).map(Path::of).filter(Files::isReadable).isPresent()) {
+      if (config
+          .value(ClusterOptions.PASSWORD_FILE)
+          .map(Path::of)
+          .filter(Files::isReadable)
+          .isPresent()) {
         option.setValue(config);
       }
     } catch (TypeConversionException invalid) {

@@ -10,6 +10,7 @@ import io.etcdprobe.core.explain.Verdict;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.kernel.KernelLog;
 import io.etcdprobe.core.watch.pod.PodReadings;
+import io.etcdprobe.core.watch.sidecar.SidecarSummary;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -29,7 +30,9 @@ import org.jspecify.annotations.Nullable;
  * @param items the checklist
  * @param impact the effect on clients, now or if the problem continues; null if there is none
  * @param next the recommended steps; empty if there is nothing to do
- * @param watch the cluster's state, as the watch command prints it; null on a machine without etcd
+ * @param watch the cluster's state, as the watch command prints it; null on a machine without etcd,
+ *     or if there is only a summary
+ * @param summary what a sidecar on another host tells a client without a login; otherwise null
  * @param disk the disk test, as the disk command prints it. It is present only on a machine without
  *     etcd; otherwise null
  * @param earlier what the counters and the local log say about the time before the check; null if
@@ -46,6 +49,7 @@ public record CheckReport(
     @MaybeUnknown String impact,
     List<Step> next,
     @Nullable WatchReport watch,
+    @Nullable SidecarSummary summary,
     @Nullable DiskReport disk,
     @Nullable PastReport earlier) {
 
@@ -58,7 +62,8 @@ public record CheckReport(
   /** Returns a copy with another remark, which may be empty. */
   public CheckReport withRemark(String sentence) {
     return new CheckReport(
-        tool, time, status, headline, subject, sentence, items, impact, next, watch, disk, earlier);
+        tool, time, status, headline, subject, sentence, items, impact, next, watch, summary, disk,
+        earlier);
   }
 
   /** Returns the subject and the remark, without a final period. */
@@ -74,7 +79,8 @@ public record CheckReport(
   /** Returns a copy with another headline, impact and steps. */
   public CheckReport withLead(String title, String effect, List<Step> steps) {
     return new CheckReport(
-        tool, time, status, title, subject, remark, items, effect, steps, watch, disk, earlier);
+        tool, time, status, title, subject, remark, items, effect, steps, watch, summary, disk,
+        earlier);
   }
 
   /** Returns a copy with more rows. Rows never change the status. */
@@ -96,7 +102,8 @@ public record CheckReport(
             : watch.withFindings(
                 watch.findings().stream().map(each -> log.addTo(each, time)).toList());
     return new CheckReport(
-        tool, time, status, headline, subject, remark, items, impact, next, logged, disk, earlier);
+        tool, time, status, headline, subject, remark, items, impact, next, logged, summary, disk,
+        earlier);
   }
 
   /** What a result is about in the first place. */
@@ -151,6 +158,7 @@ public record CheckReport(
         impact,
         next,
         watch,
+        summary,
         disk,
         past);
   }
@@ -173,7 +181,7 @@ public record CheckReport(
       List<Step> next,
       @Nullable WatchReport watch,
       @Nullable DiskReport disk) {
-    this(tool, time, status, headline, subject, "", items, impact, next, watch, disk, null);
+    this(tool, time, status, headline, subject, "", items, impact, next, watch, null, disk, null);
   }
 
   /**

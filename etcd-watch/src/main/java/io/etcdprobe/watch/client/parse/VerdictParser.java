@@ -75,7 +75,11 @@ public final class VerdictParser {
    * @throws IOException if reading the stream fails
    */
   public static History history(InputStream in) throws SourceException, IOException {
-    return read(in, MAX_HISTORY_BYTES, "history", json -> HistoryParser.parse(Json.mapper().readTree(json)));
+    return read(
+        in,
+        MAX_HISTORY_BYTES,
+        "history",
+        json -> HistoryParser.parse(Json.mapper().readTree(json)));
   }
 
   /**
@@ -85,7 +89,8 @@ public final class VerdictParser {
    * @throws IOException if reading the stream fails
    */
   public static SidecarSummary summary(InputStream in) throws SourceException, IOException {
-    return read(in, MAX_BYTES, "summary", json -> Json.mapper().readValue(json, SidecarSummary.class));
+    return read(
+        in, MAX_BYTES, "summary", json -> Json.mapper().readValue(json, SidecarSummary.class));
   }
 
   private interface ObjectParser<T> {

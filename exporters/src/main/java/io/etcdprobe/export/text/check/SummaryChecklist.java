@@ -35,11 +35,14 @@ public record SummaryChecklist(SidecarSummary summary) {
         summary.status(),
         summary.headline(),
         "Found etcd" + place + ", " + members(),
+        "",
         rows,
         summary.lead().map(AlertText::impact).orElse(""),
         summary.status() == Status.OK
             ? List.of()
             : List.of(Step.check("See the measurements and what to do", node())),
+        null,
+        summary,
         null,
         null);
   }

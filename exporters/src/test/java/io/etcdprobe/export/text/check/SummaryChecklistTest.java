@@ -38,6 +38,7 @@ class SummaryChecklistTest {
 
     assertThat(report.status()).isEqualTo(Status.CRITICAL);
     assertThat(report.headline()).isEqualTo("m2: " + Cause.DISK_STALL.text());
+    assertThat(report.summary()).isEqualTo(summary());
     assertThat(report.items()).noneMatch(row -> row.status() == Status.OK);
     assertThat(report.next()).singleElement().matches(step -> step.isOn("m2"));
   }
