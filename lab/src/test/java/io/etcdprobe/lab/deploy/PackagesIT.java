@@ -135,11 +135,15 @@ class PackagesIT {
             packaged("_amd64.deb", "_arm64.deb"),
             "layout=%s edited=%s untouched=%s\n".formatted(oldLayout, edited, untouched)
                 + """
-                apt() { apt-get -y -o DPkg::NoTriggers=true -o DPkg::ConfigurePending=false "$@" </dev/null; }
-                # The startup cache takes long to make, and has its own test.
+                apt() { apt-get -y "$@" </dev/null; }
+                # This machine may set force-confold, which would hide the prompt.
+                mount -t tmpfs none /etc/dpkg/dpkg.cfg.d
+                # The package lists, the index of man pages and the startup cache take long to process.
+                mount -t tmpfs none /var/lib/apt/lists
+                rm -f /var/lib/man-db/auto-update
                 echo 'path-exclude=/usr/lib/etcd-probe/lib/make-cache' >/etc/dpkg/dpkg.cfg.d/no-cache
                 mkdir -p /tmp/old/DEBIAN /tmp/old/usr/lib/etcd-probe/lib
-                dpkg-deb -f "$package" | sed 's/^Version: .*/Version: 0.1.0/' >/tmp/old/DEBIAN/control
+                dpkg-deb -f "$package" | sed 's/^Version: .*/Version: 0.0.9/' >/tmp/old/DEBIAN/control
                 if [ $layout = conffiles ]; then
                   # As in version 0.1.0.
                   defaults=/tmp/old/etc/etcd-probe
@@ -173,7 +177,7 @@ class PackagesIT {
         .contains("upgraded: # old default\t# edit", "installed again: # old default\t# edit")
         .contains("mode: 640")
         .containsOnlyOnce("kept your /etc/etcd-probe/")
-        .doesNotContain("left: ");
+        .doesNotContain("Configuration file", "left: ");
   }
 
   @Concurrent
