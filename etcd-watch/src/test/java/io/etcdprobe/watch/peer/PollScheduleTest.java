@@ -91,7 +91,7 @@ class PollScheduleTest {
   }
 
   private static List<String> addresses(MemberInfo member, boolean loopback) {
-    return new Route(Credentials.offline(), false, false, 9579, loopback)
+    return new Route(Credentials.offline(), false, 9579, loopback)
         .addresses(member, List.of("127.0.0.1")).stream().map(ClientUrl::authority).toList();
   }
 

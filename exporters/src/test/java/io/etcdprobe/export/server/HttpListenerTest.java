@@ -325,7 +325,7 @@ class HttpListenerTest {
             Map::of,
             ClusterHistory::new,
             () -> {},
-            Listeners.PEERS),
+            Map::of),
         limits);
   }
 
@@ -458,7 +458,7 @@ class HttpListenerTest {
         Map::of,
         ClusterHistory::new,
         () -> {},
-        Listeners.PEERS);
+        Map::of);
   }
 
   private static String raw(String request) throws IOException {

@@ -30,7 +30,7 @@ class RecordedSettingTest {
   private static final String RELEASED =
       "cacert canary-key cert context duration election-timeout endpoints format"
           + " heartbeat-interval history hold holder insecure-skip-tls-verify key kubeconfig local"
-          + " metrics-endpoints move-leader namespace no-color no-discover no-keys no-writes nodes"
+          + " metrics-endpoints move-leader namespace no-color no-discover no-hold no-keys no-writes nodes"
           + " observe password password-file purpose release server-name sidecar since timeout user"
           + " verbose wait";
 

@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Tells whether an etcd member uses the disk of a directory.
@@ -75,9 +74,7 @@ public record MemberDisks(Path locks, TargetInspector mounts, StackReader stacks
   }
 
   private List<String> disks(Mount mount) {
-    return Stream.ofNullable(stacks.read(mount))
-        .flatMap(stack -> stack.disks().stream())
-        .map(Layer::device)
-        .toList();
+    var stack = stacks.read(mount);
+    return stack == null ? List.of() : stack.disks().stream().map(Layer::device).toList();
   }
 }
