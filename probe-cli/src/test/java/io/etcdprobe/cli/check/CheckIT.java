@@ -51,8 +51,12 @@ class CheckIT {
   @Test
   void findsAndMeasuresAllMembersFromOneEndpoint() throws Exception {
     String endpoints = "--endpoints=" + EtcdCluster.shared(EtcdBuild.onPath()).url(0);
+    // With less than 25s, check still ends as soon as it has a verdict.
+    String[] check = {"check", "--duration=24s", "--timeout=30s", "--format=json", endpoints};
+    // On a slow machine, loading the client's classes would use up that time.
+    ProbeProcess.inside(check);
 
-    Result result = ProbeProcess.inside("check", "--timeout=30s", "--format=json", endpoints);
+    Result result = ProbeProcess.inside(check);
 
     JsonNode report = result.json().at("/watch");
     assertThat(report.at("/members"))

@@ -164,9 +164,18 @@ class NoiseMonitorTest {
       monitor.beginMeasuring();
       assertThat(monitor.throttledRatio()).isZero();
       long start = System.nanoTime();
-      write(sys, "fs/cgroup/pod/cpu.stat", "nr_throttled 9\nthrottled_usec 60000000\n");
+
+      // The throttling goes on, so it does not matter when the monitor's thread gets to sample it.
       await("the throttling is seen")
-          .until(() -> monitor.originOf(start, System.nanoTime()) == StallOrigin.PROBE);
+          .until(() -> {
+            long micros = 100 * (System.nanoTime() - start) / 1000;
+            write(sys, "next", "nr_throttled 9\nthrottled_usec " + (60_000_000 + micros) + "\n");
+            Files.move(
+                sys.resolve("next"),
+                sys.resolve("fs/cgroup/pod/cpu.stat"),
+                StandardCopyOption.ATOMIC_MOVE);
+            return monitor.originOf(start, System.nanoTime()) == StallOrigin.PROBE;
+          });
 
       assertThat(monitor.throttledRatio()).isEqualTo(1);
       monitor.beginMeasuring();
