@@ -63,6 +63,8 @@
     <!-- For longer tests. With less inlining, C2 finishes its work early enough to be of use. -->
     <test.jit.long>-XX:FreqInlineSize=50 -XX:InlineSmallCode=500</test.jit.long>
     <test.forks>2</test.forks>
+    <!-- Starts the longest tests early: those in the packages trace, server and preflight. -->
+    <test.order>reversealphabetical</test.order>
     <!-- A nightly test needs the machine to itself. -->
     <test.integrationForks>1</test.integrationForks>
     <!-- A developer's etcdctl variables must not apply to the test clusters. -->
@@ -447,8 +449,7 @@
               <test.sample>${test.sample}</test.sample>
             </systemPropertyVariables>
             <forkCount>${test.forks}</forkCount>
-            <!-- Starts the longest tests early: those in the packages trace, server and preflight. -->
-            <runOrder>reversealphabetical</runOrder>
+            <runOrder>${test.order}</runOrder>
             <argLine>@{argLine} ${test.jvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <excludedEnvironmentVariables>${test.unset}</excludedEnvironmentVariables>

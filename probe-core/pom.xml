@@ -15,6 +15,8 @@
   <properties>
     <!-- These tests run long enough to benefit from the optimizing JIT compiler (C2). -->
     <test.jit>${test.jit.long}</test.jit>
+    <!-- The longest tests are in the package alert. If they ran last, the other fork would be idle. -->
+    <test.order>alphabetical</test.order>
   </properties>
 
   <dependencies>
