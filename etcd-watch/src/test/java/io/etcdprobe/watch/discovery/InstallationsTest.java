@@ -36,7 +36,7 @@ class InstallationsTest {
         installation.fit(
             List.of(Step.changeFlags("Fix it", "default", List.of("--quota-backend-bytes=1"))));
 
-    assertThat(steps.getFirst().command()).contains("sed", "/etc/etcd.vars");
+    assertThat(steps.getLast().command()).contains("sed", "/etc/etcd.vars");
   }
 
   @Test
@@ -117,7 +117,7 @@ class InstallationsTest {
         staticPod(root, "manifests/etcd.yaml", "--auto-compaction-retention=" + retention);
 
     assertThat(
-            installation.fit(List.of(Remedies.autoCompact())).getFirst().command().contains("sed"))
+            installation.fit(List.of(Remedies.autoCompact())).getLast().command().contains("sed"))
         .isEqualTo(edits);
   }
 
