@@ -174,8 +174,8 @@ final class Samples {
           new Sample(
               "plugin-quorum-lost",
               "two of three nodes are off, and the API server does not respond",
-              PLUGIN + " --since 65s",
-              replay("lab/trials/quorum-lost/during.plugin")),
+              PLUGIN,
+              replay("docs/samples/plugin-quorum-lost")),
           new Sample(
               "plugin-statefulset",
               "a healthy StatefulSet",

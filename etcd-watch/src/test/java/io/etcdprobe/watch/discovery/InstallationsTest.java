@@ -117,7 +117,8 @@ class InstallationsTest {
         staticPod(root, "manifests/etcd.yaml", "--auto-compaction-retention=" + retention);
 
     assertThat(
-            installation.fit(List.of(Remedies.autoCompact())).getLast().command().contains("sed"))
+            installation.fit(List.of(Remedies.autoCompact())).stream()
+                .anyMatch(step -> step.command().contains("sed")))
         .isEqualTo(edits);
   }
 

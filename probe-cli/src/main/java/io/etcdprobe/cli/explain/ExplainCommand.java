@@ -20,7 +20,6 @@ import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.pod.PodReadings;
-import io.etcdprobe.core.watch.sidecar.SidecarSummary;
 import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.report.ExplainChapter;
 import io.etcdprobe.export.text.StepText;
@@ -235,10 +234,9 @@ public final class ExplainCommand extends ProbeCommand implements KubernetesOpti
     List<String> problems = LocalLog.feedAll(environment().inputs(), logs, false, reader);
     History recorded = pods.history();
     if (problems.size() == logs.size() && recorded == null) {
-      Optional<SidecarSummary> summary = pods.readings().summary();
-      if (summary.isPresent()) {
-        Step there =
-            Step.run("Read it there", "sudo etcd-probe explain").on(summary.get().member());
+      Optional<String> member = pods.readings().summarizedBy();
+      if (member.isPresent()) {
+        Step there = Step.run("Read it there", "sudo etcd-probe explain").on(member.get());
         throw new ProbeException(
             "the API server is down, and a sidecar shows its history only on its own node. "
                 + StepText.line(pods.installation(environment().shell()).fit(List.of(there))));

@@ -3,7 +3,6 @@ package io.etcdprobe.cli.gate;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.settings.AccessOptions;
 import io.etcdprobe.cli.settings.SidecarAddress;
-import io.etcdprobe.core.availability.MemberAvailability;
 import io.etcdprobe.core.availability.StopHold;
 import io.etcdprobe.core.canstop.StopAnswer;
 import io.etcdprobe.core.canstop.StopPurpose;
@@ -15,14 +14,13 @@ import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.explain.evidence.ProcessTotals;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.watch.fact.Comeback;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.LongestStalls;
 import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
-import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.export.text.watch.HistoryText;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.engine.ClusterProbe;
+import io.etcdprobe.watch.engine.HoldFacts;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -155,36 +153,17 @@ public interface Reports {
 
     @Override
     public boolean ended(StopHold hold) {
-      return Comeback.ended(hold, window());
+      return new HoldFacts(probe).ended(hold);
     }
 
     @Override
     public StopHold.@Nullable BeforeStop beforeStop(StopAnswer yes) {
-      return members()
-          .filter(member -> Objects.equals(member.id(), yes.id()))
-          .findFirst()
-          .map(
-              member -> Comeback.before(window(), member, yes.purpose() == StopPurpose.Kind.DEFRAG))
-          .orElse(null);
+      return new HoldFacts(probe).before(yes.id(), yes.purpose() == StopPurpose.Kind.DEFRAG);
     }
 
     @Override
     public List<URI> remaining(StopAnswer yes) {
-      return members()
-          .filter(member -> member.keepsUp() && !Objects.equals(member.id(), yes.id()))
-          .flatMap(
-              member -> window().members().stream().filter(each -> each.id().equals(member.id())))
-          .map(member -> URI.create(member.endpoint()))
-          .toList();
-    }
-
-    private Stream<MemberAvailability> members() {
-      return Stream.ofNullable(probe.latest().availability())
-          .flatMap(all -> all.members().stream());
-    }
-
-    private ClusterWindow window() {
-      return Objects.requireNonNull(probe.watch().readings()).window();
+      return new HoldFacts(probe).endpointsWithout(yes.id());
     }
 
     @Override

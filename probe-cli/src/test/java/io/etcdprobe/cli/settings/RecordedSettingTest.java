@@ -28,11 +28,11 @@ class RecordedSettingTest {
 
   /** The settings that released versions have recorded. This list only grows. */
   private static final String RELEASED =
-      "cacert canary-key cert context duration election-timeout endpoints format"
-          + " heartbeat-interval history hold holder insecure-skip-tls-verify key kubeconfig local"
-          + " metrics-endpoints move-leader namespace no-color no-discover no-hold no-keys no-writes nodes"
-          + " observe password password-file purpose release server-name sidecar since timeout user"
-          + " verbose wait";
+      "cacert canary-key cert context duration election-timeout endpoints format heartbeat-interval"
+          + " history hold holder insecure-skip-tls-verify key kubeconfig local metrics-endpoints"
+          + " move-leader namespace no-color no-discover no-hold no-keys no-writes nodes observe"
+          + " password password-file purpose release server-name sidecar since timeout user verbose"
+          + " wait";
 
   private static final Set<String> NEVER_RECORDED =
       Set.of("--trace", "--replay", "--output", "--redact", "--config", "--help", "--help-all");

@@ -59,6 +59,24 @@ public record CheckReport(
         tool, watch.time(), watch.status(), "", subject, List.of(), "", List.of(), watch, null);
   }
 
+  /** Starts the result from a sidecar's summary, with its status but no words yet. */
+  public static CheckReport of(Tool tool, SidecarSummary summary, String subject) {
+    return new CheckReport(
+        tool,
+        summary.time(),
+        summary.status(),
+        "",
+        subject,
+        "",
+        List.of(),
+        "",
+        List.of(),
+        null,
+        summary,
+        null,
+        null);
+  }
+
   /** Returns a copy with another remark, which may be empty. */
   public CheckReport withRemark(String sentence) {
     return new CheckReport(

@@ -29,22 +29,14 @@ public record SummaryChecklist(SidecarSummary summary) {
     summary.warnings().forEach(each -> rows.add(row(each)));
     rows.add(
         new Item(Topic.HISTORY, null, "a sidecar shows it only on its own node, or after a login"));
-    return new CheckReport(
-        tool,
-        summary.time(),
-        summary.status(),
-        summary.headline(),
-        "Found etcd" + place + ", " + members(),
-        "",
-        rows,
-        summary.lead().map(AlertText::impact).orElse(""),
-        summary.status() == Status.OK
-            ? List.of()
-            : List.of(Step.check("See the measurements and what to do", node())),
-        null,
-        summary,
-        null,
-        null);
+    return CheckReport.of(tool, summary, "Found etcd" + place + ", " + members())
+        .withRows(rows)
+        .withLead(
+            summary.headline(),
+            summary.lead().map(AlertText::impact).orElse(""),
+            summary.status() == Status.OK
+                ? List.of()
+                : List.of(Step.check("See the measurements and what to do", node())));
   }
 
   private static Item row(FindingState finding) {

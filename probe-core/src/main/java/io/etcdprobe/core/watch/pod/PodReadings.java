@@ -115,6 +115,11 @@ public record PodReadings(
                     .thenComparing(SidecarSummary::status, Ranked.order()));
   }
 
+  /** Returns the member whose sidecar gave {@link #summary}. */
+  public Optional<String> summarizedBy() {
+    return summary().map(SidecarSummary::member);
+  }
+
   /** Returns the warnings in the sidecars' reports, in the order of their pods. */
   public List<ReportedFinding> warnings() {
     return new TreeMap<>(sidecars)
