@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.engine;
 
+import io.etcdprobe.core.availability.ClusterAvailability;
 import io.etcdprobe.core.availability.MemberAvailability;
 import io.etcdprobe.core.availability.StopHold;
 import io.etcdprobe.core.watch.fact.Comeback;
@@ -42,7 +43,8 @@ public record HoldFacts(ClusterProbe probe) {
   }
 
   private Stream<MemberAvailability> members() {
-    return Stream.ofNullable(probe.latest().availability()).flatMap(all -> all.members().stream());
+    ClusterAvailability all = probe.latest().availability();
+    return all == null ? Stream.empty() : all.members().stream();
   }
 
   private ClusterWindow window() {
