@@ -170,7 +170,8 @@ final class ReportBuilder {
       warnings.add(
           new TargetWarning(
               "no-burst",
-              "the run had no full-speed phase, so an IOPS limit would not show",
+              "the run had no full-speed phase, so an IOPS limit would not show. On an etcd"
+                  + " member's disk, that phase needs --burst",
               false));
     }
     if (!fsync.isEmpty()) {

@@ -264,19 +264,11 @@ public final class DiskCommand extends ProbeCommand {
         files.savesResult());
   }
 
-  /** Returns whether the run has a full-speed phase, and says why if a member rules that out. */
+  /** Returns whether the run has a full-speed phase. */
   private boolean bursts(Path target, boolean live) {
-    if (noBurst || ratePerSecond() == RateText.MAX) {
-      return false;
-    }
-    if (burst || !(live || MemberDisks.SYSTEM.inUse(target))) {
-      return true;
-    }
-    environment()
-        .err()
-        .println(
-            "An etcd member uses this disk, so the full-speed phase is skipped (see --burst).");
-    return false;
+    return !noBurst
+        && ratePerSecond() != RateText.MAX
+        && (burst || !(live || MemberDisks.SYSTEM.inUse(target)));
   }
 
   private DefaultDirectory defaultDirectory() {
