@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.etcdprobe.core.alert.Problem;
 import io.etcdprobe.core.alert.ProblemTracker;
 import io.etcdprobe.core.alert.Problems;
 import io.etcdprobe.core.common.installation.Installation;
@@ -50,7 +51,7 @@ import org.junit.jupiter.api.io.TempDir;
 class AlertsOnTracesIT {
 
   /**
-   * The test cases: a trace, a second of it, and the only alert that must fire, with its member.
+   * The test cases: a trace, a second of it, and the alerts that must fire, with their members.
    * The sidecars keep reporting that second's problems until the fault is fixed.
    */
   private static final String FAULTS =
@@ -71,7 +72,7 @@ class AlertsOnTracesIT {
       partition-follower                  50   EtcdRequestsFailing:m1
       quorum-lost                         50   EtcdUnavailable:cluster
       database-grows                      200  EtcdInDanger:cluster
-      nospace                             60   EtcdWritesRefused:cluster
+      nospace                             60   EtcdInDanger:cluster EtcdWritesRefused:cluster
       data-diverged-busy                  999  EtcdInDanger:cluster
       kubernetes-restore                  999  EtcdInDanger:cluster
       quota-differs                       999  EtcdNeedsMaintenance:cluster
@@ -97,9 +98,9 @@ class AlertsOnTracesIT {
       for (int sidecar = 1; sidecar <= 3; sidecar++) {
         series.addAll(scrape(fault[0], sidecar, states(steps, "m" + sidecar)));
       }
-      if (fault.length > 2) {
+      for (int at = 2; at < fault.length; at += 2) {
         String labels = "{cluster='%s', alertname='%s', member='%s'}";
-        alerts.add(Map.of("labels", labels.formatted(fault[0], fault[2], fault[3]), "value", 1));
+        alerts.add(Map.of("labels", labels.formatted(fault[0], fault[at], fault[at + 1]), "value", 1));
       }
     }
     String firing = "ALERTS{alertstate='firing'}";
@@ -163,6 +164,23 @@ class AlertsOnTracesIT {
           new State(
               step.report(),
               tracker.update(step.evaluation(), step.report(), step.assessment(), member)));
+    }
+    // The sidecar confirms a danger for 30s, which a trace may not last.
+    Replay.Step end = steps.getLast();
+    for (int later = 5; later <= 35; later += 5) {
+      WatchReport report =
+          RecordBuilder.from(end.report())
+              .with("time", end.report().time().plusSeconds(later))
+              .build();
+      Problems problems = tracker.update(end.evaluation(), report, end.assessment(), member);
+      List<Problem> dangers =
+          problems.open().stream()
+              .filter(each -> each.id().kind() == Problem.Kind.IN_DANGER)
+              .toList();
+      if (!dangers.isEmpty()) {
+        Problems due = new Problems(problems.clusterId(), problems.sinceCommit(), dangers);
+        states.put(second(end) + later, new State(report, due));
+      }
     }
     State last = states.lastEntry().getValue();
     states.put(

@@ -69,7 +69,11 @@ class ChartIT {
   @Test
   void everySettingInValuesSchemaIsAcceptedBySidecar(@TempDir Path root) throws Exception {
     Map<String, String> texts =
-        Map.of("metrics-endpoints", "http://:2381", "canary-key", "canary", "server-name", "etcd");
+        Map.of(
+            "metrics-endpoints", "http://:2381",
+            "canary-key", "canary",
+            "server-name", "etcd",
+            "share", ":10579");
 
     List<String> values = new ArrayList<>();
     JsonNode schema = Yaml.read(Helm.CHART.resolve("values.schema.json"));
