@@ -51,8 +51,8 @@ import org.junit.jupiter.api.io.TempDir;
 class AlertsOnTracesIT {
 
   /**
-   * The test cases: a trace, a second of it, and the alerts that must fire, with their members.
-   * The sidecars keep reporting that second's problems until the fault is fixed.
+   * The test cases: a trace, a second of it, and the alerts that must fire, with their members. The
+   * sidecars keep reporting that second's problems until the fault is fixed.
    */
   private static final String FAULTS =
       """
@@ -100,7 +100,8 @@ class AlertsOnTracesIT {
       }
       for (int at = 2; at < fault.length; at += 2) {
         String labels = "{cluster='%s', alertname='%s', member='%s'}";
-        alerts.add(Map.of("labels", labels.formatted(fault[0], fault[at], fault[at + 1]), "value", 1));
+        alerts.add(
+            Map.of("labels", labels.formatted(fault[0], fault[at], fault[at + 1]), "value", 1));
       }
     }
     String firing = "ALERTS{alertstate='firing'}";
