@@ -32,6 +32,7 @@ import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.ProbeDelay;
 import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.json.ResultObject;
+import io.etcdprobe.testing.Sweep;
 import io.etcdprobe.watch.discovery.LocalMachine;
 import io.etcdprobe.watch.engine.ClusterProbe;
 import io.etcdprobe.watch.live.loop.Watch;
@@ -55,6 +56,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Checks the dependencies between modules, packages and features
  * (docs/development/architecture.md).
  */
+@Sweep
 class LayersTest {
 
   private static final String ROOT = "io.etcdprobe.";

@@ -21,6 +21,7 @@ import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.HistoryRecord;
 import io.etcdprobe.core.watch.history.RecordedFinding;
 import io.etcdprobe.testing.RecordBuilder;
+import io.etcdprobe.testing.Sweep;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Scripts what m1's sidecar sees, one report each second. Times are seconds. */
+@Sweep
 class AlertDelaysTest {
 
   private static final List<String> MEMBERS = List.of("m1", "m2", "m3");
