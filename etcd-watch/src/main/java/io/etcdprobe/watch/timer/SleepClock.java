@@ -59,6 +59,12 @@ public interface SleepClock extends NanoClock {
     } while (left > 0);
   }
 
+  /**
+   * Lets other threads that are waiting for this CPU run first. Only the real clock does, because
+   * on a busy CPU each call costs a time slice for each of them.
+   */
+  default void yieldCpu() {}
+
   /** The real clock. It reads {@code System.nanoTime} and parks threads to make them sleep. */
   final class SystemClock implements SleepClock {
 
@@ -108,6 +114,12 @@ public interface SleepClock extends NanoClock {
       if (due - System.nanoTime() > 0) {
         waking.cancel(false);
       }
+    }
+
+    @Override
+    @SuppressWarnings("ThreadPriorityCheck") // Only a hint. Correctness does not depend on it.
+    public void yieldCpu() {
+      Thread.yield();
     }
 
     @Override

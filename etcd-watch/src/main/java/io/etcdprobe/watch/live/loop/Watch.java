@@ -174,7 +174,7 @@ public final class Watch implements AutoCloseable {
     this.ownDelay = new SchedulingDelay(clock);
     this.quiet =
         new QuietPeriod(clock, options.eases() ? QuietPeriod.AFTER_NANOS : QuietPeriod.NEVER);
-    this.judge = new ClusterJudge(Watch::yieldCpu);
+    this.judge = new ClusterJudge(clock::yieldCpu);
     this.local = new LocalSampler(clock, quiet, machine);
     if (machine == null) {
       inputs.unlessReplayed(ownDelay::start);
@@ -544,7 +544,7 @@ public final class Watch implements AutoCloseable {
     window.members().stream()
         .filter(member -> member.endpoint().equals(first))
         .forEach(member -> timing = window.knownTiming(member));
-    yieldCpu();
+    clock.yieldCpu();
     Evaluation evaluation = judge.evaluate(window);
     lastEvaluation = evaluation;
     List<Finding> findings = evaluation.findings();
@@ -558,7 +558,7 @@ public final class Watch implements AutoCloseable {
     }
     local.saw(evaluation, localMember);
 
-    yieldCpu();
+    clock.yieldCpu();
     Details details = inputs.read(DETAILS, () -> details(window));
     climbing = details.climbing();
     busy =
@@ -691,15 +691,6 @@ public final class Watch implements AutoCloseable {
         .map(member -> URI.create(member.endpoint()))
         .findFirst()
         .orElse(options.endpoints().getFirst());
-  }
-
-  /**
-   * Lets other threads that are waiting for this CPU run first. This costs nothing if none are
-   * waiting.
-   */
-  @SuppressWarnings("ThreadPriorityCheck") // Only a hint. Correctness does not depend on it.
-  private static void yieldCpu() {
-    Thread.yield();
   }
 
   private ClusterWindow window(long now, Instant wall) {
