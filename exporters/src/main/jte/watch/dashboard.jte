@@ -22,6 +22,7 @@
 </div>
 @template.watch.findings(report)
 @if(week != null)
+  @template.watch.risk(week.ranking())
   @template.watch.week(week)
 @endif
 <h2>Details</h2>

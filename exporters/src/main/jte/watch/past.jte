@@ -1,21 +1,18 @@
 @import io.etcdprobe.export.html.Week
-@import io.etcdprobe.export.text.watch.HistoryText
+@import io.etcdprobe.export.text.risk.RiskSummary
 
 @param Week week
 !{var last = week.last();}
-@if(last != null || !week.risks().isEmpty())
+!{var risks = week.ranking().atRisk();}
+@if(last != null || !risks.isEmpty())
   <dl id="past" class="steps past">
     @if(last != null)
       <dt>Earlier</dt>
       <dd>@template.watch.incidentLine(last)</dd>
     @endif
-    @if(!week.risks().isEmpty())
+    @if(!risks.isEmpty())
       <dt class="remark">At risk</dt>
-      <dd>
-        @for(var risk : week.risks())
-          <div><b><bdi>${HistoryText.title(risk)}</bdi></b>: <bdi>${HistoryText.facts(risk, week.now())}</bdi></div>
-        @endfor
-      </dd>
+      <dd><a href="#risk"><bdi>${new RiskSummary(week.ranking()).headline()}</bdi></a></dd>
     @endif
   </dl>
 @endif

@@ -8,6 +8,7 @@ import io.etcdprobe.cli.disk.DiskCommand;
 import io.etcdprobe.cli.explain.ExplainCommand;
 import io.etcdprobe.cli.ioping.IopingHelp;
 import io.etcdprobe.cli.preflight.PreflightCommand;
+import io.etcdprobe.cli.risk.RiskCommand;
 import io.etcdprobe.cli.sidecar.SidecarCommand;
 import io.etcdprobe.cli.top.TopCommand;
 import io.etcdprobe.cli.usage.Aliases;
@@ -31,7 +32,6 @@ import picocli.CommandLine.Model.CommandSpec;
     page = "docs/README.md",
     examples = {
       "sudo etcd-probe check # check this node and its cluster",
-      "etcd-probe check --endpoints 10.0.0.1:2379 # check a remote cluster",
       "etcd-probe demo # try it without a cluster"
     })
 public final class EtcdProbe {
@@ -40,6 +40,7 @@ public final class EtcdProbe {
   private static final List<Class<?>> COMMANDS =
       List.of(
           CheckCommand.class,
+          RiskCommand.class,
           WatchCommand.class,
           TopCommand.class,
           DemoCommand.class,

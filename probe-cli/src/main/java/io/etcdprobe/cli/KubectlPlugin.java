@@ -5,6 +5,7 @@ import io.etcdprobe.cli.check.CheckCommand;
 import io.etcdprobe.cli.common.CommandHelp;
 import io.etcdprobe.cli.defrag.DefragCommand;
 import io.etcdprobe.cli.explain.ExplainCommand;
+import io.etcdprobe.cli.risk.RiskCommand;
 import io.etcdprobe.cli.settings.KubernetesOptions;
 import io.etcdprobe.cli.top.TopCommand;
 import io.etcdprobe.cli.watch.WatchCommand;
@@ -43,6 +44,7 @@ final class KubectlPlugin {
   static final List<Class<?>> COMMANDS =
       List.of(
           CheckCommand.class,
+          RiskCommand.class,
           WatchCommand.class,
           TopCommand.class,
           ExplainCommand.class,
@@ -52,7 +54,8 @@ final class KubectlPlugin {
   /** The options that select something other than pods, or that need a member's node. */
   private static final Pattern ELSEWHERE =
       Pattern.compile(
-          "--(endpoints|metrics-endpoints|no-discover|config|sidecar|local|history|replay|protect.*)");
+          "--(endpoints|metrics-endpoints|no-discover|config|sidecar|local|history|replay|protect.*"
+              + "|prometheus|select|token-file|header)");
 
   private static final Set<String> OF_EXPLAIN =
       Set.of(
@@ -101,7 +104,7 @@ final class KubectlPlugin {
                     : "statefulset/NAME (default: the only one in -n, or else the control plane)")
             .build());
     command.addMixin("kubernetes", CommandSpec.forAnnotatedObject(options));
-    if (explain || command.name().equals("check")) {
+    if (explain || Set.of("check", "risk").contains(command.name())) {
       options.sidecarsSuffice();
     } else {
       command.remove(command.findOption(KubernetesOptions.NODES));

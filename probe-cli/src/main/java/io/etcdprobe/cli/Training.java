@@ -71,7 +71,7 @@ public final class Training {
             "--cert=" + cluster.credentials(),
             "--key=" + cluster.credentials());
     for (String command :
-        List.of("check --duration=4s", "can-stop m2 --observe=0s", "top --scan-time=1s")) {
+        List.of("check --duration=4s", "can-stop m2 --observe=0s", "top --scan-time=1s", "risk")) {
       run(Stream.concat(Stream.of(command.split(" ", -1)), access.stream()).toArray(String[]::new));
     }
     explain(work);

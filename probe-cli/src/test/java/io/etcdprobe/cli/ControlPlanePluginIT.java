@@ -113,6 +113,8 @@ class ControlPlanePluginIT {
     // Without -v, the healthy rows share a line if a note fills the screen.
     assertThat(plugin("check", "--since=0s", "-v").text()).contains("3 of 3 members up");
     assertThat(scratch.resolve("etcd-m1.asked")).as("a tunnel to a member").doesNotExist();
+    Result risk = plugin("risk");
+    assertThat(risk.text()).as(risk.err()).contains("fsync mean", "m3", "of the sidecar's history");
 
     killNode(2);
     write("port-forward-probe-3.hangs", "");

@@ -126,6 +126,18 @@ class KubectlPluginIT {
 
   @Concurrent
   @Test
+  void ranksTheMembersFromTheirCounters() throws Exception {
+    startMembers();
+
+    Result result = plugin("risk", "-n", "shop", "--timeout=30s");
+
+    assertThat(result.text())
+        .contains("fsync mean", "m1", "m2", "m3", "The members' counters cover");
+    awaitNoTunnel();
+  }
+
+  @Concurrent
+  @Test
   void replaysARunWithoutKubectlAndRecordsNoPassword() throws Exception {
     startMembersWithPassword();
     cluster.member(2).kill();
@@ -270,7 +282,7 @@ class KubectlPluginIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"check", "watch", "top", "explain", "can-stop", "defrag"})
+  @ValueSource(strings = {"check", "risk", "watch", "top", "explain", "can-stop", "defrag"})
   void helpFitsOneScreenAndHasOnlyWhatAppliesToPods(String command) {
     Result help = ProbeProcess.inside("kubectl", command, "--help");
 

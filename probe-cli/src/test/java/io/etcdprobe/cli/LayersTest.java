@@ -109,6 +109,7 @@ class LayersTest {
         "cli.watch",
         "cli.sidecar"),
     EXPLAIN("core.explain", "logs", "export.text.explain", "cli.explain"),
+    RISK("core.risk", "logs.metrics.PrometheusMeasurements", "export.text.risk", "cli.risk"),
     PREFLIGHT("core.preflight", "preflight", "export.text.preflight", "cli.preflight"),
     CANSTOP("core.canstop", "export.text.canstop", "cli.canstop", "cli.gate"),
     DEFRAG("core.defrag", "export.text.defrag", "cli.defrag"),
@@ -190,6 +191,21 @@ class LayersTest {
               "a bundle has the log and the history, in a form that explain can read"),
           new Allowed(
               Feature.WATCH, List.of("core.explain"), "a watch and its alerts show the incidents"),
+          new Allowed(
+              Feature.CHECK, List.of("core.risk", "export.text.risk"), "check shows the ranking"),
+          new Allowed(
+              Feature.RISK,
+              List.of(
+                  "core.watch",
+                  "core.explain.Assessment",
+                  "core.explain.Incident",
+                  "watch.engine",
+                  "watch.live.loop",
+                  "cli.node",
+                  "logs.metrics"),
+              "risk reads a history, the counters or a Prometheus"),
+          new Allowed(
+              Feature.RISK, List.of("core.disk.forecast"), "risk and disk advise the same timing"),
           new Allowed(Feature.WATCH, List.of("cli.node"), "a sidecar measures for check"),
           new Allowed(
               Feature.EXPLAIN,

@@ -27,6 +27,7 @@ import io.etcdprobe.export.text.disk.DiskText;
 import io.etcdprobe.export.text.explain.ExplainText;
 import io.etcdprobe.export.text.ioping.IopingText;
 import io.etcdprobe.export.text.preflight.PreflightText;
+import io.etcdprobe.export.text.risk.RiskText;
 import io.etcdprobe.export.text.top.TopText;
 import io.etcdprobe.logs.log.EvidenceReader;
 import io.etcdprobe.watch.compress.Decompression;
@@ -238,6 +239,14 @@ final class Samples {
               "a member cannot be stopped, because another member is down",
               "sudo etcd-probe can-stop",
               replay("docs/samples/can-stop-no")),
+          new Sample(
+              "risk",
+              "one member's disk stalls every 15s, and another's has hung once",
+              "sudo etcd-probe risk",
+              saved(
+                  "risk",
+                  (result, style, out) ->
+                      out.append(new RiskText(DocumentType.RISK.read(result)).text(style)))),
           new Sample(
               "top",
               "the largest prefixes and the most written keys",

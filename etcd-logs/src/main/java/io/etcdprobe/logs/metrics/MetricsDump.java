@@ -50,6 +50,7 @@ public final class MetricsDump {
     void add(long nanos, double value);
   }
 
+  private final List<String> families;
   private final FamilyNames wanted;
   private final Map<String, ScrapedTarget> targets = new LinkedHashMap<>();
   private final Map<String, ProcessStarts> processes = new HashMap<>();
@@ -66,6 +67,12 @@ public final class MetricsDump {
     Set<String> all = new HashSet<>(families);
     all.add(EtcdMetric.PROCESS_START);
     wanted = new FamilyNames(all);
+    this.families = families.stream().sorted().toList();
+  }
+
+  /** Returns the metrics that were asked for, in alphabetical order. */
+  List<String> families() {
+    return families;
   }
 
   /** Records that the source returned incomplete data, and why. */

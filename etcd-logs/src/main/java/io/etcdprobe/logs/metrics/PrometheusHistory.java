@@ -1,9 +1,9 @@
 package io.etcdprobe.logs.metrics;
 
-import io.etcdprobe.core.explain.event.ScrapeEvents;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.ReadError.Kind;
 import io.etcdprobe.watch.client.parse.SourceException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,16 +21,19 @@ public final class PrometheusHistory {
 
   private static final long SECOND = 1_000_000_000L;
   private static final long STEP_NANOS = 1800 * SECOND;
+  private static final int POINTS = 288;
   private static final long MIN_STEP_NANOS = 60 * SECOND;
 
   /** The maximum number of clusters to list when the user must choose one. */
   private static final int NAMED_CLUSTERS = 5;
 
-  private static final List<String> FAMILIES = ScrapeEvents.FAMILIES.stream().sorted().toList();
-
   private final PrometheusServer server;
   private final String selector;
   private final MetricsDump dump;
+  private final List<String> families;
+
+  /** The time between the samples that the server selects; zero for the raw samples. */
+  private Duration resolution = Duration.ZERO;
 
   /**
    * Whether the server rejects regular expressions for metric names. Google's managed Prometheus
@@ -50,6 +53,7 @@ public final class PrometheusHistory {
     this.server = server;
     this.selector = selector.strip().replaceAll("^\\{|[,\\s]*\\}$", "");
     this.dump = dump;
+    families = dump.families();
   }
 
   /**
@@ -59,7 +63,16 @@ public final class PrometheusHistory {
    *     the message is one line for the user
    */
   public void read(long fromNanos, long toNanos) throws SourceException {
-    long step = STEP_NANOS;
+    read(fromNanos, toNanos, Duration.ZERO);
+  }
+
+  /**
+   * Works like {@link #read(long, long)}, but lets the server select the latest sample at each
+   * multiple of a time. That is enough for counters, and a week is then less data than a raw day.
+   */
+  void read(long fromNanos, long toNanos, Duration every) throws SourceException {
+    resolution = every;
+    long step = every.isZero() ? STEP_NANOS : POINTS * every.toNanos();
     long from = fromNanos;
     while (from < toNanos) {
       long to = Math.min(toNanos, from + step);
@@ -86,7 +99,7 @@ public final class PrometheusHistory {
       }
     } else {
       query(
-          "__name__=~\"(" + String.join("|", FAMILIES) + ")(_bucket|_sum|_count)?\"",
+          "__name__=~\"(" + String.join("|", families) + ")(_bucket|_sum|_count)?\"",
           from,
           to,
           targets);
@@ -102,8 +115,8 @@ public final class PrometheusHistory {
   /**
    * Returns the names of all series except histogram counts, which can be derived from the buckets.
    */
-  private static List<String> wholeNames() {
-    return FAMILIES.stream()
+  private List<String> wholeNames() {
+    return families.stream()
         .flatMap(family ->
             EtcdMetric.HISTOGRAMS.contains(family)
                     || EtcdMetric.HISTOGRAMS_BY_RECEIVER.contains(family)
@@ -140,8 +153,9 @@ public final class PrometheusHistory {
     }
   }
 
-  private static String range(String series, long from, long to) {
-    return series + "[" + Math.max(1, Math.ceilDiv(to - from, SECOND)) + "s]";
+  private String range(String series, long from, long to) {
+    String every = resolution.isZero() ? "" : ":" + resolution.toSeconds() + "s";
+    return series + "[" + Math.max(1, Math.ceilDiv(to - from, SECOND)) + "s" + every + "]";
   }
 
   /** Throws if the metrics come from several clusters, which must be analyzed separately. */

@@ -4,11 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.etcdprobe.core.common.limit.Status;
-import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.watch.history.History;
-import io.etcdprobe.core.watch.history.RiskFinder;
 import io.etcdprobe.core.watch.history.Roster;
 import io.etcdprobe.core.watch.history.WatchedCluster;
 import io.etcdprobe.core.watch.history.WeekBuilder;
@@ -207,11 +205,6 @@ class HistoryStoreTest {
 
     Double headroom = reports.getLast().of("m2").members().getFirst().headroom();
     assertThat(headroom).isCloseTo(1 - seconds, within(0.03));
-    // The alert fires at the headroom from which check warns.
-    assertThat(new RiskFinder(store.snapshot(), ElectionTiming.DEFAULT).judge(List.of("m1", "m2")))
-        .extracting(risk -> Objects.requireNonNull(risk.nearMiss()).stall().nanos() / 1e9)
-        .hasSize(seconds < RiskFinder.NEAR_MISS ? 0 : 1)
-        .allSatisfy(used -> assertThat(headroom).isCloseTo(1 - used, within(1e-6)));
   }
 
   @Test

@@ -1,17 +1,18 @@
 package io.etcdprobe.export.html;
 
+import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.text.Plural;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.explain.Assessment;
 import io.etcdprobe.core.explain.Incident;
-import io.etcdprobe.core.finding.MemberReport;
+import io.etcdprobe.core.risk.HistorySlots;
+import io.etcdprobe.core.risk.RiskPolicy;
+import io.etcdprobe.core.risk.RiskReport;
 import io.etcdprobe.core.timeline.Availability;
 import io.etcdprobe.core.timeline.Restart;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.HistoryInterval;
-import io.etcdprobe.core.watch.history.Risk;
-import io.etcdprobe.core.watch.history.RiskFinder;
 import io.etcdprobe.core.watch.sidecar.SidecarReport;
 import io.etcdprobe.export.text.watch.HistoryText;
 import java.math.BigDecimal;
@@ -42,7 +43,7 @@ public final class Week {
 
   private final History history;
   private final String query;
-  private final List<Risk> risks;
+  private final RiskReport ranking;
   private final Assessment assessment;
 
   /** All incidents and short stalls, newest first. */
@@ -57,10 +58,13 @@ public final class Week {
   public Week(History history, SidecarReport report, Map<String, Path> traces, String query) {
     this.history = history;
     this.query = query;
-    risks =
-        new RiskFinder(history, report.timing().timing())
-            .judge(report.watch().members().stream().map(MemberReport::name).toList());
     assessment = Assessment.of(history);
+    List<String> members = report.watch().memberNames();
+    ranking =
+        RiskPolicy.rank(
+            HistorySlots.of(history, assessment, members, report.timing()),
+            null,
+            Tool.version(report.version()));
     Map<String, Integer> taken = new HashMap<>();
     cards =
         Stream.concat(assessment.incidents().stream(), assessment.notes().stream())
@@ -91,18 +95,9 @@ public final class Week {
     return history.time();
   }
 
-  /** Returns the members at risk, the most urgent first, without a stall that the banner shows. */
-  public List<Risk> risks() {
-    return risks.stream().filter(risk -> !inBanner(risk)).toList();
-  }
-
-  private boolean inBanner(Risk risk) {
-    Risk.NearMiss near = risk.nearMiss();
-    return near != null
-        && Stream.concat(
-                Stream.ofNullable(last()),
-                cards.stream().filter(card -> card.ongoing() && !card.minor()))
-            .anyMatch(card -> card.incident().hasStall(risk.member(), near.stall().nanos()));
+  /** Returns the ranking of the members. */
+  public RiskReport ranking() {
+    return ranking;
   }
 
   /** Returns the leading incident of those that have ended, or null if there is none. */

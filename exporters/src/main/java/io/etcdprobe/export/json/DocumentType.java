@@ -20,6 +20,7 @@ import io.etcdprobe.core.finding.FindingsSummary;
 import io.etcdprobe.core.finding.ProtectionEvent;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.preflight.PreflightReport;
+import io.etcdprobe.core.risk.RiskReport;
 import io.etcdprobe.core.watch.heatmap.Heatmap;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.sidecar.SidecarStatus;
@@ -62,6 +63,9 @@ public record DocumentType<R extends Record>(String name, Class<R> type) {
   /** The results of {@code etcd-probe explain}. */
   public static final DocumentType<Explanation> EXPLAIN =
       new DocumentType<>("explain", Explanation.class);
+
+  /** The results of {@code etcd-probe risk}. */
+  public static final DocumentType<RiskReport> RISK = new DocumentType<>("risk", RiskReport.class);
 
   /** One line of the output of {@code etcd-probe watch}. */
   public static final DocumentType<WatchReport> WATCH =
@@ -111,6 +115,7 @@ public record DocumentType<R extends Record>(String name, Class<R> type) {
           DISK,
           PREFLIGHT,
           EXPLAIN,
+          RISK,
           TOP,
           WATCH,
           SIDECAR,

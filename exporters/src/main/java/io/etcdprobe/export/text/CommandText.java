@@ -43,10 +43,7 @@ public final class CommandText {
 
   /** Formats the heartbeat interval and election timeout as etcd flags, which take milliseconds. */
   public static String etcdFlags(ElectionTiming timing) {
-    return "--heartbeat-interval="
-        + timing.heartbeat().toMillis()
-        + " --election-timeout="
-        + timing.election().toMillis();
+    return String.join(" ", timing.flags());
   }
 
   /** Returns a step that shows {@link #etcdFlags} in place of a command. */

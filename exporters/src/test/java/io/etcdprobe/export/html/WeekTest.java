@@ -41,6 +41,7 @@ class WeekTest {
     History history =
         Weeks.of(
             Weeks.incident(EARLIER, true, STALL),
+            Weeks.incident(NOW.minusSeconds(3600), true, Weeks.stall("m3", Severity.INFO, 0.7)),
             Weeks.incident(NOW.minusSeconds(60), true, Weeks.stall("m3", Severity.INFO, 0.7)));
 
     assertThat(banner(SidecarReports.healthy(), history))
@@ -48,8 +49,7 @@ class WeekTest {
             "All 3 members are healthy",
             "Earlier CRITICAL m1: disk stalls (2h3m ago) stalled for 25s at 01:00:00 UTC,"
                 + " while dd (pod jobs/backup) wrote 28 MB/s",
-            "At risk m3's longest stall in the last day used 70% of the election timeout")
-        .doesNotContain("m1's longest stall");
+            "At risk m3 is the most likely to cause an election: its disk stalled 2 times in");
     assertThat(banner(SidecarReports.healthy(), Weeks.quiet()))
         .doesNotContain("Earlier", "At risk");
   }
@@ -144,7 +144,14 @@ class WeekTest {
         RecordBuilder.from(record(failing.state())).with("periods", List.of(failing)).build();
     HistoryInterval tested =
         new HistoryInterval(
-            EARLIER, EARLIER.plusSeconds(10), "", Map.of(), null, List.of(), Duration.ofSeconds(2));
+            EARLIER,
+            EARLIER.plusSeconds(10),
+            "",
+            Map.of(),
+            null,
+            List.of(),
+            Duration.ofSeconds(2),
+            null);
     History history = new History(NOW, List.of(tested), List.of(record));
 
     assertThat(new Week(history, SidecarReports.healthy(), Map.of(), "").availability())
@@ -181,7 +188,8 @@ class WeekTest {
     List<HistoryInterval> watched =
         Stream.of(EARLIER, EARLIER.plus(length).plusSeconds(90))
             .map(from ->
-                new HistoryInterval(from, from.plus(length), "", Map.of(), null, List.of(), length))
+                new HistoryInterval(
+                    from, from.plus(length), "", Map.of(), null, List.of(), length, null))
             .toList();
     History history = new History(NOW, watched, List.of(record(MemberPeriod.State.FAILING)));
     Week week = new Week(history, SidecarReports.healthy(), Map.of(), "");
@@ -205,7 +213,8 @@ class WeekTest {
   private static String availability(HistoryRecord... records) {
     Duration length = HistoryInterval.LENGTH;
     HistoryInterval tested =
-        new HistoryInterval(EARLIER, EARLIER.plus(length), "", Map.of(), null, List.of(), length);
+        new HistoryInterval(
+            EARLIER, EARLIER.plus(length), "", Map.of(), null, List.of(), length, null);
     History history = new History(NOW, List.of(tested), List.of(records));
     return new Week(history, SidecarReports.healthy(), Map.of(), "").availability();
   }

@@ -138,7 +138,8 @@ class ReasonRecordingsTest {
         .filteredOn(each -> each.hasNonNull("cause"))
         .extracting(each -> each.path("member").asText())
         .containsOnly(members.split(" "));
-    assertThat(result.at("/earlier/risks")).isEmpty();
+    assertThat(result.at("/earlier/risks").findValuesAsText("member"))
+        .isSubsetOf(members.split(" "));
   }
 
   @Test

@@ -12,9 +12,13 @@ import io.etcdprobe.core.check.Retrospect;
 import io.etcdprobe.core.common.json.Json;
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.explain.Assessment;
 import io.etcdprobe.core.explain.LookbackPeriod;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.risk.HistorySlots;
+import io.etcdprobe.core.risk.RiskPolicy;
+import io.etcdprobe.core.risk.RiskSteps;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.HistoryInterval;
 import io.etcdprobe.core.watch.history.HistoryRecord;
@@ -22,7 +26,6 @@ import io.etcdprobe.core.watch.history.HistoryRecorder;
 import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
 import io.etcdprobe.export.text.check.ClusterChecklist;
 import io.etcdprobe.export.text.check.PastText;
-import io.etcdprobe.export.text.watch.HistoryText;
 import io.etcdprobe.watch.trace.Replay;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -74,7 +77,12 @@ class ForeignStepsTest implements HistoryRecorder.Listener {
         new PastText(CheckReport.of(tool, WatchReport.unknown(history.time()), "").with(past))
             .describe(null, "")
             .next());
-    past.risks().forEach(risk -> steps.addAll(HistoryText.next(risk, false)));
+    RiskPolicy.rank(
+            HistorySlots.of(history, Assessment.of(history), List.of(), MemberTiming.ASSUMED),
+            null,
+            tool)
+        .members()
+        .forEach(member -> steps.addAll(RiskSteps.fix(member, false)));
     Assessment.of(history)
         .incidents()
         .forEach(incident -> incident.culprit().ifPresent(each -> steps.addAll(each.advice())));

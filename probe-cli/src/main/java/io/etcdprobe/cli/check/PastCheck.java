@@ -9,8 +9,8 @@ import io.etcdprobe.cli.settings.Target;
 import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.check.PastReport;
 import io.etcdprobe.core.check.Retrospect;
+import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stall.Throttling;
-import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.explain.LookbackPeriod;
 import io.etcdprobe.core.explain.MemberLog;
@@ -20,10 +20,15 @@ import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.member.MetricsReading;
+import io.etcdprobe.core.risk.MetricSlots;
+import io.etcdprobe.core.risk.RiskPolicy;
+import io.etcdprobe.core.risk.RiskReport;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.pod.PodReadings;
 import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
 import io.etcdprobe.export.text.check.PastText;
+import io.etcdprobe.export.text.check.RiskLine;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.logs.local.LocalLog;
 import io.etcdprobe.watch.discovery.LocalEtcd;
@@ -120,13 +125,14 @@ record PastCheck(
       WatchReport shown, Function<WatchReport, CheckReport> checklist, ClusterProbe probe)
       throws InterruptedException {
     WatchReport all = probe.latest();
-    List<ProcessTotals> totals = Retrospect.totals(all, probe.pastMetrics());
+    Map<String, MetricsReading> pages = probe.pastMetrics();
+    List<ProcessTotals> totals = Retrospect.totals(all, pages);
     String localName = probe.watch().localMember();
     String member = member(localName, probe.onNode());
     MemberLog log = readLog(shown.time(), all, localName);
     return log == null
-        ? judge(checklist.apply(shown), all, totals, null, member)
-        : judge(checklist.apply(log.addTo(shown)), log.addTo(all), totals, log, member);
+        ? judge(checklist.apply(shown), all, totals, pages, null, member)
+        : judge(checklist.apply(log.addTo(shown)), log.addTo(all), totals, pages, log, member);
   }
 
   /**
@@ -143,7 +149,7 @@ record PastCheck(
       boolean onNode)
       throws InterruptedException {
     MemberLog log = readLog(present.time(), all, localName);
-    return judge(present, all, totals, log, member(localName, onNode));
+    return judge(present, all, totals, Map.of(), log, member(localName, onNode));
   }
 
   /** In a sidecar's pod, the member is on this node although its process is not visible. */
@@ -183,14 +189,14 @@ record PastCheck(
   CheckReport lookBack(CheckReport present, String member) throws InterruptedException {
     WatchReport all =
         Objects.requireNonNullElse(present.watch(), WatchReport.unknown(present.time()));
-    return judge(present, all, List.of(), null, member);
+    return judge(present, all, List.of(), Map.of(), null, member);
   }
 
   /** Adds what a sidecar's history shows, with steps for someone who may not be on its node. */
   CheckReport lookBack(CheckReport present, SidecarVerdict sidecar, URI page)
       throws InterruptedException {
     String member = sidecar.member();
-    return new PastText(judge(present, sidecar.watch(), List.of(), null, member))
+    return new PastText(judge(present, sidecar.watch(), List.of(), Map.of(), null, member))
         .through(page + "/", member);
   }
 
@@ -198,6 +204,7 @@ record PastCheck(
       CheckReport present,
       WatchReport all,
       List<ProcessTotals> totals,
+      Map<String, MetricsReading> pages,
       @Nullable MemberLog log,
       String member)
       throws InterruptedException {
@@ -216,25 +223,26 @@ record PastCheck(
             period.apply(present.time()),
             pods == null ? List.of() : pods.starts(),
             throttling == null ? null : new ThrottledMember(member, throttling, present.time()));
-    ElectionTiming timing =
-        all.members().stream()
-            .flatMap(each -> Stream.ofNullable(each.timing()))
-            .map(MemberTiming::timing)
-            .findFirst()
-            .orElse(ElectionTiming.DEFAULT);
+    MemberTiming timing = all.memberTiming();
+    RiskReport recorded = earlier.ranking(all.memberNames(), timing, present.tool());
+    RiskReport ranking =
+        recorded.status() == Status.UNKNOWN
+            ? RiskPolicy.rank(
+                MetricSlots.ofCounters(pages, all.memberNames(), timing, present.time()),
+                null,
+                present.tool())
+            : recorded;
     List<String> shown = names(Objects.requireNonNullElse(present.watch(), all));
     PastReport past =
         earlier.report(
-            totals,
-            all.known(),
-            earlier.risks(names(all), timing),
-            name -> !localOnly || shown.contains(name));
+            totals, all.known(), recorded.atRisk(), name -> !localOnly || shown.contains(name));
     CheckReport report =
         new PastText(present.with(past))
             .describe(
                 log,
                 member,
                 name -> name.equals(member) || (pods != null && pods.hasReportOf(name)));
+    report = new RiskLine(ranking).addTo(report);
     return found.problem() == null || !onNode
         ? report
         : new PastText(report).withHistoryProblem(found.problem());

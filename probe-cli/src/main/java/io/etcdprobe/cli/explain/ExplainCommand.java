@@ -12,6 +12,7 @@ import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.common.Version;
 import io.etcdprobe.cli.settings.HistoryOption;
 import io.etcdprobe.cli.settings.KubernetesOptions;
+import io.etcdprobe.cli.settings.PrometheusOptions;
 import io.etcdprobe.cli.settings.TimingOptions;
 import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.text.OneLine;
@@ -96,7 +97,6 @@ public final class ExplainCommand extends ProbeCommand implements KubernetesOpti
 
   private static final String STANDARD_INPUT = "-";
   private static final Duration LOG_LIMIT = Duration.ofSeconds(30);
-  private static final Duration LONGEST_QUERY = Duration.ofDays(31);
 
   @Parameters(
       paramLabel = "SOURCE",
@@ -126,6 +126,7 @@ public final class ExplainCommand extends ProbeCommand implements KubernetesOpti
 
   @Mixin private final HistoryOption history = new HistoryOption();
   @Mixin private final PrometheusOptions prometheus = new PrometheusOptions();
+  @Mixin private final PrometheusLogin login = new PrometheusLogin();
 
   @Mixin private final TimingOptions timing = new TimingOptions();
 
@@ -189,7 +190,7 @@ public final class ExplainCommand extends ProbeCommand implements KubernetesOpti
       }
       read(reader);
       if (prometheus.given()) {
-        reader.read(prometheus.server(), prometheus.selector());
+        reader.read(login.server(prometheus), prometheus.selector());
       }
       Explanation explanation = reader.explain(Version.number());
       return kernel == null ? explanation : kernel.addTo(explanation);
@@ -392,12 +393,8 @@ public final class ExplainCommand extends ProbeCommand implements KubernetesOpti
         throw new UsageException(
             "--prometheus needs a start time. Add --since, for example --since 3h.");
       }
-      if (Duration.between(first, last == null ? now : last).compareTo(LONGEST_QUERY) > 0) {
-        throw new UsageException(
-            option
-                + ": a range of more than 31 days would overload Prometheus. Use a shorter one.");
-      }
       last = last == null ? now : last;
+      PrometheusOptions.checkRange(option, first, last);
     }
     return new EvidenceReader.Given(
         ofZone,

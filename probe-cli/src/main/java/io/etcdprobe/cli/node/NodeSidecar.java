@@ -36,6 +36,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
@@ -105,7 +106,7 @@ public final class NodeSidecar {
    * @param parsed completes after that, without a failure
    */
   record Request(
-      long sentNanos, CompletableFuture<?> received, CompletableFuture<Response> parsed) {
+      long sentNanos, CompletableFuture<byte[]> received, CompletableFuture<Response> parsed) {
 
     /** Returns the response if it is received within {@link SidecarSocket#LIMIT}, or already is. */
     Response await() {
@@ -149,10 +150,27 @@ public final class NodeSidecar {
     return asked;
   }
 
+  /**
+   * Returns the sidecar's report in any state, for a command that wants its history. Waits up to
+   * 10s.
+   */
+  public Optional<NodeReport> anyReport() {
+    request
+        .received()
+        .handle((_, _) -> true)
+        .completeOnTimeout(false, CONFIRMING.toNanos(), TimeUnit.NANOSECONDS)
+        .join();
+    return request.received().state() == Future.State.SUCCESS
+        ? NodeReport.parse(request.received().resultNow())
+        : Optional.empty();
+  }
+
   private Request send() {
     if (directory == null) {
-      CompletableFuture<Response> none = CompletableFuture.completedFuture(Response.NONE);
-      return new Request(System.nanoTime(), none, none);
+      return new Request(
+          System.nanoTime(),
+          CompletableFuture.completedFuture(new byte[0]),
+          CompletableFuture.completedFuture(Response.NONE));
     }
     Instant sent = Instant.now();
     CompletableFuture<byte[]> received = SidecarSocket.ask(directory, OPEN);

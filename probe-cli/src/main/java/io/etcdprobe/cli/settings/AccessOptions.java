@@ -3,6 +3,7 @@ package io.etcdprobe.cli.settings;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.common.UsesEnvironment;
 import io.etcdprobe.fsync.ProbeException;
+import io.etcdprobe.logs.metrics.PrometheusServer;
 import io.etcdprobe.watch.client.access.Access;
 import io.etcdprobe.watch.client.access.AccessException;
 import io.etcdprobe.watch.client.access.Credentials;
@@ -206,6 +207,22 @@ public final class AccessOptions extends UsesEnvironment implements KubernetesOp
    */
   public Credentials credentials() throws ProbeException, UsageException {
     return credentials(settings(Map.of()), false);
+  }
+
+  /** Returns a Prometheus server that these options connect to. Ignores etcdctl's variables. */
+  public PrometheusServer server(PrometheusOptions prometheus)
+      throws UsageException, AccessException {
+    Access access =
+        new Access(
+            options.get(ClusterOptions.CACERT),
+            options.get(ClusterOptions.CERT),
+            options.get(ClusterOptions.KEY),
+            null,
+            options.get(ClusterOptions.USER),
+            null,
+            options.get(ClusterOptions.PASSWORD_FILE));
+    boolean timed = options.given().containsKey(ClusterOptions.TIMEOUT);
+    return prometheus.server(access, insecure, timed ? timeout() : PrometheusOptions.TIMEOUT);
   }
 
   /** Creates the data sources for reading from members. */

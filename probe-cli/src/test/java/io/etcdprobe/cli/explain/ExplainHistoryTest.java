@@ -217,7 +217,8 @@ class ExplainHistoryTest {
             Map.of(),
             null,
             List.of(transfer),
-            Duration.ZERO);
+            Duration.ZERO,
+            null);
     append("latency-2026-12-01.jsonl", new History(interval.to(), List.of(interval), List.of()));
     assertThat(explain()).startsWith("OK No incident");
   }

@@ -80,7 +80,8 @@ class NodeSidecarTest {
     assertThat(new NodeSidecar.Request(overdue, new CompletableFuture<>(), parsing).await())
         .isEqualTo(NodeSidecar.Response.SILENT);
     assertThat(
-            new NodeSidecar.Request(overdue, CompletableFuture.completedFuture(""), parsing)
+            new NodeSidecar.Request(
+                    overdue, CompletableFuture.completedFuture(new byte[0]), parsing)
                 .await())
         .isEqualTo(response);
   }

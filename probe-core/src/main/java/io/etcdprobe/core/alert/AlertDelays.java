@@ -12,12 +12,12 @@ import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.risk.RiskPolicy;
 import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.core.timeline.Restart;
 import io.etcdprobe.core.timeline.Timeline;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.RecordedFinding;
-import io.etcdprobe.core.watch.history.RiskFinder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -489,7 +489,7 @@ final class AlertDelays {
     return report.members().stream()
         .filter(each -> longest == 0 && lead.cause().stalls() && each.name().equals(lead.member()))
         .filter(
-            each -> Objects.requireNonNullElse(each.headroom(), 1.0) <= 1 - RiskFinder.NEAR_MISS)
+            each -> Objects.requireNonNullElse(each.headroom(), 1.0) <= 1 - RiskPolicy.NEAR_MISS)
         .flatMap(each -> Stream.ofNullable(each.longestStallNanos()))
         .findFirst()
         .map(nanos -> ". The longest stall in the last day took " + LatencyText.of(nanos))

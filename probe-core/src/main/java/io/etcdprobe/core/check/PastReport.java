@@ -10,7 +10,6 @@ import io.etcdprobe.core.explain.MemberLog;
 import io.etcdprobe.core.explain.Verdict;
 import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.timeline.Restart;
-import io.etcdprobe.core.watch.history.Risk;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -58,6 +57,13 @@ public record PastReport(
   private static final int GAPS = 3;
 
   private static final Duration QUIET = Duration.ofSeconds(10);
+
+  /**
+   * A member at risk. {@code etcd-probe risk} has the details.
+   *
+   * @param member the member's name
+   */
+  public record Risk(String member) {}
 
   /** A source of the past. */
   public enum Source implements Keyed {

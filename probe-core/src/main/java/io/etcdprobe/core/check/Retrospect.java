@@ -2,9 +2,11 @@ package io.etcdprobe.core.check;
 
 import io.etcdprobe.core.check.PastReport.Coverage;
 import io.etcdprobe.core.check.PastReport.Source;
+import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.explain.Assessment;
 import io.etcdprobe.core.explain.Confidence;
 import io.etcdprobe.core.explain.CountedProblem;
@@ -24,13 +26,15 @@ import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.MetricsReading;
+import io.etcdprobe.core.risk.HistorySlots;
+import io.etcdprobe.core.risk.MemberRisk;
+import io.etcdprobe.core.risk.RiskPolicy;
+import io.etcdprobe.core.risk.RiskReport;
 import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.core.timeline.MemberPeriod;
 import io.etcdprobe.core.timeline.Restart;
 import io.etcdprobe.core.timeline.Timeline;
 import io.etcdprobe.core.watch.history.History;
-import io.etcdprobe.core.watch.history.Risk;
-import io.etcdprobe.core.watch.history.RiskFinder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -100,11 +104,11 @@ public record Retrospect(
    *
    * @param totals the counters of the members, without a problem of the present
    * @param members the size of the cluster
-   * @param risks the members at risk, from {@link #risks}
+   * @param risks the members at risk, from {@link #ranking}
    * @param shown selects them by their member, which may be {@code cluster}
    */
   public PastReport report(
-      List<ProcessTotals> totals, int members, List<Risk> risks, Predicate<String> shown) {
+      List<ProcessTotals> totals, int members, List<MemberRisk> risks, Predicate<String> shown) {
     List<CountedProblem> ofEtcd = CountedProblems.judge(totals, members, period);
     List<CountedProblem> counted = throttled == null ? ofEtcd : throttled.addTo(ofEtcd);
     Explanation read = log == null ? null : log.explanation();
@@ -171,9 +175,7 @@ public record Retrospect(
             assessment.planned().stream()
                 .filter(each -> each.to().isAfter(from()) && shown.test(each.member()))
                 .toList(),
-            risks.stream()
-                .filter(risk -> shown.test(risk.member()) && isNew(risk, all, warnings))
-                .toList())
+            risks.stream().map(MemberRisk::name).filter(shown).map(PastReport.Risk::new).toList())
         .judged(now(), blind);
   }
 
@@ -259,9 +261,10 @@ public record Retrospect(
     return totals;
   }
 
-  /** Returns the members at risk. If the user chose the period, older stalls don't count. */
-  public List<Risk> risks(List<String> members, ElectionTiming timing) {
-    return new RiskFinder(period.chosen() ? history.since(from()) : history, timing).judge(members);
+  /** Ranks the members from the history. If the user chose the period, older data doesn't count. */
+  public RiskReport ranking(List<String> members, MemberTiming timing, Tool tool) {
+    History part = period.chosen() ? history.since(from()) : history;
+    return RiskPolicy.rank(HistorySlots.of(part, Assessment.of(part), members, timing), null, tool);
   }
 
   private boolean isPlannedStart(CountedProblem problem, List<Restart> planned) {
@@ -362,23 +365,6 @@ public record Retrospect(
               case SLOW_FSYNCS -> false;
               default -> ownLog;
             });
-  }
-
-  /**
-   * Returns whether a risk adds something to the result. It does not if a warning already shows its
-   * stall. Nor does it if m1 only seemed to stall, because the node that measured it was cut off.
-   */
-  private boolean isNew(Risk risk, List<Incident> all, List<Incident> warnings) {
-    Risk.NearMiss near = risk.nearMiss();
-    return near == null
-        || (present.stream()
-                .noneMatch(now -> now.member().equals(risk.member()) && now.cause().stalls())
-            && all.stream()
-                .filter(each ->
-                    each.member().equals(risk.member())
-                        ? warnings.contains(each)
-                        : each.cause() == Cause.NETWORK_PARTITION)
-                .noneMatch(each -> each.hasStall(risk.member(), near.stall().nanos())));
   }
 
   private List<Coverage> coverage(List<ProcessTotals> totals) {

@@ -7,6 +7,7 @@ import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.json.MaybeUnknown;
 import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.common.timing.StallRanking;
 import io.etcdprobe.core.member.ApiServer;
 import io.etcdprobe.core.timeline.Harm;
@@ -365,6 +366,23 @@ public record WatchReport(
   /** Returns the suspected problems that have not yet lasted long enough to be findings. */
   public List<Finding> unconfirmed() {
     return doubts.stream().flatMap(doubt -> Stream.ofNullable(doubt.suspected())).toList();
+  }
+
+  /** Returns the names of all members, also of those that are not watched. */
+  public List<String> memberNames() {
+    return Stream.concat(
+            members.stream().map(MemberReport::name),
+            unwatched.stream().filter(UnwatchedMember::isMember).map(UnwatchedMember::name))
+        .distinct()
+        .toList();
+  }
+
+  /** Returns the timing of the first member that was evaluated, or etcd's defaults. */
+  public MemberTiming memberTiming() {
+    return members.stream()
+        .flatMap(each -> Stream.ofNullable(each.timing()))
+        .findFirst()
+        .orElse(MemberTiming.ASSUMED);
   }
 
   /** Returns the members' longest stalls, for choosing a new leader. */

@@ -13,10 +13,8 @@ import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.explain.CountedProblem;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.MemberLog;
-import io.etcdprobe.core.explain.Verdict;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.watch.history.Risk;
 import io.etcdprobe.export.text.explain.CounterText;
 import io.etcdprobe.export.text.watch.HistoryText;
 import java.time.Instant;
@@ -64,7 +62,7 @@ public record PastText(CheckReport present) {
   }
 
   /**
-   * Returns the result with the rows and the words for its earlier problems and members at risk.
+   * Returns the result with the rows and the words for its earlier problems.
    *
    * @param log the local member's log; null if there is no local member
    * @param local the name of the member on this machine; empty if there is none
@@ -112,18 +110,10 @@ public record PastText(CheckReport present) {
       rows.add(new Item(Topic.LOG, null, log.problem()));
     }
     CheckReport report = present.withRows(rows);
-    if (report.lead() == Lead.PRESENT) {
+    if (report.lead() != Lead.EARLIER) {
       return report;
     }
     String unknown = past.present() == Status.OK ? "" : ". " + present.headline();
-    if (report.lead() == Lead.RISK) {
-      Risk risk = past.risks().getFirst();
-      List<Step> next = HistoryText.next(risk, recorded.test(risk.member()));
-      return report.withLead(
-          HistoryText.title(risk) + unknown,
-          HistoryText.impact(risk),
-          Step.concat(next, List.of(IncidentRow.CONFIRM)));
-    }
     String now =
         (past.over() && unknown.isEmpty() ? ". It is fine now" : ". It may not be over") + unknown;
     Incident first = past.first().orElse(null);
@@ -177,44 +167,24 @@ public record PastText(CheckReport present) {
                     == watch.cluster().size()));
   }
 
-  /** Returns one row for all earlier incidents and risks, so that a present problem stands out. */
+  /** Returns one row for all earlier incidents, so that a present problem stands out. */
   private List<Item> summary(PastReport past) {
     List<String> titles =
         Stream.concat(
                 past.warnings().stream().map(each -> text(each).title()),
                 counts(past, Status.WARNING).map(this::title))
             .toList();
-    List<String> parts = new ArrayList<>();
-    if (!titles.isEmpty()) {
-      parts.add(
-          titles.getFirst() + (titles.size() > 1 ? " (and " + (titles.size() - 1) + " more)" : ""));
-    }
-    if (!past.risks().isEmpty()) {
-      parts.add(
-          "at risk: " + WordList.of(past.risks().stream().map(Risk::member).distinct().toList()));
-    }
-    return parts.isEmpty()
+    String more = titles.size() > 1 ? " (and " + (titles.size() - 1) + " more)" : "";
+    return titles.isEmpty()
         ? List.of()
-        : List.of(new Item(Topic.EARLIER, Status.WARNING, String.join("; ", parts)));
+        : List.of(new Item(Topic.EARLIER, Status.WARNING, titles.getFirst() + more));
   }
 
   /** Returns the rows for the past of a cluster that works now. */
   private List<Item> earlier(PastReport past) {
-    List<Item> rows =
-        new ArrayList<>(
-            past.status() == Status.WARNING
-                ? warnings(past)
-                : List.of(new Item(Topic.EARLIER, past.status(), withoutWarning(past))));
-    for (Risk risk : past.risks()) {
-      boolean leads = present.lead() == Lead.RISK && risk.equals(past.risks().getFirst());
-      String facts = HistoryText.facts(risk, present.time());
-      rows.add(
-          new Item(
-              Topic.RISK,
-              Verdict.AT_RISK,
-              (leads ? risk.member() : HistoryText.title(risk)) + ": " + facts));
-    }
-    return rows;
+    return past.status() == Status.WARNING
+        ? warnings(past)
+        : List.of(new Item(Topic.EARLIER, past.status(), withoutWarning(past)));
   }
 
   /**

@@ -5,7 +5,6 @@ import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.WaitReason;
-import io.etcdprobe.core.common.text.Plural;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Contributor;
@@ -14,8 +13,6 @@ import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.Remedies;
 import io.etcdprobe.core.timeline.Restart;
 import io.etcdprobe.core.watch.history.RecordedFinding;
-import io.etcdprobe.core.watch.history.RecordedStall;
-import io.etcdprobe.core.watch.history.Risk;
 import io.etcdprobe.export.text.CulpritText;
 import io.etcdprobe.export.text.WaitText;
 import java.time.Duration;
@@ -23,14 +20,11 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Describes the incidents and risks in a sidecar's history. */
+/** Describes the incidents in a sidecar's history. */
 public final class HistoryText {
 
   /** Says why a member that was down gets no verdict. */
@@ -44,8 +38,6 @@ public final class HistoryText {
 
   private static final DateTimeFormatter DATE =
       DateTimeFormatter.ofPattern("MMM d", Locale.US).withZone(ZoneOffset.UTC);
-  private static final DateTimeFormatter MINUTE =
-      DateTimeFormatter.ofPattern("HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
   /** The times of a stall's start and end are uncertain by this much, because they are polled. */
   private static final Duration POLLING = Duration.ofSeconds(10);
@@ -107,126 +99,6 @@ public final class HistoryText {
   private static String load(@Nullable Finding finding) {
     String load = finding == null ? "" : CulpritText.mainLoad(finding);
     return load.isEmpty() ? "" : ", while " + load;
-  }
-
-  /**
-   * Returns the member and the observation, such as {@code m2 stalls every day at about 03:00 UTC}.
-   */
-  public static String title(Risk risk) {
-    Risk.NearMiss near = risk.nearMiss();
-    Risk.Recurrence daily = risk.recurrence();
-    if (near != null) {
-      double used = (double) near.stall().nanos() / near.election().toNanos();
-      return risk.member()
-          + "'s longest stall in the last day "
-          + (used < 0.995 ? "used " + ValueText.percent(used) + " of" : "exceeded")
-          + " the election timeout";
-    }
-    if (daily != null) {
-      return "%s stalls %s at about %s"
-          .formatted(
-              risk.member(),
-              daily.stalls().size() == daily.days() ? "every day" : "on most days",
-              MINUTE.format(daily.stalls().getLast().at()));
-    }
-    return risk.member() + "'s disk has become slower";
-  }
-
-  /** Returns the measurements behind {@link #title(Risk)}. */
-  public static String facts(Risk risk, Instant now) {
-    Risk.NearMiss near = risk.nearMiss();
-    Risk.Recurrence daily = risk.recurrence();
-    if (near != null) {
-      RecordedStall stall = near.stall();
-      return "stalled for %s (election timeout %s) at %s%s"
-          .formatted(
-              LatencyText.of(stall.nanos()),
-              LatencyText.of(near.election().toNanos()),
-              stall.finding() == null
-                  ? "about " + MINUTE.format(stall.at()) + date(stall.at(), now)
-                  : time(stall.at(), now),
-              reason(stall.finding()) + load(stall.finding()));
-    }
-    if (daily != null) {
-      return "on %d of the last %d days, for up to %s%s"
-          .formatted(
-              daily.stalls().size(),
-              daily.days(),
-              LatencyText.of(
-                  daily.stalls().stream().mapToLong(RecordedStall::nanos).max().orElse(0)),
-              dailyLoad(daily, finding(risk)));
-    }
-    Risk.Decline decline = Objects.requireNonNull(risk.decline());
-    return "mean fsync %s in the last day, %s at a similar load %s ago, and at most %s on its peers"
-        .formatted(
-            LatencyText.of(decline.nowNanos()),
-            LatencyText.of(decline.beforeNanos()),
-            Plural.of(decline.daysAgo(), "day"),
-            LatencyText.of(decline.peersNanos()));
-  }
-
-  /** Names the load of one day, and says which day unless it was the same on all of them. */
-  private static String dailyLoad(Risk.Recurrence daily, @Nullable Finding named) {
-    if (named == null || named.contributors().isEmpty()) {
-      return "";
-    }
-    Contributor load = named.contributors().getFirst();
-    boolean always =
-        daily.stalls().stream()
-            .map(RecordedStall::finding)
-            .allMatch(
-                each -> each != null && each.contributors().stream().anyMatch(load::isSameAs));
-    return always
-        ? load(named)
-        : ", on " + DATE.format(named.since()) + " while " + CulpritText.mainLoad(named);
-  }
-
-  /** Returns a sentence about what the risk can lead to, or "" if that is not known. */
-  public static String impact(Risk risk) {
-    return risk.decline() != null
-        ? ""
-        : "A leader that stalls for about the election timeout loses the leadership, and writes"
-            + " wait meanwhile.";
-  }
-
-  private static String reason(@Nullable Finding finding) {
-    StallReason reason = finding == null ? null : finding.reason();
-    // The load that follows says more than a busy device.
-    return reason == null || reason.kind() == WaitReason.BUSY_DEVICE
-        ? ""
-        : ", because " + reason.text("etcd");
-  }
-
-  /** Returns the finding of the risk's latest stall. One that names a process is preferred. */
-  private static @Nullable Finding finding(Risk risk) {
-    Risk.NearMiss near = risk.nearMiss();
-    Risk.Recurrence daily = risk.recurrence();
-    List<RecordedStall> stalls =
-        near != null ? List.of(near.stall()) : daily != null ? daily.stalls() : List.of();
-    return stalls.reversed().stream()
-        .flatMap(stall -> Stream.ofNullable(stall.finding()))
-        .min(Comparator.comparing(finding -> finding.contributors().isEmpty()))
-        .orElse(null);
-  }
-
-  /**
-   * Returns what to do about a risk.
-   *
-   * @param local whether the member runs on this machine
-   */
-  public static List<Step> next(Risk risk, boolean local) {
-    Finding finding = finding(risk);
-    List<Step> steps = new ArrayList<>();
-    if (risk.recurrence() != null && (finding == null || finding.contributors().isEmpty())) {
-      steps.add(
-          Step.of(
-              "Look for a job at that time on "
-                  + Step.name(risk.member())
-                  + " or its storage, such as a backup."));
-    }
-    steps.addAll(
-        finding == null ? List.of(measureDisk(risk.member(), local)) : next(finding, local));
-    return steps;
   }
 
   /** Returns a phrase such as {@code m1 rebooted, 48s, quorum kept, at 03:15:02 UTC}. */
@@ -296,7 +168,7 @@ public final class HistoryText {
     boolean device =
         reason == null || reason.kind() == WaitReason.DEVICE || reason.kind() == WaitReason.DISK;
     return device && Resource.of(finding) == Resource.DISK
-        ? List.of(measureDisk(finding.member(), false))
+        ? List.of(measureDisk(finding.member()))
         : List.of();
   }
 
@@ -310,8 +182,8 @@ public final class HistoryText {
     return steps;
   }
 
-  private static Step measureDisk(String member, boolean local) {
+  private static Step measureDisk(String member) {
     return Step.run("Measure the disk at a quiet time", "sudo etcd-probe disk --no-burst")
-        .on(local ? null : member);
+        .on(member);
   }
 }

@@ -6,12 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.check.PastReport;
 import io.etcdprobe.core.check.Retrospect;
+import io.etcdprobe.core.check.Topic;
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stall.StallReason;
 import io.etcdprobe.core.common.stall.WaitDetail;
 import io.etcdprobe.core.common.stall.WaitReason;
-import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.explain.LookbackPeriod;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Evidence;
@@ -19,8 +20,8 @@ import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.risk.RiskReport;
 import io.etcdprobe.core.timeline.Harm;
-import io.etcdprobe.core.watch.history.Risk;
 import io.etcdprobe.core.watch.history.WeekBuilder;
 import io.etcdprobe.export.text.StepText;
 import java.time.Duration;
@@ -51,9 +52,9 @@ class RecordedPastTest {
             null,
             null);
     Retrospect judge = new Retrospect(week.until(hours), null, List.of(), period);
-    List<Risk> risks = judge.risks(WeekBuilder.MEMBERS, ElectionTiming.DEFAULT);
-    return new PastText(present.with(judge.report(List.of(), 3, risks, _ -> true)))
-        .describe(null, "m2");
+    RiskReport ranking = judge.ranking(WeekBuilder.MEMBERS, MemberTiming.ASSUMED, present.tool());
+    PastReport past = judge.report(List.of(), 3, ranking.atRisk(), _ -> true);
+    return new RiskLine(ranking).addTo(new PastText(present.with(past)).describe(null, "m2"));
   }
 
   private CheckReport check(double hours) {
@@ -61,7 +62,12 @@ class RecordedPastTest {
   }
 
   private static List<String> rows(CheckReport report) {
+    return rows(report, Topic.EARLIER);
+  }
+
+  private static List<String> rows(CheckReport report, Topic topic) {
     return report.items().stream()
+        .filter(item -> item.topic() == topic)
         .map(item -> item.status() + " " + item.topic().title() + " " + item.text())
         .toList();
   }
@@ -69,6 +75,9 @@ class RecordedPastTest {
   @Test
   void saysHowLongTheSidecarHasWatched() {
     assertThat(rows(check(5))).containsExactly("OK Earlier no incident in 5h of saved history");
+    assertThat(rows(check(5), Topic.RISK))
+        .containsExactly("OK Risk no member is at risk, from 5h of history");
+    assertThat(rows(check(0.5), Topic.RISK)).isEmpty();
   }
 
   @Test
@@ -88,40 +97,38 @@ class RecordedPastTest {
   }
 
   @Test
-  void stillWarnsAboutTheNightsStallInTheMorningUnlessTheUserConfirmsAFix() {
-    week.stall("m2", 3, 700 * MS);
+  void warnsAboutTheNightsStallOnlyOnceItHasComeBack() {
+    week.stall("m2", 3, 700 * MS).stall("m2", 27, 700 * MS);
 
-    CheckReport report = check(9);
-
-    assertThat(report.headline())
-        .isEqualTo("m2's longest stall in the last day used 70% of the election timeout");
-    assertThat(rows(report))
-        .contains(
-            "WARNING Risk m2: stalled for 700ms (election timeout 1s) at 03:00:00 UTC, while pod"
-                + " backup/nightly wrote 28 MB/s to the same device");
-    assertThat(check(9, new LookbackPeriod(Duration.ofHours(5), true)).status())
+    assertThat(check(9).status()).isEqualTo(Status.OK);
+    assertThat(check(33).headline())
+        .isEqualTo(
+            "m2 is the most likely to cause an election: its disk stalled 2 times in 1d9h, for up"
+                + " to 700ms");
+    assertThat(check(33, new LookbackPeriod(Duration.ofHours(5), true)).status())
         .isEqualTo(Status.OK);
   }
 
   @Test
   void namesThePodBehindADailyStall() {
-    IntStream.range(0, 5).forEach(day -> week.stall("m2", 3 + 24 * day, 300 * MS));
+    IntStream.range(0, 5).forEach(day -> week.stall("m2", 3 + 24 * day, 600 * MS));
 
     CheckReport report = check(110);
 
-    assertThat(report.headline()).startsWith("m2 stalls every day at about 03:00 UTC");
-    assertThat(rows(report))
-        .contains(
-            "WARNING Risk m2: on 5 of the last 5 days, for up to 300ms, while pod backup/nightly"
-                + " wrote 28 MB/s to the same device");
+    assertThat(rows(report, Topic.RISK))
+        .containsExactly(
+            "WARNING Risk m2 is at risk; stalls daily at about 03:00 UTC; stalls during load from"
+                + " pod backup/nightly");
+    assertThat(report.next().getFirst().text())
+        .isEqualTo("Limit pod backup/nightly, or move it to another disk.");
   }
 
   @Test
   void doesNotBlameOneDaysCulpritForAllDays() {
-    week.counted("m2", 3, 300 * MS).stall("m2", 27, 300 * MS).counted("m2", 51, 300 * MS);
+    week.counted("m2", 3, 600 * MS).stall("m2", 27, 600 * MS).counted("m2", 51, 600 * MS);
 
-    assertThat(rows(check(60)).getLast())
-        .contains("3 days, for up to 300ms, on Dec 2 while pod backup/nightly wrote");
+    assertThat(rows(check(60), Topic.RISK))
+        .containsExactly("WARNING Risk m2 is at risk; stalls daily at about 03:00 UTC");
   }
 
   @Test
@@ -158,12 +165,15 @@ class RecordedPastTest {
 
     CheckReport report = check(100);
 
-    assertThat(report.headline()).startsWith("m3's disk has become slower");
-    assertThat(rows(report))
-        .contains(
-            "WARNING Risk m3: mean fsync 5ms in the last day, 1ms at a similar load 1 day ago, and"
-                + " at most 1ms on its peers");
-    assertThat(StepText.line(report.next())).startsWith("Measure the disk at a quiet time (on m3)");
+    assertThat(report.headline())
+        .isEqualTo(
+            "m3 is most at risk: its disk has become slower, with a mean fsync of 5ms, 5 times that"
+                + " of its fastest peer");
+    assertThat(rows(report, Topic.RISK))
+        .containsExactly(
+            "WARNING Risk m3 is at risk; worse since about Dec 4 00:00 UTC (mean fsync 1ms before,"
+                + " 5ms after)");
+    assertThat(StepText.line(report.next())).startsWith("Measure the disk of m3");
   }
 
   @ParameterizedTest

@@ -25,6 +25,7 @@ record Call(boolean sudo, String program, List<String> arguments, @Nullable Stri
   /** The subcommands of etcd-probe that read a cluster. */
   enum Subcommand implements Keyed {
     CHECK,
+    RISK,
     WATCH,
     TOP,
     CAN_STOP,

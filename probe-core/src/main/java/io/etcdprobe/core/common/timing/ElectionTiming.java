@@ -1,6 +1,7 @@
 package io.etcdprobe.core.common.timing;
 
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,6 +65,13 @@ public record ElectionTiming(Duration heartbeat, Duration election) {
     return new ElectionTiming(
         otherHeartbeat == null ? heartbeat : otherHeartbeat,
         otherElection == null ? election : otherElection);
+  }
+
+  /** Returns the flags of etcd that set this timing. */
+  public List<String> flags() {
+    return List.of(
+        "--heartbeat-interval=" + heartbeat.toMillis(),
+        "--election-timeout=" + election.toMillis());
   }
 
   /** Returns the heartbeat interval in nanoseconds. */

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * survive a stall that is expected once a month. The election timeout is about ten heartbeat
  * intervals or more, as etcd's tuning guide recommends.
  */
-final class TimingAdvisor {
+public final class TimingAdvisor {
 
   private static final int SAFETY_FACTOR = 2;
   private static final double MONTH_NANOS = 30 * 86_400e9;
@@ -24,8 +24,27 @@ final class TimingAdvisor {
 
   static TimingAdvice of(
       StallHistory history, ElectionTiming timing, int members, @Nullable StallTail tail) {
-    long longest = history.longestNanos();
-    String watched = LatencyText.of(history.exposureNanos());
+    return advise(
+        history.longestNanos(),
+        stallToTolerate(history, tail),
+        history.exposureNanos(),
+        timing,
+        members);
+  }
+
+  /**
+   * Returns the advice for stalls whose lengths are too rough to fit a distribution, as in etcd's
+   * histogram.
+   */
+  public static TimingAdvice forLongest(
+      long longestNanos, long watchedNanos, ElectionTiming timing, int members) {
+    return advise(
+        longestNanos, (double) SAFETY_FACTOR * longestNanos, watchedNanos, timing, members);
+  }
+
+  private static TimingAdvice advise(
+      long longest, double stallToTolerate, long watchedNanos, ElectionTiming timing, int members) {
+    String watched = LatencyText.of(watchedNanos);
     if (longest == 0) {
       return new TimingAdvice(timing, false, "there were no stalls in " + watched);
     }
@@ -33,7 +52,6 @@ final class TimingAdvisor {
       return new TimingAdvice(
           timing, false, "with fewer than 3 members, a stall cannot trigger an election");
     }
-    double stallToTolerate = stallToTolerate(history, tail);
     String seen = "the longest stall in " + watched + " took " + LatencyText.of(longest);
     if (stallToTolerate <= timing.leadershipAtRiskNanos()) {
       return new TimingAdvice(

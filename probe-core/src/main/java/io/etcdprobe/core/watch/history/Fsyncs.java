@@ -1,7 +1,10 @@
 package io.etcdprobe.core.watch.history;
 
+import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.member.Buckets;
 import io.etcdprobe.core.watch.heatmap.Heatmap;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * The fdatasync calls of one member, or of the disk probe, in an interval of the history.
@@ -31,7 +34,25 @@ public record Fsyncs(long count, long meanNanos, long longestNanos, List<Long> c
     }
   }
 
+  /**
+   * Returns the calls in a part of etcd's histogram, which must have at least one.
+   *
+   * @param longestSeconds an estimate of the longest call
+   */
+  public static Fsyncs of(Buckets calls, double longestSeconds) {
+    FsyncTally tally = new FsyncTally();
+    tally.add(calls, longestSeconds);
+    return Objects.requireNonNull(tally.totals());
+  }
+
+  /**
+   * Returns whether it has counts that only the heat map needs. Others show how many stalls it had.
+   */
+  boolean hasSpareCounts() {
+    return !counts.isEmpty() && longestNanos <= ElectionTiming.DEFAULT.heartbeatNanos();
+  }
+
   Fsyncs withoutCounts() {
-    return new Fsyncs(count, meanNanos, longestNanos, List.of());
+    return hasSpareCounts() ? new Fsyncs(count, meanNanos, longestNanos, List.of()) : this;
   }
 }

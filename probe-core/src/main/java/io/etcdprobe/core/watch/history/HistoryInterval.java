@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param probe the disk probe's fdatasync calls; null if it made none
  * @param transfers the leader changes that were found to be requested with move-leader
  * @param tested for how long test writes were sent, in nanoseconds
+ * @param database the largest database at its end; null if unknown
  */
 public record HistoryInterval(
     Instant from,
@@ -30,7 +31,16 @@ public record HistoryInterval(
     Map<String, Fsyncs> members,
     @Nullable Fsyncs probe,
     @JsonSetter(nulls = Nulls.AS_EMPTY) List<LeaderChange> transfers,
-    Duration tested) {
+    Duration tested,
+    @Nullable Database database) {
+
+  /**
+   * The size of a database.
+   *
+   * @param bytes the size of its file, in bytes
+   * @param quotaBytes its quota, in bytes
+   */
+  public record Database(long bytes, long quotaBytes) {}
 
   /** Intervals end at multiples of this time, so each lies within one column of the heat map. */
   public static final Duration LENGTH = Duration.ofMinutes(5);
@@ -55,7 +65,7 @@ public record HistoryInterval(
       String clusterId,
       Map<String, Fsyncs> members,
       @Nullable Fsyncs probe) {
-    this(from, to, clusterId, members, probe, List.of(), Duration.ZERO);
+    this(from, to, clusterId, members, probe, List.of(), Duration.ZERO, null);
   }
 
   /** Returns the time from the start to the end. */
@@ -65,10 +75,10 @@ public record HistoryInterval(
 
   boolean hasCounts() {
     return Stream.concat(members.values().stream(), Stream.ofNullable(probe))
-        .anyMatch(fsyncs -> !fsyncs.counts().isEmpty());
+        .anyMatch(Fsyncs::hasSpareCounts);
   }
 
-  /** Returns a smaller copy without the histograms, which only the last day's heat map needs. */
+  /** Returns a smaller copy without the histograms that only the last day's heat map needs. */
   public HistoryInterval withoutCounts() {
     Map<String, Fsyncs> totals = new HashMap<>(members);
     totals.replaceAll((_, fsyncs) -> fsyncs.withoutCounts());
@@ -79,6 +89,7 @@ public record HistoryInterval(
         totals,
         probe == null ? null : probe.withoutCounts(),
         transfers,
-        tested);
+        tested,
+        database);
   }
 }

@@ -309,7 +309,15 @@ public final class HistoryRecorder {
     Map<String, Fsyncs> totals = new HashMap<>();
     members.forEach((name, tally) ->
         Optional.ofNullable(tally.totals()).ifPresent(fsyncs -> totals.put(name, fsyncs)));
-    return new HistoryInterval(from, to, clusterId, totals, probe.totals(), transfers, tested);
+    HistoryInterval.Database largest =
+        Optional.ofNullable(latest).stream()
+            .flatMap(report -> report.members().stream())
+            .filter(each -> each.dbBytes() > 0 && each.quotaBytes() > 0)
+            .max(Comparator.comparingLong(MemberReport::dbBytes))
+            .map(each -> new HistoryInterval.Database(each.dbBytes(), each.quotaBytes()))
+            .orElse(null);
+    return new HistoryInterval(
+        from, to, clusterId, totals, probe.totals(), transfers, tested, largest);
   }
 
   private void addLeader(ClusterWindow window, WatchReport report) {

@@ -194,7 +194,7 @@ public final class SettingsRule implements Rule {
           "its heartbeat interval and election timeout of %s differ from %s"
               .formatted(timingText(timing), describe(timings, usual, SettingsRule::timingText));
       if (!timing.equals(usual)) {
-        names.forEach(name -> all.add(Difference.ofFlags(name, text, flags(usual))));
+        names.forEach(name -> all.add(Difference.ofFlags(name, text, usual.flags())));
       }
     });
   }
@@ -225,7 +225,7 @@ public final class SettingsRule implements Rule {
               "%s started with %s, but %s without (unless set in the environment or a file)"
                   .formatted(
                       String.join(", ", flagged),
-                      String.join(" ", flags(known)),
+                      String.join(" ", known.flags()),
                       String.join(", ", unflagged)),
               "the same --heartbeat-interval and --election-timeout"));
     }
@@ -246,12 +246,6 @@ public final class SettingsRule implements Rule {
 
   private static String timingText(ElectionTiming timing) {
     return timing.heartbeat().toMillis() + "ms/" + timing.election().toMillis() + "ms";
-  }
-
-  private static List<String> flags(ElectionTiming timing) {
-    return List.of(
-        "--heartbeat-interval=" + timing.heartbeat().toMillis(),
-        "--election-timeout=" + timing.election().toMillis());
   }
 
   private static void versions(ClusterWindow cluster, List<Difference> all) {

@@ -1,8 +1,6 @@
-package io.etcdprobe.cli.explain;
+package io.etcdprobe.cli.settings;
 
-import io.etcdprobe.cli.common.DurationText;
 import io.etcdprobe.cli.common.UsageException;
-import io.etcdprobe.cli.settings.AccessOptions;
 import io.etcdprobe.logs.metrics.PrometheusServer;
 import io.etcdprobe.logs.metrics.ProxyVariables;
 import io.etcdprobe.watch.client.access.Access;
@@ -15,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,8 +23,13 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options for connecting to a Prometheus server. */
-final class PrometheusOptions {
+/** The options that only a Prometheus server has. */
+public final class PrometheusOptions {
+
+  /** The default timeout of a request. */
+  public static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+  private static final Duration LONGEST_RANGE = Duration.ofDays(31);
 
   private static final Pattern HEADER =
       Pattern.compile("([\\w!#$%&'*+.^`|~-]+):[ \t]*([\\x20-\\x7e]+)");
@@ -33,7 +37,7 @@ final class PrometheusOptions {
   @Option(
       names = "--prometheus",
       paramLabel = "URL",
-      description = "read etcd's metrics from Prometheus (needs --since)")
+      description = "read etcd's metrics from Prometheus")
   private @Nullable String url;
 
   @Option(
@@ -42,30 +46,6 @@ final class PrometheusOptions {
       defaultValue = "",
       description = "read only series with these labels, such as cluster=\"prod\"")
   private String selector = "";
-
-  @Option(
-      names = "--cacert",
-      paramLabel = "FILE",
-      description = "CA certificate to verify the server (PEM)")
-  private @Nullable Path trustedCa;
-
-  @Option(names = "--cert", paramLabel = "FILE", description = "client certificate (PEM)")
-  private @Nullable Path certificate;
-
-  @Option(names = "--key", paramLabel = "FILE", description = "client key (PEM)")
-  private @Nullable Path key;
-
-  @Option(names = AccessOptions.INSECURE, description = "accept any server certificate (not safe)")
-  private boolean insecure;
-
-  @Option(names = "--user", paramLabel = "NAME", description = "user name")
-  private @Nullable String user;
-
-  @Option(
-      names = "--password-file",
-      paramLabel = "FILE",
-      description = "file with the password in its first line")
-  private @Nullable Path passwordFile;
 
   @Option(
       names = "--token-file",
@@ -79,23 +59,37 @@ final class PrometheusOptions {
       description = "add an HTTP header, such as 'X-Scope-OrgID: prod'")
   private List<String> headers = List.of();
 
-  @Option(
-      names = "--timeout",
-      paramLabel = "TIME",
-      converter = DurationText.class,
-      defaultValue = "60s",
-      description = "timeout of each request (default: ${DEFAULT-VALUE})")
-  private Duration timeout = Duration.ofSeconds(60);
-
-  boolean given() {
+  /** Returns whether the user named a server. */
+  public boolean given() {
     return url != null;
   }
 
-  String selector() {
+  /** Returns the label matchers; empty for none. */
+  public String selector() {
     return selector;
   }
 
-  PrometheusServer server() throws UsageException, AccessException {
+  /**
+   * Refuses a range that is too long.
+   *
+   * @param option the option that gave its start
+   */
+  public static void checkRange(String option, Instant from, Instant to) throws UsageException {
+    if (Duration.between(from, to).compareTo(LONGEST_RANGE) > 0) {
+      throw new UsageException(
+          option + ": a range of more than 31 days would overload Prometheus. Use a shorter one.");
+    }
+  }
+
+  /**
+   * Returns the server.
+   *
+   * @param access the certificates, and the user with a password file
+   */
+  public PrometheusServer server(Access access, boolean insecure, Duration timeout)
+      throws UsageException, AccessException {
+    String user = access.user();
+    Path passwordFile = access.passwordFile();
     if (timeout.isZero()) {
       throw new UsageException("--timeout must be more than 0, for example 60s.");
     }
@@ -105,12 +99,13 @@ final class PrometheusOptions {
     if (user != null && tokenFile != null) {
       throw new UsageException("--user and --token-file cannot be used together. Remove one.");
     }
-    URI uri = uri();
-    Access access = new Access(trustedCa, certificate, key, null, null, null);
+    URI uri = uri(insecure || impliesTls(access));
+    Access tls =
+        new Access(access.trustedCa(), access.certificate(), access.key(), null, null, null);
     return new PrometheusServer(
         uri,
-        Credentials.of(insecure ? access.unverified() : access).sslContext(),
-        headers(),
+        Credentials.of(insecure ? tls.unverified() : tls).sslContext(),
+        headers(user, passwordFile),
         timeout,
         ProxyVariables.of(uri, System::getenv));
   }
@@ -119,20 +114,18 @@ final class PrometheusOptions {
    * Returns whether a URL without a scheme defaults to https. A custom header implies https,
    * because it may contain a credential.
    */
-  private boolean impliesTls() {
-    return insecure
-        || trustedCa != null
-        || certificate != null
-        || user != null
+  private boolean impliesTls(Access access) {
+    return access.trustedCa() != null
+        || access.certificate() != null
+        || access.user() != null
         || tokenFile != null
         || !headers.isEmpty();
   }
 
-  private URI uri() throws UsageException {
+  private URI uri(boolean tls) throws UsageException {
     String text = String.valueOf(url);
     try {
-      URI uri =
-          new URI(text.contains("://") ? text : (impliesTls() ? "https://" : "http://") + text);
+      URI uri = new URI(text.contains("://") ? text : (tls ? "https://" : "http://") + text);
       boolean http = "http".equals(uri.getScheme()) || "https".equals(uri.getScheme());
       if (uri.getRawUserInfo() != null) {
         throw new UsageException(
@@ -150,7 +143,8 @@ final class PrometheusOptions {
             + "' is not a URL. Use a value such as http://prometheus:9090.");
   }
 
-  private Map<String, String> headers() throws UsageException {
+  private Map<String, String> headers(@Nullable String user, @Nullable Path passwordFile)
+      throws UsageException {
     Map<String, String> all = new LinkedHashMap<>();
     for (String header : headers) {
       Matcher parts = HEADER.matcher(header);
@@ -163,14 +157,15 @@ final class PrometheusOptions {
       }
       all.put(parts.group(1), parts.group(2));
     }
-    String authorization = authorization();
+    String authorization = authorization(user, passwordFile);
     if (authorization != null) {
       all.put("Authorization", authorization);
     }
     return all;
   }
 
-  private @Nullable String authorization() throws UsageException {
+  private @Nullable String authorization(@Nullable String user, @Nullable Path passwordFile)
+      throws UsageException {
     if (tokenFile != null) {
       return "Bearer " + firstLine("--token-file", tokenFile);
     }

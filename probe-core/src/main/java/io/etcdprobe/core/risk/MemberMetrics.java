@@ -1,0 +1,197 @@
+package io.etcdprobe.core.risk;
+
+import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.member.Buckets;
+import io.etcdprobe.core.member.EtcdMetric;
+import io.etcdprobe.core.member.MetricsReading;
+import io.etcdprobe.core.watch.history.Fsyncs;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Turns the successive readings of one member's metrics into slots. Not thread-safe. */
+final class MemberMetrics {
+
+  /** How much the mean of the fast calls differs from one slot to the next. */
+  private static final double DRIFT = 0.1;
+
+  private final ElectionTiming timing;
+  private final List<Slot> slots = new ArrayList<>();
+  private final List<Measurements.Size> sizes = new ArrayList<>();
+
+  /** The round trips to each peer, by its ID. */
+  private final Map<String, RoundTrips> roundTrips = new HashMap<>();
+
+  private @Nullable MetricsReading before;
+  private Instant from = Instant.MIN;
+  private Instant latest = Instant.MIN;
+  private Instant caughtUp = Instant.MIN;
+  private @Nullable Instant joined;
+  private String id = "";
+  private int voters = 1;
+
+  /** The mean of the latest slot without a stall, in seconds. */
+  private double usual = Double.NaN;
+
+  MemberMetrics(ElectionTiming timing) {
+    this.timing = timing;
+  }
+
+  /** Returns one slot for a process's life, or null if it has made no fdatasync call. */
+  static @Nullable Slot sinceStart(MetricsReading page, ElectionTiming timing, Instant now) {
+    Buckets syncs = page.histogram(EtcdMetric.WAL_FSYNC);
+    Instant start = start(page);
+    Long clock = page.serverSeconds();
+    if (syncs == null || syncs.count() == 0 || start == null) {
+      return null;
+    }
+    // The member's clock may differ from ours.
+    Duration uptime = Duration.between(start, clock == null ? now : Instant.ofEpochSecond(clock));
+    MemberMetrics member = new MemberMetrics(timing);
+    member.voters = voters(page);
+    return member.slot(
+        now.minusSeconds(Math.max(1, uptime.toSeconds())),
+        now,
+        syncs,
+        page.histogram(EtcdMetric.WAL_WRITE),
+        page.value(EtcdMetric.HEARTBEAT_SEND_FAILURES),
+        syncs.count());
+  }
+
+  void add(Instant time, MetricsReading page) {
+    if (!time.isAfter(latest) || page.histogram(EtcdMetric.WAL_FSYNC) == null) {
+      return;
+    }
+    latest = time;
+    voters = voters(page);
+    if (!page.memberId().isEmpty()) {
+      joined = id.isEmpty() || id.equals(page.memberId()) ? joined : time;
+      id = page.memberId();
+    }
+    if (page.value(EtcdMetric.DB_SIZE) > 0) {
+      sizes.add(new Measurements.Size(time, page.value(EtcdMetric.DB_SIZE), page.quotaBytes()));
+    }
+    MetricsReading earlier = before;
+    Instant start = start(page);
+    if (earlier != null
+        && page.growthByLabel(EtcdMetric.SNAPSHOT_RECEIVED, earlier).values().stream()
+            .anyMatch(each -> each > 0)) {
+      caughtUp = time.plus(RiskPolicy.CATCHING_UP);
+    }
+    boolean starting =
+        from.isBefore(caughtUp)
+            || (start != null && from.isBefore(start.plus(RiskPolicy.CATCHING_UP)));
+    Buckets syncs = earlier == null ? null : page.histogramGrowth(EtcdMetric.WAL_FSYNC, earlier);
+    if (earlier != null && syncs != null && !starting) {
+      if (syncs.count() == 0) {
+        // The slot goes on, because a member may be scraped more rarely than it is read.
+        return;
+      }
+      slots.add(
+          slot(
+              from,
+              time,
+              syncs,
+              page.histogramGrowth(EtcdMetric.WAL_WRITE, earlier),
+              page.growth(EtcdMetric.HEARTBEAT_SEND_FAILURES, earlier),
+              page.growth(EtcdMetric.PROPOSALS_COMMITTED, earlier)));
+      addRoundTrips(time, page, earlier);
+    }
+    before = page;
+    from = time;
+  }
+
+  private static int voters(MetricsReading page) {
+    return 1 + page.histogramsByLabel().getOrDefault(EtcdMetric.PEER_RTT, Map.of()).size();
+  }
+
+  private static @Nullable Instant start(MetricsReading page) {
+    double seconds = page.value(EtcdMetric.PROCESS_START);
+    return Double.isFinite(seconds) ? Instant.ofEpochMilli(Math.round(seconds * 1e3)) : null;
+  }
+
+  private void addRoundTrips(Instant time, MetricsReading page, MetricsReading earlier) {
+    for (String peer :
+        page.histogramsByLabel().getOrDefault(EtcdMetric.PEER_RTT, Map.of()).keySet()) {
+      Buckets trips = page.histogramGrowth(EtcdMetric.PEER_RTT, peer, earlier);
+      if (trips != null && trips.count() > 0) {
+        roundTrips.computeIfAbsent(peer, _ -> new RoundTrips(timing)).add(time, trips);
+      }
+    }
+  }
+
+  private Slot slot(
+      Instant start,
+      Instant end,
+      Buckets syncs,
+      @Nullable Buckets writes,
+      double lateHeartbeats,
+      double proposals) {
+    Fsyncs fsyncs = Fsyncs.of(syncs, longest(syncs, usual));
+    List<Stalls> stalls = new ArrayList<>(Stalls.ofDisk(fsyncs, timing));
+    usual = stalls.isEmpty() ? syncs.mean() : usual;
+    // A frozen file system blocks the write, so the fdatasync after it is fast.
+    if (writes != null && writes.count() > 0) {
+      stalls.addAll(Stalls.ofDisk(Fsyncs.of(writes, longest(writes, Double.NaN)), timing));
+    }
+    // A leader counts a late heartbeat once for each peer (etcdserver/raft.go).
+    long late = voters > 1 && lateHeartbeats > 0 ? (long) lateHeartbeats / (voters - 1) : 0;
+    if (late > 0 && stalls.isEmpty() && fsyncs.longestNanos() < timing.heartbeatNanos() / 2) {
+      stalls.add(new Stalls(Stalls.Kind.UNKNOWN, timing.lateHeartbeatNanos(), late));
+    }
+    double seconds = Math.max(1, Duration.between(start, end).toSeconds());
+    double load = (Double.isNaN(proposals) ? syncs.count() : proposals) / seconds;
+    return new Slot(start, end, fsyncs, stalls, load, null);
+  }
+
+  /**
+   * Estimates the longest call, in seconds. The sum shows it only if the other calls take too
+   * little time to hide it. Otherwise it is the geometric middle of its bucket.
+   */
+  private static double longest(Buckets calls, double usual) {
+    double least = calls.slowestOver();
+    double estimate = calls.slowestAbout(usual);
+    long slowest = calls.surelyOver(least);
+    double error =
+        (calls.sum() - estimate * slowest) * (Double.isNaN(usual) ? 3 * DRIFT : DRIFT)
+            + (calls.surelyOver(least / 8) - slowest) * least / 2;
+    boolean inside = estimate > least && estimate < calls.quantileAtMost(1);
+    return inside && error < estimate * slowest / 8
+        ? estimate
+        : Math.max(calls.mean(), least * Math.sqrt(2));
+  }
+
+  List<Slot> slots() {
+    return slots;
+  }
+
+  List<Measurements.Size> sizes() {
+    return sizes;
+  }
+
+  boolean measures(MemberMetrics peer) {
+    return roundTrips.containsKey(peer.id);
+  }
+
+  /** Returns a peer's late responses, from the slots in which that peer did not restart. */
+  Map<Instant, Long> lateResponsesOf(MemberMetrics peer) {
+    Map<Instant, Long> late =
+        new HashMap<>(roundTrips.getOrDefault(peer.id, new RoundTrips(timing)).late());
+    late.keySet().retainAll(peer.slots.stream().map(Slot::to).collect(Collectors.toSet()));
+    return late;
+  }
+
+  @Nullable Instant joined() {
+    return joined;
+  }
+
+  /** Returns the size of the cluster, as far as the latest reading shows it. */
+  int voters() {
+    return voters;
+  }
+}
