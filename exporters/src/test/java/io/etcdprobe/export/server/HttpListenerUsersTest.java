@@ -41,10 +41,8 @@ class HttpListenerUsersTest {
   /** The lowest bcrypt cost at which a password check takes a measurable time. */
   private static final int COST = 9;
 
-  /**
-   * A bcrypt cost at which password checks are fast, but cannot keep up with a flood of requests.
-   */
-  private static final int FLOOD_COST = 6;
+  /** The lowest bcrypt cost. Each wrong password is new, so a flood still fills the queue. */
+  private static final int FLOOD_COST = 4;
 
   /**
    * A bcrypt cost at which one password check lasts long enough for many other clients to connect.
@@ -212,8 +210,7 @@ class HttpListenerUsersTest {
   @ParameterizedTest
   @ValueSource(ints = {45, 100})
   void acceptsCorrectPasswordDuringFloodOfWrongPasswords(int many) throws Exception {
-    // This bcrypt cost is low enough that 100 queued password checks take one second. The request
-    // with the correct password therefore succeeds in time, even on a busy machine.
+    // At this cost, 100 queued password checks take a hundredth of the 20s that a request may wait.
     reopen(FLOOD_COST, HttpListener.limits());
     try (Flood flood = new Flood(many)) {
       await("the flood of requests is under way")
