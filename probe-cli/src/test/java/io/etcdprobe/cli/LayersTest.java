@@ -195,14 +195,7 @@ class LayersTest {
               Feature.CHECK, List.of("core.risk", "export.text.risk"), "check shows the ranking"),
           new Allowed(
               Feature.RISK,
-              List.of(
-                  "core.watch",
-                  "core.explain.Assessment",
-                  "core.explain.Incident",
-                  "watch.engine",
-                  "watch.live.loop",
-                  "cli.node",
-                  "logs.metrics"),
+              List.of("core.watch", "watch.engine", "watch.live.loop", "cli.node", "logs.metrics"),
               "risk reads a history, the counters or a Prometheus"),
           new Allowed(
               Feature.RISK, List.of("core.disk.forecast"), "risk and disk advise the same timing"),

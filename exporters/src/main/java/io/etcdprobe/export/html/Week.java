@@ -62,7 +62,7 @@ public final class Week {
     List<String> members = report.watch().memberNames();
     ranking =
         RiskPolicy.rank(
-            HistorySlots.of(history, assessment, members, report.timing()),
+            HistorySlots.of(history, members, report.timing()),
             null,
             Tool.version(report.version()));
     Map<String, Integer> taken = new HashMap<>();

@@ -73,6 +73,8 @@ abstract class ThreeNodes {
       await("the member has all keys")
           .untilAsserted(() -> {
             assertThat(node.run("etcdctl get '' --prefix --keys-only").split("\\s+", -1))
+                // The key of a hold that has ended stays until its lease expires.
+                .filteredOn(key -> !key.equals("etcd-probe/hold"))
                 .containsExactlyInAnyOrder(keys);
             assertThat(node.run("etcdctl member list").lines())
                 .hasSize(3)

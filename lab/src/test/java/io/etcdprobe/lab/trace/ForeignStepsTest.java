@@ -77,10 +77,7 @@ class ForeignStepsTest implements HistoryRecorder.Listener {
         new PastText(CheckReport.of(tool, WatchReport.unknown(history.time()), "").with(past))
             .describe(null, "")
             .next());
-    RiskPolicy.rank(
-            HistorySlots.of(history, Assessment.of(history), List.of(), MemberTiming.ASSUMED),
-            null,
-            tool)
+    RiskPolicy.rank(HistorySlots.of(history, List.of(), MemberTiming.ASSUMED), null, tool)
         .members()
         .forEach(member -> steps.addAll(RiskSteps.fix(member, false)));
     Assessment.of(history)

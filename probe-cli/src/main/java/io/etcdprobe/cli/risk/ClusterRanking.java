@@ -15,7 +15,6 @@ import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.common.timing.MemberTiming;
-import io.etcdprobe.core.explain.Assessment;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.risk.HistorySlots;
 import io.etcdprobe.core.risk.Measurements;
@@ -152,8 +151,7 @@ record ClusterRanking(
   private RiskReport fromHistory(History all, WatchReport watch) {
     Instant now = environment.now();
     History history = all.at(now).of(watch.cluster().id()).last(Duration.between(from, now));
-    return rank(
-        HistorySlots.of(history, Assessment.of(history), watch.memberNames(), timing(watch)));
+    return rank(HistorySlots.of(history, watch.memberNames(), timing(watch)));
   }
 
   private RiskReport rank(Measurements measured) {

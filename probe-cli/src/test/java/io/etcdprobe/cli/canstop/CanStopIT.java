@@ -214,7 +214,8 @@ class CanStopIT {
                         cluster.member(turn.getAndIncrement() % 3).endpoint().getPort()),
                 from -> Relay.LinkBehavior.PASSES)) {
       for (String member : List.of("m1", "m2", "m3")) {
-        Result result = ProbeProcess.inside("can-stop", member, "--endpoints=" + balancer);
+        Result result =
+            ProbeProcess.inside("can-stop", "--no-hold", member, "--endpoints=" + balancer);
         assertThat(result.text()).startsWith("yes: " + member + ": 2 of 3 voters remain");
       }
       assertThat(ProbeProcess.inside("check", "-v", "--endpoints=" + balancer).text())

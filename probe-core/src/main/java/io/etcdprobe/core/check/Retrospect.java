@@ -264,7 +264,7 @@ public record Retrospect(
   /** Ranks the members from the history. If the user chose the period, older data doesn't count. */
   public RiskReport ranking(List<String> members, MemberTiming timing, Tool tool) {
     History part = period.chosen() ? history.since(from()) : history;
-    return RiskPolicy.rank(HistorySlots.of(part, Assessment.of(part), members, timing), null, tool);
+    return RiskPolicy.rank(HistorySlots.of(part, members, timing), null, tool);
   }
 
   private boolean isPlannedStart(CountedProblem problem, List<Restart> planned) {

@@ -2,7 +2,6 @@ package io.etcdprobe.core.risk;
 
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.common.timing.MemberTiming;
-import io.etcdprobe.core.explain.Assessment;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Impact;
@@ -13,6 +12,7 @@ import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.history.Fsyncs;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.HistoryInterval;
+import io.etcdprobe.core.watch.history.HistoryRecord;
 import io.etcdprobe.core.watch.history.RecordedFinding;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,23 +36,19 @@ public final class HistorySlots {
       Set.of(Measure.NODE_FROZEN_SECONDS, Measure.PEER_SILENT_SECONDS, Measure.UNREACHED_SECONDS);
 
   private final History history;
-  private final Assessment assessment;
   private final ElectionTiming timing;
 
-  private HistorySlots(History history, Assessment assessment, ElectionTiming timing) {
+  private HistorySlots(History history, ElectionTiming timing) {
     this.history = history;
-    this.assessment = assessment;
     this.timing = timing;
   }
 
   /**
    * Returns the measurements in a history.
    *
-   * @param assessment the incidents of that history, which say whose stall a finding shows
    * @param members the names of the present members; empty to take them from the history
    */
-  public static Measurements of(
-      History history, Assessment assessment, List<String> members, MemberTiming timing) {
+  public static Measurements of(History history, List<String> members, MemberTiming timing) {
     List<String> names =
         members.isEmpty()
             ? history.intervals().stream()
@@ -60,7 +56,7 @@ public final class HistorySlots {
                 .distinct()
                 .toList()
             : members;
-    HistorySlots slots = new HistorySlots(history, assessment, timing.timing());
+    HistorySlots slots = new HistorySlots(history, timing.timing());
     int voters =
         members.isEmpty()
             ? history.intervals().stream().mapToInt(each -> each.members().size()).max().orElse(0)
@@ -127,23 +123,36 @@ public final class HistorySlots {
   /** Returns a member's findings with stalls. Of those that overlap, it keeps the longest stall. */
   private List<RecordedFinding> findings(String name) {
     List<RecordedFinding> kept = new ArrayList<>();
-    Stream.concat(assessment.incidents().stream(), assessment.notes().stream())
-        .filter(each -> each.member().equals(name) || each.member().equals(Finding.CLUSTER))
-        .flatMap(each -> each.findings().stream())
-        .filter(each -> each.finding().member().equals(name))
+    history.records().stream()
+        .flatMap(record ->
+            record.findings().stream()
+                .filter(each -> each.finding().member().equals(name) && isWitnessed(each, record)))
         .filter(each -> nanos(each.finding()) > timing.heartbeatNanos())
         .sorted(
             Comparator.comparing((RecordedFinding each) -> each.finding().contributors().isEmpty())
                 .thenComparing(each -> !each.measured())
                 .thenComparingLong(each -> -nanos(each.finding())))
         .forEach(next -> {
-          if (kept.stream()
-              .allMatch(
-                  each -> each.to().isBefore(next.from()) || next.to().isBefore(each.from()))) {
+          if (kept.stream().noneMatch(each -> overlap(each, next))) {
             kept.add(next);
           }
         });
     return kept;
+  }
+
+  /** To a node that is held up or behind a bad link, healthy members seem to stall. */
+  private static boolean isWitnessed(RecordedFinding found, HistoryRecord record) {
+    return found.finding().member().equals(record.observer())
+        || record.findings().stream()
+            .filter(own -> own.finding().member().equals(record.observer()))
+            .filter(own ->
+                own.finding().cause().ofLink()
+                    || (own.stalled() && kind(own.finding().cause()) != Stalls.Kind.DISK))
+            .noneMatch(own -> overlap(own, found));
+  }
+
+  private static boolean overlap(RecordedFinding one, RecordedFinding other) {
+    return !one.to().isBefore(other.from()) && !other.to().isBefore(one.from());
   }
 
   private static long nanos(Finding finding) {

@@ -8,15 +8,17 @@ import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.common.timing.MemberTiming;
-import io.etcdprobe.core.explain.Assessment;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.risk.Comparison.Outcome;
 import io.etcdprobe.core.risk.MemberRisk.Concern;
 import io.etcdprobe.core.watch.history.History;
+import io.etcdprobe.core.watch.history.HistoryRecord;
 import io.etcdprobe.core.watch.history.WeekBuilder;
+import io.etcdprobe.testing.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -31,9 +33,7 @@ class RiskPolicyTest {
   private static RiskReport rank(
       History history, List<String> members, MemberTiming timing, @Nullable Instant changedAt) {
     return RiskPolicy.rank(
-        HistorySlots.of(history, Assessment.of(history), members, timing),
-        changedAt,
-        Tool.version("test"));
+        HistorySlots.of(history, members, timing), changedAt, Tool.version("test"));
   }
 
   private RiskReport rank(double hours) {
@@ -188,6 +188,32 @@ class RiskPolicyTest {
   }
 
   @Test
+  void believesNoPauseThatOnlyANodeBehindABadLinkSaw() {
+    for (double hour : new double[] {3, 5, 8}) {
+      week.incident(
+          WeekBuilder.finding("m1", Cause.UNRESPONSIVE, hour, 900 * MS),
+          WeekBuilder.finding("m3", Cause.NETWORK_LOSS, hour, 0));
+    }
+    History history = week.until(9);
+    Function<String, List<MemberRisk>> seenBy =
+        observer -> {
+          List<HistoryRecord> records =
+              history.records().stream()
+                  .map(each -> RecordBuilder.from(each).with("observer", observer).build())
+                  .toList();
+          return rank(
+                  new History(history.time(), history.intervals(), records),
+                  WeekBuilder.MEMBERS,
+                  MemberTiming.ASSUMED,
+                  null)
+              .atRisk();
+        };
+
+    assertThat(seenBy.apply("m3")).isEmpty();
+    assertThat(seenBy.apply("m2")).extracting(MemberRisk::name).containsExactly("m1");
+  }
+
+  @Test
   void leavesOutTheStallsOfARestart() {
     for (double hour : new double[] {3, 5, 8}) {
       week.incident(WeekBuilder.finding("m3", Cause.MEMBER_DOWN, hour, 0))
@@ -273,8 +299,7 @@ class RiskPolicyTest {
   @CsvSource({"10, 168, 33", "10, 20, ", "1, 168, ", "0, 168, "})
   void forecastsTheQuotaOnlyNearWhatWasMeasured(int megabytesPerDay, int hours, Long days) {
     History history = week.until(hours);
-    Measurements plain =
-        HistorySlots.of(history, Assessment.of(history), List.of(), MemberTiming.ASSUMED);
+    Measurements plain = HistorySlots.of(history, List.of(), MemberTiming.ASSUMED);
     List<Measurements.Size> sizes =
         IntStream.rangeClosed(0, hours)
             .mapToObj(hour ->

@@ -5,7 +5,6 @@ import static io.etcdprobe.core.risk.SimulatedMember.WEEK;
 import static io.etcdprobe.core.watch.history.WeekBuilder.MEMBERS;
 
 import io.etcdprobe.core.common.timing.MemberTiming;
-import io.etcdprobe.core.explain.Assessment;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.member.Buckets;
@@ -96,7 +95,7 @@ final class SimulatedCluster {
   Measurements measure(Measurements.Source source) {
     if (source == Measurements.Source.HISTORY) {
       History history = history();
-      return HistorySlots.of(history, Assessment.of(history), MEMBERS, MemberTiming.ASSUMED);
+      return HistorySlots.of(history, MEMBERS, MemberTiming.ASSUMED);
     }
     MetricSlots slots = new MetricSlots(MemberTiming.ASSUMED);
     Map<String, MetricsReading> latest = new HashMap<>();
