@@ -180,6 +180,7 @@ class StoredFilesTest {
 
     assertThat(result.status()).isEqualTo(3);
     assertThat(result.errLines()).hasSizeLessThan(2);
+    assertThat(result.text()).doesNotContain("time range");
     assertThat(result.text() + result.err()).contains(message);
     assertThat(bad).hasContent(content);
   }

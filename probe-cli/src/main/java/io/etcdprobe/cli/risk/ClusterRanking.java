@@ -48,7 +48,10 @@ record ClusterRanking(
     Instant from,
     @Nullable Instant changedAt) {
 
-  private static final Duration LONGEST_SURVEY = Duration.ofSeconds(5);
+  private static final Duration SURVEY = Duration.ofSeconds(5);
+
+  /** How much longer to wait if no member has sent its metrics, as on a busy machine. */
+  private static final Duration BUSY_SURVEY = Duration.ofSeconds(15);
 
   /**
    * What the sidecars know.
@@ -115,7 +118,10 @@ record ClusterRanking(
             true,
             given);
     try (ClusterProbe probe = access.probe(target, options, sources).onNode(false).start()) {
-      WatchReport watch = probe.awaitVerdict(LONGEST_SURVEY, () -> hasAllCounters(probe));
+      WatchReport watch = probe.awaitVerdict(SURVEY, () -> hasAllCounters(probe));
+      if (probe.pastMetrics().isEmpty()) {
+        watch = probe.awaitVerdict(BUSY_SURVEY, () -> hasAllCounters(probe));
+      }
       // Unrelated clusters of one member have the same ID if they use etcd's defaults.
       boolean identified =
           target.local() != null

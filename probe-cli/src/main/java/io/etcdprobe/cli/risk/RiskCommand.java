@@ -63,7 +63,14 @@ import picocli.CommandLine.Spec;
       "etcd-probe risk --prometheus http://prometheus:9090 --since 7d",
       "sudo etcd-probe risk --changed-at 3h # did the fix 3h ago help?"
     },
-    options = {"--prometheus", "--since", "--changed-at", "--endpoints", "--output", "--format"})
+    options = {
+      "--prometheus",
+      "--since",
+      "--changed-at",
+      "--election-timeout",
+      "--output",
+      "--format"
+    })
 public final class RiskCommand extends ProbeCommand {
 
   private static final List<String> NOT_FOR_PROMETHEUS =

@@ -316,6 +316,9 @@ public record Explanation(
               Step.of("For the rest of that time, pass etcd's logs or another node's history."))
           : List.of();
     }
+    if (incidents.isEmpty() && members.isEmpty() && historyUnread()) {
+      return List.of(Step.of("Read it with the version that wrote it, or copy it again."));
+    }
     if (incidents.isEmpty() && members.isEmpty() && totals.isEmpty()) {
       return List.of(
           Step.readLog(
@@ -334,6 +337,13 @@ public record Explanation(
         Step.of(
             (names.isEmpty() ? "" : "Add the logs of " + Step.name(names) + ". ")
                 + "Logs do not show fsync delays under 1s. Add the metrics of all members."));
+  }
+
+  private boolean historyUnread() {
+    List<SourceFacts> all =
+        sources.stream().filter(each -> each.kind() == SourceFacts.Kind.HISTORY).toList();
+    return !all.isEmpty()
+        && all.stream().allMatch(each -> each.problem() != null && !each.useful());
   }
 
   /** Quotes why a client could not connect, which an incident's impact does not say. */
@@ -371,7 +381,9 @@ public record Explanation(
             .mapToLong(SourceFacts::understood)
             .sum();
     if (lines == 0 && sources.stream().anyMatch(each -> each.kind() == SourceFacts.Kind.HISTORY)) {
-      return "the history does not cover the time range";
+      return historyUnread()
+          ? "the history has no record that can be read"
+          : "the history does not cover the time range";
     }
     if (lines == 0) {
       return client((log, client) ->

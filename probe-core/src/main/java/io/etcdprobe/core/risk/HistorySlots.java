@@ -32,6 +32,9 @@ public final class HistorySlots {
   /** A finding ends if its member has no stall for about this long. */
   private static final Duration LONGEST_GAP = Duration.ofNanos(Thresholds.EVENT_WINDOW_NANOS);
 
+  /** More pauses than this do not fit into that time. */
+  private static final int MOST_AT_ONCE = 200;
+
   private static final Set<Measure> SILENCE =
       Set.of(Measure.NODE_FROZEN_SECONDS, Measure.PEER_SILENT_SECONDS, Measure.UNREACHED_SECONDS);
 
@@ -194,11 +197,13 @@ public final class HistorySlots {
       counted.forEach(each -> slots.put(each.from(), each.explainedBy(finding)));
       return;
     }
-    long apart = nanos + LONGEST_GAP.toNanos();
+    long lasted = Math.max(0, Duration.between(found.from(), found.to()).toNanos() - nanos);
+    long atOnce = Math.clamp(Math.round(Measure.PAUSES.of(finding.evidence())), 1, MOST_AT_ONCE);
     long count =
         kind == Stalls.Kind.DISK
             ? 1
-            : 1 + Math.max(0, Duration.between(found.from(), found.to()).toNanos() - nanos) / apart;
+            : Math.max(atOnce, 1 + lasted / (nanos + LONGEST_GAP.toNanos()));
+    long apart = lasted / Math.max(1, count - 1);
     Map<Instant, Long> counts = new HashMap<>();
     for (long i = 0; i < count && !near.isEmpty(); i++) {
       Instant key = slots.floorKey(found.from().plusNanos(i * apart));

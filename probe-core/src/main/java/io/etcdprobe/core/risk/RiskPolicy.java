@@ -145,7 +145,10 @@ public final class RiskPolicy {
             && risks.stream().allMatch(each -> each.status() == Status.OK);
     Duration shortest =
         ranked.stream()
-            .filter(each -> isCurrent(each.data) || from.equals(latest))
+            // Waiting fills an empty history, but does not make a member's counters readable.
+            .filter(each ->
+                isCurrent(each.data)
+                    || (from.equals(latest) && measured.source() != Measurements.Source.COUNTERS))
             .map(each -> each.risk.watched())
             .min(Comparator.naturalOrder())
             .orElse(ENOUGH);

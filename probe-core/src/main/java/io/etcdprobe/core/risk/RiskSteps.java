@@ -2,6 +2,7 @@ package io.etcdprobe.core.risk;
 
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.common.text.Where;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.disk.forecast.TimingAdvice;
 import java.util.ArrayList;
@@ -25,12 +26,8 @@ public final class RiskSteps {
     ElectionTiming timing = advice != null && advice.changes() ? advice.timing() : null;
     if (timing != null) {
       steps.add(
-          Step.changeFlags(
-              "If the fix has to wait, raise the timing on "
-                  + Step.name(first.name())
-                  + ", and then on each other member",
-              first.name(),
-              timing.flags()));
+          Step.changeFlags("If the fix has to wait, raise the timing", null, timing.flags())
+              .on(Where.Role.EACH_IN_TURN));
     }
     return steps;
   }

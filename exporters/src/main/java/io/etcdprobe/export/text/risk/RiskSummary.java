@@ -66,8 +66,8 @@ public record RiskSummary(RiskReport report) {
 
   private String unknown() {
     Duration needs = report.needs();
-    if (report.members().isEmpty()) {
-      return "There is no data on any member's fsyncs";
+    if (report.from() == null && needs == null) {
+      return "No member's metrics could be read. To see why, run check";
     }
     if (needs != null) {
       return "There is too little data for a ranking. Ask again in " + wait(needs);
@@ -208,12 +208,17 @@ public record RiskSummary(RiskReport report) {
             : LatencyText.span(times.getFirst()) + " to " + most;
     return switch (report.source()) {
       case HISTORY -> span + " of the sidecar's history, from " + RiskRow.moment(from) + ".";
-      case PROMETHEUS -> span + " from Prometheus, from " + RiskRow.moment(from) + ".";
+      case PROMETHEUS ->
+          span
+              + " from Prometheus, from "
+              + RiskRow.moment(from)
+              + ". etcd's metrics miss most pauses of a follower, which a sidecar sees.";
       case COUNTERS ->
           "The members' counters cover "
               + span
-              + ", since they started. They do not show when a stall came, so it may be long over."
-              + " A sidecar or --prometheus URL shows that.";
+              + ", since they started. They miss a follower's pauses, and a stall may be long over."
+              + " A sidecar's history shows both. If it is not in the default place, pass"
+              + " --history.";
     };
   }
 

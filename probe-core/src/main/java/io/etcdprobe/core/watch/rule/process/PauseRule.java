@@ -90,7 +90,7 @@ public final class PauseRule implements MemberRule {
     // Blame client load for a pause only if the load also makes the member slow between the pauses.
     OwnLoad load = facts.of(member).ownLoad();
     return suspicion
-        .evidence("pauses", pauses.size(), "/debug/vars")
+        .evidence(Measure.PAUSES, pauses.size(), "/debug/vars")
         .evidence(Measure.LATE_HEARTBEATS, late, EtcdMetric.HEARTBEAT_SEND_FAILURES)
         .evidence(
             "leadership_at_risk_seconds",
