@@ -18,6 +18,8 @@ import io.etcdprobe.core.disk.ioping.Request;
 import io.etcdprobe.core.disk.ioping.RequestReport;
 import io.etcdprobe.core.disk.ioping.RequestStatistics;
 import io.etcdprobe.core.disk.ioping.RequestTarget;
+import io.etcdprobe.core.risk.RiskReport;
+import io.etcdprobe.core.risk.RiskSteps;
 import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.json.ResultObject;
 import io.etcdprobe.export.text.Style;
@@ -245,8 +247,10 @@ final class Samples {
               "sudo etcd-probe risk",
               saved(
                   "risk",
-                  (result, style, out) ->
-                      out.append(new RiskText(DocumentType.RISK.read(result)).text(style)))),
+                  (result, style, out) -> {
+                    RiskReport report = DocumentType.RISK.read(result);
+                    out.append(new RiskText(report.withNext(RiskSteps.of(report))).text(style));
+                  })),
           new Sample(
               "top",
               "the largest prefixes and the most written keys",

@@ -83,6 +83,9 @@ record ClusterRanking(
           || (target.endpointsChosen() && !(target instanceof Target.InPods))) {
         throw unreachable;
       }
+      environment
+          .err()
+          .println(OneLine.of("etcd-probe: using only the history: " + unreachable.getMessage()));
       WatchReport watch = known == null ? WatchReport.unknown(environment.now()) : known;
       History latest = recorded.history.of(recorded.history.intervals().getLast().clusterId());
       return fitted(fromHistory(latest, watch), target.installation(environment), watch);

@@ -123,7 +123,7 @@ public final class HistorySlots {
     return calls * 1e3 / Math.max(1000, interval.length().toMillis());
   }
 
-  /** Returns a member's findings with stalls. Of those that overlap, it keeps the longest stall. */
+  /** Returns a member's findings with stalls. Of overlapping ones, it keeps the best explained. */
   private List<RecordedFinding> findings(String name) {
     List<RecordedFinding> kept = new ArrayList<>();
     history.records().stream()

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  *       or 5ms and five times that of its fastest peer.
  * </ol>
  *
- * <p><b>OK</b> needs an hour of data, which must reach into the last hour of its peers' data.
+ * <p><b>OK</b> needs an hour of data, which must reach into the last 15 minutes.
  *
  * <p><b>The order.</b> Members at risk come first, and those without data last. Then these decide:
  *
@@ -57,6 +57,9 @@ public final class RiskPolicy {
 
   /** The least time for an OK. */
   public static final Duration ENOUGH = Duration.ofHours(1);
+
+  /** The age from which a member's data gives no OK. */
+  public static final Duration STALE = Duration.ofMinutes(15);
 
   static final Duration CATCHING_UP = Duration.ofMinutes(1);
   static final Duration RAREST = Duration.ofDays(8);
@@ -176,7 +179,9 @@ public final class RiskPolicy {
             .orElse(null);
     MemberRisk.Recurring stalls = member.pattern().recurring(timing, measured.voters());
     Concern concern = isCurrent(member) ? concern(member, stalls, times == null ? 1 : times) : null;
-    boolean enough = isCurrent(member) && member.watched().compareTo(ENOUGH) >= 0;
+    boolean enough =
+        member.watched().compareTo(ENOUGH) >= 0
+            && member.slots().getLast().to().plus(STALE).isAfter(measured.time());
     return new Judged(
         member,
         new MemberRisk(

@@ -13,7 +13,8 @@ public final class RiskSteps {
 
   private RiskSteps() {}
 
-  static List<Step> of(RiskReport report) {
+  /** Returns the steps for a whole ranking. */
+  public static List<Step> of(RiskReport report) {
     if (report.status() != Status.WARNING) {
       return List.of();
     }

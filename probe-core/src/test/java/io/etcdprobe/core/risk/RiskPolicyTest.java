@@ -106,6 +106,14 @@ class RiskPolicyTest {
   }
 
   @Test
+  void givesNoOkFromDataThatHasEnded() {
+    History old = week.until(5).at(WeekBuilder.at(5.5));
+
+    assertThat(rank(old, WeekBuilder.MEMBERS, MemberTiming.ASSUMED, null).status())
+        .isEqualTo(Status.UNKNOWN);
+  }
+
+  @Test
   void leavesOutAMemberThatAnotherHasReplaced() {
     WeekBuilder replaced =
         new WeekBuilder().watched(0, 5).counted("m3", 4, 900 * MS).counted("m3", 4.9, 900 * MS);

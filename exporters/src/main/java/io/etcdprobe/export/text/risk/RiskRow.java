@@ -106,7 +106,7 @@ public record RiskRow(MemberRisk member, RiskReport report) {
   public List<String> remarks() {
     List<String> all = new ArrayList<>();
     Instant latest = member.latest();
-    if (latest == null || latest.plus(RiskPolicy.ENOUGH).isBefore(report.time())) {
+    if (latest == null || latest.plus(RiskPolicy.STALE).isBefore(report.time())) {
       all.add(latest == null ? "no data" : "no data since " + moment(latest));
     }
     Comparison trend = member.trend();
