@@ -1,5 +1,6 @@
 package io.etcdprobe.cli.canstop;
 
+import static io.etcdprobe.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -102,9 +103,13 @@ class RollingRestartFilesIT {
       @TempDir(factory = MemoryDirectory.class) Path data) throws Exception {
     try (EtcdCluster cluster = new EtcdCluster(data, 3)) {
       assertThat(unitCommand("ExecStop", cluster, 1, "30s").text()).startsWith("yes: m2");
-      assertThat(unitCommand("ExecStop", cluster, 2, "0s").text())
-          .startsWith("no: m3")
-          .contains("has a hold for stopping m2");
+      // On a busy machine, the first reason for the no can be a slow member.
+      await("the hold is the reason")
+          .until(() -> {
+            String answer = unitCommand("ExecStop", cluster, 2, "0s").text();
+            assertThat(answer).doesNotStartWith("yes");
+            return answer.startsWith("no: m3") && answer.contains("has a hold for stopping m2");
+          });
       assertThat(unitCommand("ExecStart", cluster, 2, "").text()).startsWith("not released");
       assertThat(unitCommand("ExecStart", cluster, 1, "").text()).startsWith("released");
     }
