@@ -20,6 +20,15 @@ final class MemberMetrics {
   /** How much the mean of the fast calls differs from one slot to the next. */
   private static final double DRIFT = 0.1;
 
+  /**
+   * A peer has left if no round trip to it was recorded for this long. One that is down has some.
+   */
+  private static final Duration REMOVED = Duration.ofMinutes(10);
+
+  /** The number of round trips to a peer, and when it last changed. */
+  private record Probed(long count, Instant at) {}
+
+  private final Map<String, Probed> probed = new HashMap<>();
   private final ElectionTiming timing;
   private final List<Slot> slots = new ArrayList<>();
   private final List<Measurements.Size> sizes = new ArrayList<>();
@@ -68,7 +77,7 @@ final class MemberMetrics {
       return;
     }
     latest = time;
-    voters = voters(page);
+    countVoters(time, page);
     if (!page.memberId().isEmpty()) {
       joined = id.isEmpty() || id.equals(page.memberId()) ? joined : time;
       id = page.memberId();
@@ -104,6 +113,23 @@ final class MemberMetrics {
     }
     before = page;
     from = time;
+  }
+
+  /** etcd keeps the round trips to a removed member until it restarts, but adds no more. */
+  private void countVoters(Instant time, MetricsReading page) {
+    page.histogramsByLabel()
+        .getOrDefault(EtcdMetric.PEER_RTT, Map.of())
+        .forEach((peer, trips) ->
+            probed.merge(
+                peer,
+                new Probed(trips.count(), time),
+                (old, now) -> old.count == now.count ? old : now));
+    voters =
+        1
+            + (int)
+                probed.values().stream()
+                    .filter(each -> each.at.plus(REMOVED).isAfter(time))
+                    .count();
   }
 
   private static int voters(MetricsReading page) {
