@@ -23,6 +23,7 @@ import picocli.CommandLine.ScopeType;
       NightCommand.class,
       CampaignCommand.class,
       RecordCommand.class,
+      BacktestCommand.class,
       ScenarioCommand.class,
       ScoreLogsCommand.class,
       MessagesCommand.class,

@@ -371,6 +371,11 @@ public final class Cluster {
     throw new IOException("no leader that could hand over to " + to.name());
   }
 
+  /** Returns the Raft term that a member is in. */
+  public long raftTerm(Member member) throws IOException, InterruptedException {
+    return status(member).path("raftTerm").asLong();
+  }
+
   private JsonNode status(Member member) throws IOException, InterruptedException {
     return post(member, "/v3/maintenance/status", "{}");
   }
