@@ -27,7 +27,8 @@ groups:
         annotations: &text
           summary: >-
             {{ or $labels.cluster $externalLabels.cluster "etcd" }}: {{ $labels.headline }}
-            ({{ if eq $labels.kind "at-risk" }}it is over{{ else }}for {{ humanizeDuration $value }}{{ end }})
+            {{- if eq $labels.kind "disrupted" }} (it is over)
+            {{- else if ne $labels.kind "at-risk" }} (for {{ humanizeDuration $value }}){{ end }}
           description: "{{ $labels.impact }}\n{{ $labels.next }}"
           status_url: http://{{ $labels.instance }}/
           runbook_url: http://{{ $labels.instance }}/runbook#{{ $labels.runbook }}
@@ -94,14 +95,28 @@ groups:
         annotations: *text
 
       # Trouble that is over, and had no other alert. More of it on the same day is the same ticket.
+      - alert: EtcdDisrupted
+        expr: |-
+          topk by (job, namespace, cluster, cluster_id, member) (1,
+            max by (job, namespace, cluster, cluster_id, kind, member, instance, headline, impact, next, runbook) (
+              etcd_probe_problem_duration_seconds{job="control-plane-probe", kind="disrupted"}))
+          unless on (job, namespace, cluster, cluster_id, member) last_over_time(ALERTS{job="control-plane-probe", alertname=~"EtcdDegraded|EtcdRequestsFailing|EtcdAtRisk", alertstate="firing"}[2m])
+          unless on (job, namespace, cluster, cluster_id) last_over_time(ALERTS{job="control-plane-probe", alertname=~"EtcdUnavailable|EtcdRequestsFailing", member="cluster"}[2m])
+        keep_firing_for: 1d
+        labels: *ticket
+        annotations: *text
+
+      # The member is at risk in the ranking. The wait outlasts one burst of stalls, and starts after EtcdDegraded.
       - alert: EtcdAtRisk
         expr: |-
           topk by (job, namespace, cluster, cluster_id, member) (1,
             max by (job, namespace, cluster, cluster_id, kind, member, instance, headline, impact, next, runbook) (
               etcd_probe_problem_duration_seconds{job="control-plane-probe", kind="at-risk"}))
-          unless on (job, namespace, cluster, cluster_id, member) last_over_time(ALERTS{job="control-plane-probe", alertname=~"EtcdDegraded|EtcdRequestsFailing"}[2m])
-          unless on (job, namespace, cluster, cluster_id) last_over_time(ALERTS{job="control-plane-probe", alertname=~"EtcdUnavailable|EtcdRequestsFailing", member="cluster"}[2m])
-        keep_firing_for: 1d
+          unless on (job, namespace, cluster, cluster_id, member) (
+            ALERTS{job="control-plane-probe", alertname="EtcdDegraded"}
+            unless on (job, namespace, cluster, cluster_id, member) ALERTS{job="control-plane-probe", alertname="EtcdAtRisk", alertstate="firing"})
+        for: 30m
+        keep_firing_for: 15m
         labels: *ticket
         annotations: *text
 

@@ -274,17 +274,17 @@ tests:
       - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n2", member="m2"}', values: '1x20'}
       - {series: 'etcd_probe_cluster_last_commit_age_seconds{job="control-plane-probe", instance="n3", cluster_id="a"}', values: '1x20'}
       - {series: 'etcd_probe_local_member_info{job="control-plane-probe", instance="n3", member="m3"}', values: '1x20'}
-      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n1", cluster_id="a", kind="at-risk", member="m1", headline="m1: disk stalls", impact="Impact.", next="Step.", runbook="entry"}', values: '_x8 25x3 stale'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n1", cluster_id="a", kind="disrupted", member="m1", headline="m1: disk stalls", impact="Impact.", next="Step.", runbook="entry"}', values: '_x8 25x3 stale'}
       - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n2", cluster_id="a", kind="degraded", member="m2"}', values: '40x3 stale'}
-      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n2", cluster_id="a", kind="at-risk", member="m2"}', values: '_x8 90x3 stale'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n2", cluster_id="a", kind="disrupted", member="m2"}', values: '_x8 90x3 stale'}
     promql_expr_test:
       - expr: count by (alertname, cluster, member) (ALERTS{alertstate="firing", alertname!="EtcdProbeAbsent"})
         eval_time: 5m
         exp_samples:
-          - {labels: '{alertname="EtcdAtRisk", member="m1"}', value: 1}
+          - {labels: '{alertname="EtcdDisrupted", member="m1"}', value: 1}
     alert_rule_test:
-      - {alertname: EtcdAtRisk, eval_time: 1m, exp_alerts: []}
-      - alertname: EtcdAtRisk
+      - {alertname: EtcdDisrupted, eval_time: 1m, exp_alerts: []}
+      - alertname: EtcdDisrupted
         eval_time: 5m
         exp_alerts:
           - exp_labels: {job: control-plane-probe, cluster_id: a, member: m1, severity: warning}
@@ -293,6 +293,27 @@ tests:
               description: "Impact.\nStep."
               status_url: http://n1/
               runbook_url: http://n1/runbook#entry
+
+  - name: a member at risk gets one ticket, unless it was a burst or it is degraded
+    interval: 1m
+    input_series:
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n1", cluster_id="a", kind="at-risk", member="m1", headline="m1 is most at risk", impact="Data.", next="Step.", runbook="etcdatrisk"}', values: '0+60x50'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n1", cluster_id="a", kind="disrupted", member="m1"}', values: '_x40 25 stale'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n1", cluster_id="a", kind="at-risk", member="m2"}', values: '0+60x22 stale'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n1", cluster_id="a", kind="at-risk", member="m3"}', values: '0+60x50'}
+      - {series: 'etcd_probe_problem_duration_seconds{job="control-plane-probe", instance="n1", cluster_id="a", kind="degraded", member="m3"}', values: '0+60x50'}
+    alert_rule_test:
+      - {alertname: EtcdAtRisk, eval_time: 29m, exp_alerts: []}
+      - {alertname: EtcdDisrupted, eval_time: 45m, exp_alerts: []}
+      - alertname: EtcdAtRisk
+        eval_time: 35m
+        exp_alerts:
+          - exp_labels: {job: control-plane-probe, cluster_id: a, member: m1, severity: warning}
+            exp_annotations:
+              summary: "etcd: m1 is most at risk"
+              description: "Data.\nStep."
+              status_url: http://n1/
+              runbook_url: http://n1/runbook#etcdatrisk
 
   - name: each stage of a database that fills notifies, and one sidecar is enough
     interval: 15s

@@ -1,5 +1,6 @@
 package io.etcdprobe.cli;
 
+import io.etcdprobe.logs.risk.RiskQuery;
 import static java.util.stream.Collectors.joining;
 
 import io.etcdprobe.core.common.timing.ElectionTiming;
@@ -40,6 +41,7 @@ final class JavaApi {
           ClusterProbe.class,
           ClusterProbe.Builder.class,
           Access.class,
+          RiskQuery.class,
           WatchReport.class,
           Finding.class,
           Cause.class,
@@ -47,7 +49,7 @@ final class JavaApi {
 
   /** The records that callers create. Results gain components, so their constructors change. */
   private static final List<Class<?>> INPUTS =
-      List.of(DiskOptions.class, ElectionTiming.class, Access.class);
+      List.of(DiskOptions.class, ElectionTiming.class, Access.class, RiskQuery.class);
 
   private final Set<String> names = new HashSet<>();
 

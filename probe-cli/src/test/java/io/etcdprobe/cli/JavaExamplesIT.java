@@ -1,5 +1,15 @@
 package io.etcdprobe.cli;
 
+import io.etcdprobe.export.json.DocumentType;
+import io.etcdprobe.core.watch.history.History;
+import io.etcdprobe.core.watch.history.HistoryInterval;
+import io.etcdprobe.core.watch.history.Fsyncs;
+import java.nio.file.Files;
+import java.util.stream.Stream;
+import java.util.Map;
+import java.time.ZoneOffset;
+import java.time.LocalDate;
+import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.testing.EtcdCluster;
@@ -35,6 +45,24 @@ class JavaExamplesIT {
           .containsPattern("(?m)^CRITICAL\n")
           .contains("m3 member-down");
     }
+  }
+
+  @Test
+  void ranksTheMembersOfAHistory() throws Exception {
+    Instant start = Instant.now().minusSeconds(600);
+    Fsyncs fast = new Fsyncs(1000, 1_000_000, 2_000_000, List.of());
+    Fsyncs stall = new Fsyncs(1000, 2_000_000, 700_000_000, List.of());
+    Map<String, Fsyncs> members = Map.of("m1", fast, "m2", stall, "m3", fast);
+    List<HistoryInterval> intervals =
+        Stream.of(start, start.plusSeconds(300))
+            .map(at -> new HistoryInterval(at, at.plusSeconds(300), "ab", members, null))
+            .toList();
+    Files.writeString(
+        scratch.resolve("latency-" + LocalDate.ofInstant(start, ZoneOffset.UTC) + ".jsonl"),
+        DocumentType.HISTORY.line(new History(start, intervals, List.of())) + "\n");
+
+    assertThat(run("RankMembers", scratch.toString()))
+        .contains("WARNING\nm2 WARNING\nm1 UNKNOWN\nm3 UNKNOWN");
   }
 
   private static String run(String program, String... arguments) throws Exception {

@@ -109,7 +109,7 @@ class LayersTest {
         "cli.watch",
         "cli.sidecar"),
     EXPLAIN("core.explain", "logs", "export.text.explain", "cli.explain"),
-    RISK("core.risk", "logs.metrics.PrometheusMeasurements", "export.text.risk", "cli.risk"),
+    RISK("core.risk", "logs.risk", "logs.metrics.PrometheusMeasurements", "export.text.risk", "cli.risk"),
     PREFLIGHT("core.preflight", "preflight", "export.text.preflight", "cli.preflight"),
     CANSTOP("core.canstop", "export.text.canstop", "cli.canstop", "cli.gate"),
     DEFRAG("core.defrag", "export.text.defrag", "cli.defrag"),
@@ -195,10 +195,12 @@ class LayersTest {
               Feature.CHECK, List.of("core.risk", "export.text.risk"), "check shows the ranking"),
           new Allowed(
               Feature.RISK,
-              List.of("core.watch", "watch.engine", "watch.live.loop", "cli.node", "logs.metrics"),
+              List.of("core.watch", "watch.engine", "watch.live.loop", "watch.history", "cli.node", "logs.metrics"),
               "risk reads a history, the counters or a Prometheus"),
           new Allowed(
               Feature.RISK, List.of("core.disk.forecast"), "risk and disk advise the same timing"),
+          new Allowed(Feature.WATCH, List.of("core.risk"), "a watch follows the ranking"),
+          new Allowed(Feature.CANSTOP, List.of("core.risk"), "the ranking chooses the next leader"),
           new Allowed(Feature.WATCH, List.of("cli.node"), "a sidecar measures for check"),
           new Allowed(
               Feature.EXPLAIN,

@@ -1,5 +1,6 @@
 package io.etcdprobe.logs.metrics;
 
+import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.risk.Measurements;
@@ -61,7 +62,15 @@ public final class PrometheusMeasurements {
               .label();
       target.readings((nanos, page) -> slots.add(name, Instant.EPOCH.plusNanos(nanos), page));
     }
-    return slots.until(to);
+    Measurements measured = slots.until(to);
+    if (measured.members().isEmpty()) {
+      throw new SourceException(
+          ReadError.Kind.OTHER,
+          "%s has no %s_bucket in that time. Check %sthat it scrapes etcd's /metrics."
+              .formatted(
+                  server.name(), EtcdMetric.WAL_FSYNC, selector.isEmpty() ? "" : "--select, and "));
+    }
+    return measured;
   }
 
   private static long nanos(Instant time) {

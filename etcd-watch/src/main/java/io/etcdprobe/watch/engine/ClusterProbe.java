@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.engine;
 
+import io.etcdprobe.core.risk.RunningRanking;
 import io.etcdprobe.core.attribution.host.LoadCulprits;
 import io.etcdprobe.core.attribution.keys.KeyEvidence;
 import io.etcdprobe.core.availability.ClusterAvailability;
@@ -224,12 +225,12 @@ public final class ClusterProbe implements AutoCloseable {
     }
 
     /**
-     * Takes the longest stalls from a history. The caller adds this probe's reports to it, and the
+     * Ranks the members from a history. The caller adds this probe's reports to it, and the
      * incidents to the reports.
      */
     public Builder history(HistoryStore store) {
       assesses = false;
-      features.add(watch -> watch.takeStallsFrom(store::longestStalls));
+      features.add(watch -> watch.takeStallsFrom(store.ranking()));
       return this;
     }
 
@@ -311,6 +312,7 @@ public final class ClusterProbe implements AutoCloseable {
     if (setup.sources != null && setup.pods == null) {
       watch.compareNode(setup.sources, () -> setup.machine.finder().stopped(), setup.memberStopped);
     }
+    watch.takeStallsFrom(new RunningRanking(history::snapshot));
     setup.features.forEach(feature -> feature.accept(watch));
   }
 

@@ -1,5 +1,6 @@
 package io.etcdprobe.watch.history;
 
+import io.etcdprobe.core.risk.RunningRanking;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.explain.Assessment;
 import io.etcdprobe.core.explain.LiveAssessment;
@@ -9,7 +10,6 @@ import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.HistoryInterval;
 import io.etcdprobe.core.watch.history.HistoryRecord;
 import io.etcdprobe.core.watch.history.HistoryRecorder;
-import io.etcdprobe.core.watch.history.LongestStalls;
 import io.etcdprobe.core.watch.history.PeerView;
 import io.etcdprobe.core.watch.history.Roster;
 import io.etcdprobe.core.watch.history.WriteTimes;
@@ -59,9 +59,6 @@ public final class HistoryStore implements AutoCloseable {
   /** The most intervals that wait for the disk. They cover a day. */
   private static final int WAITING_INTERVALS = 288;
 
-  /** How long the longest stalls are cached while no finding reports a stall. */
-  private static final Duration STALLS_AGE = Duration.ofMinutes(1);
-
   private static final Duration RETRY = Duration.ofSeconds(10);
   private static final Duration CLOSING = Duration.ofMillis(500);
 
@@ -73,6 +70,7 @@ public final class HistoryStore implements AutoCloseable {
   private final Consumer<String> notices;
   private final Supplier<byte[]> response;
   private final HistoryRecorder recorder = new HistoryRecorder(new Saver());
+  private final RunningRanking ranking = new RunningRanking(recorder::snapshot);
   private final LiveAssessment incidents = new LiveAssessment(recorder);
   private final Queue<HistoryInterval> intervals = new ArrayBlockingQueue<>(WAITING_INTERVALS);
   private final Map<String, HistoryRecord> records = new ConcurrentSkipListMap<>();
@@ -96,8 +94,6 @@ public final class HistoryStore implements AutoCloseable {
   private @Nullable String tracing;
   private long traceEndNanos;
   private long nowNanos;
-  private @Nullable LongestStalls stalls;
-  private long stallsNanos;
 
   // Only the store's thread uses these.
   private @Nullable HistoryWriter writer;
@@ -139,10 +135,6 @@ public final class HistoryStore implements AutoCloseable {
   public synchronized void add(WatchReadings readings, WatchReport report) {
     nowNanos = readings.window().nowNanos();
     recorder.add(readings.window(), report);
-    if (nowNanos - stallsNanos >= STALLS_AGE.toNanos()
-        || report.findings().stream().anyMatch(finding -> finding.stallNanos() > 0)) {
-      stalls = null;
-    }
     if (files == null) {
       return;
     }
@@ -216,15 +208,9 @@ public final class HistoryStore implements AutoCloseable {
     return recorder.writeTimes();
   }
 
-  /**
-   * Returns the longest stalls of the last day. No peer has a say, because they move the leader.
-   */
-  public synchronized LongestStalls longestStalls() {
-    if (stalls == null) {
-      stalls = LongestStalls.of(snapshot().own());
-      stallsNanos = nowNanos;
-    }
-    return stalls;
+  /** Returns the ranking of the members by this history. */
+  public RunningRanking ranking() {
+    return ranking;
   }
 
   /** Returns the trace files by incident ID, as they were after the last write. */
@@ -402,9 +388,7 @@ public final class HistoryStore implements AutoCloseable {
       roster.compareAndSet(null, target.readRoster());
       HistoryFiles.Content content = target.read(clock.instant());
       recorder.restore(content.history());
-      synchronized (this) {
-        stalls = null;
-      }
+      ranking.renew();
       report(content.skipped(), target.directory());
       report(target.unreadable(target.roster()), target.roster());
       report(target.unreadable(target.boot()), target.boot());

@@ -191,7 +191,7 @@ class HistoryStoreTest {
 
   @ParameterizedTest
   @ValueSource(doubles = {0.3, 0.45, 0.55, 0.7, 1.5})
-  void givesTheHeadroomThatTheNearMissLeaves(double seconds) {
+  void givesTheHeadroomThatRecurringStallsLeave(double seconds) {
     HistoryStore store = open(directory());
     List<WatchReport> reports = new ArrayList<>();
     WatchedCluster watched =
@@ -199,9 +199,12 @@ class HistoryStoreTest {
             cluster.now().minusSeconds(60),
             (readings, report) -> {
               store.add(readings, report);
-              reports.add(store.longestStalls().addTo(report));
+              reports.add(store.ranking().addTo(report));
             });
-    watched.healthy(20).stall(seconds);
+    watched.healthy(20).stall(seconds).healthy(70);
+    assertThat(reports.getLast().of("m2").members().getFirst().headroom()).isNull();
+
+    watched.stall(seconds).healthy(70);
 
     Double headroom = reports.getLast().of("m2").members().getFirst().headroom();
     assertThat(headroom).isCloseTo(1 - seconds, within(0.03));

@@ -222,10 +222,17 @@ public enum MetricCatalog {
   MEMBER_HEADROOM(
       "etcd_probe_member_headroom_ratio",
       GAUGE,
-      "Part of the election timeout that the member's longest stall of the last day left unused."
-          + " Negative if the stall was longer. Absent for a single member, and until the member"
-          + " has stalled or has been watched for 10 minutes.",
+      "Part of the election timeout that the longest of the member's recurring stalls left unused."
+          + " It is 1 if none recur, and negative if the stall was longer. Absent for a single"
+          + " member, and until stalls recur or the member has been watched for an hour.",
       "member"),
+  MEMBER_RISK(
+      "etcd_probe_member_risk_elections_per_day",
+      GAUGE,
+      "Elections that the member's recurring stalls could cause in a day if it led. The concern is"
+          + " why it is at risk, or none. Absent while there is too little data.",
+      "member",
+      "concern"),
   MEMBER_DATABASE(
       "etcd_probe_member_database_bytes", GAUGE, "Size of the member's database.", "member"),
   MEMBER_QUOTA("etcd_probe_member_quota_bytes", GAUGE, "Quota of the member's database.", "member"),

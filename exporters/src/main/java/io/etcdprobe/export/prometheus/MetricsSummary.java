@@ -23,6 +23,9 @@ import java.util.stream.Stream;
 /** Builds a summary from the samples of a scrape, so that it cannot tell more than they do. */
 public final class MetricsSummary {
 
+  private static final List<String> NOT_NOW =
+      List.of(Problem.Kind.DISRUPTED.key(), Problem.Kind.AT_RISK.key());
+
   private static final List<Severity> SEVERITIES =
       List.of(Severity.INFO, Severity.WARNING, Severity.CRITICAL);
 
@@ -55,7 +58,7 @@ public final class MetricsSummary {
             .map(MetricsSummary::finding)
             .toList(),
         all(MetricCatalog.PROBLEM)
-            .filter(each -> !label(each, "kind").equals(Problem.Kind.AT_RISK.key()))
+            .filter(each -> !NOT_NOW.contains(label(each, "kind")))
             .map(each ->
                 new AlertText(
                     label(each, "member"), label(each, "headline"), label(each, "impact")))

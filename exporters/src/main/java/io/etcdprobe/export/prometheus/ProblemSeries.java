@@ -45,6 +45,10 @@ final class ProblemSeries {
     updatedNanos = nowNanos;
   }
 
+  synchronized String clusterId() {
+    return latest.clusterId();
+  }
+
   private static boolean writesFail(Problems problems) {
     return problems.open().stream()
         .map(each -> each.id().kind())

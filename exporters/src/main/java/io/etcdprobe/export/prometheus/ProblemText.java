@@ -102,7 +102,7 @@ record ProblemText(Problem problem, boolean writesFail) {
     boolean votes =
         cause == Cause.NOT_REACHABLE
             || lead().filter(each -> Measure.REACHED_BY_PEERS.of(each.evidence()) > 0).isPresent();
-    return problem.id().kind() != Problem.Kind.AT_RISK
+    return problem.id().kind() != Problem.Kind.DISRUPTED
         && (cause == Cause.NETWORK_PARTITION || (!member.reachable() && !votes));
   }
 
@@ -133,7 +133,7 @@ record ProblemText(Problem problem, boolean writesFail) {
   String impact() {
     Problem.Loss loss = problem.loss();
     String effect;
-    if (problem.id().kind() == Problem.Kind.AT_RISK) {
+    if (problem.id().kind() == Problem.Kind.DISRUPTED) {
       effect = "";
     } else if (loss == null) {
       effect = lead().map(this::withPresentImpact).map(FindingImpactText::of).orElse("");
@@ -186,7 +186,7 @@ record ProblemText(Problem problem, boolean writesFail) {
     Where there = member.isEmpty() || member.equals(Finding.CLUSTER) ? here : Where.of(member);
     Instant worst = problem.report().time().truncatedTo(ChronoUnit.SECONDS);
     Step step =
-        problem.id().kind() == Problem.Kind.AT_RISK
+        problem.id().kind() == Problem.Kind.DISRUPTED
             ? Step.run("See what happened", "sudo etcd-probe explain --from")
                 .reported(worst.minus(AROUND).toString())
                 .words("--to")
@@ -196,7 +196,7 @@ record ProblemText(Problem problem, boolean writesFail) {
     Installation limited =
         problem.id().kind() == Problem.Kind.UNAVAILABLE
             ? installation.during(Set.of(), true)
-            : problem.id().kind() == Problem.Kind.AT_RISK
+            : problem.id().kind() == Problem.Kind.DISRUPTED
                 ? installation.during(Set.of(), false)
                 : problem.report().limit(installation);
     return OneLine.of(

@@ -1,5 +1,6 @@
 package io.etcdprobe.export.prometheus;
 
+import io.etcdprobe.core.risk.RiskReport;
 import io.etcdprobe.core.alert.Problems;
 import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.stall.StallOrigin;
@@ -39,6 +40,7 @@ public final class SidecarMetrics {
   private final CollectorRegistry registry = new CollectorRegistry();
   private final StallCounts stalls = new StallCounts();
   private final ProblemSeries problems = new ProblemSeries();
+  private final RiskSeries risks = new RiskSeries();
   private final Map<String, WindowMaximum> maxima = new LinkedHashMap<>();
   private volatile ProbeHistograms series;
   private volatile @Nullable SidecarReport latest;
@@ -101,6 +103,11 @@ public final class SidecarMetrics {
     problems.update(open, installation, clockNanos.getAsLong());
   }
 
+  /** Replaces the ranking. The installation adapts the commands in its tickets. */
+  public void updateRanking(RiskReport ranking, Installation installation) {
+    risks.update(ranking, installation);
+  }
+
   /** Returns the registry that the metrics endpoint serves. */
   public CollectorRegistry registry() {
     return registry;
@@ -117,6 +124,7 @@ public final class SidecarMetrics {
       if (report != null) {
         new ReportSeries(families, report).put();
         problems.put(families, report.member(), clockNanos.getAsLong());
+        risks.put(families, problems.clusterId());
         waits.forEach((member, nanos) ->
             families.putSeconds(MetricCatalog.MEMBER_LONGEST_WAIT, nanos, member));
         WriteTimes times = writes;

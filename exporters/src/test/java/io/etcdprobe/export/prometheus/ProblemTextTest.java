@@ -69,7 +69,7 @@ class ProblemTextTest {
                     Problem.Kind.UNAVAILABLE, Finding.CLUSTER, new Problem.Loss(List.of(), LENGTH)),
                 text(Problem.Kind.REQUESTS_FAILING, "m2", failing),
                 text(Problem.Kind.REQUESTS_FAILING, "m2", failing, stall),
-                text(Problem.Kind.AT_RISK, "m2", null, stall),
+                text(Problem.Kind.DISRUPTED, "m2", null, stall),
                 text(
                     Problem.Kind.MAINTENANCE,
                     "m2",
@@ -213,7 +213,7 @@ class ProblemTextTest {
   void looksBackAtABlockedPortOnTheNodeThatSawIt() {
     Finding blocked = finding("m2", Cause.NOT_REACHABLE, Severity.WARNING);
 
-    assertThat(next(text(Problem.Kind.AT_RISK, "m2", null, blocked), "m1"))
+    assertThat(next(text(Problem.Kind.DISRUPTED, "m2", null, blocked), "m1"))
         .contains("(on m1)")
         .doesNotContain("(on m2)");
   }
@@ -245,7 +245,7 @@ class ProblemTextTest {
     "REQUESTS_FAILING, DISK_SLOW, 3, none, false",
     "CUT_OFF, NETWORK_PARTITION, 3, m2 m3, true",
     "CUT_OFF, NETWORK_PARTITION, 5, m2 m3 m4 m5, false",
-    "AT_RISK, NETWORK_PARTITION, 3, none, false"
+    "DISRUPTED, NETWORK_PARTITION, 3, none, false"
   })
   void saysWhenOneMoreFailureStopsAllWrites(
       Problem.Kind kind, Cause cause, int size, String silent, boolean said) {

@@ -1,5 +1,10 @@
 package io.etcdprobe.export.prometheus;
 
+import io.etcdprobe.core.common.json.Tool;
+import io.etcdprobe.core.watch.history.WeekBuilder;
+import io.etcdprobe.core.risk.HistorySlots;
+import io.etcdprobe.core.risk.RiskPolicy;
+import io.etcdprobe.core.risk.RiskReport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.alert.Problem;
@@ -105,6 +110,43 @@ class SidecarMetricsTest {
         .doesNotContain("cut-off");
   }
 
+  private static RiskReport ranking(WeekBuilder week, double hours) {
+    return RiskPolicy.rank(
+        HistorySlots.of(week.until(hours), WeekBuilder.MEMBERS, MemberTiming.ASSUMED),
+        null,
+        Tool.version("test"));
+  }
+
+  @Test
+  void hasAProblemWithASteadyTextWhileTheRankingWarns() throws IOException {
+    WeekBuilder week = new WeekBuilder().watched(0, 12).counted("m1", 1, 6000 * MILLI);
+    for (int quarter = 0; quarter < 16; quarter++) {
+      week.counted("m2", quarter / 4.0 + 0.01, 620 * MILLI);
+    }
+    metrics.update(SidecarReports.healthy());
+    metrics.updateProblems(new Problems("ab", null, List.of()), Installation.UNKNOWN);
+
+    metrics.updateRanking(ranking(week, 3), Installation.UNKNOWN);
+    String first = problems().getFirst();
+    metrics.updateRanking(ranking(week, 3.5), Installation.UNKNOWN);
+
+    assertThat(first)
+        .contains("kind=\"at-risk\",member=\"m2\"", "m2 is the most likely", "etcd-probe risk");
+    assertThat(problems()).containsExactly(first.replaceFirst(" 0.0$", " 1800.0"));
+    assertThat(Scrape.of(metrics).text())
+        .containsPattern("per_day.member=\"m2\",concern=\"long-stalls\",?. [0.]*[1-9]")
+        .containsPattern("per_day.member=\"m1\",concern=\"none\",?. 0.0");
+
+    metrics.updateRanking(ranking(week, 12), Installation.UNKNOWN);
+    assertThat(problems()).isEmpty();
+  }
+
+  private List<String> problems() throws IOException {
+    return Scrape.of(metrics).series().stream()
+        .filter(each -> each.startsWith("etcd_probe_problem"))
+        .toList();
+  }
+
   @Test
   void agesTheLastCommitEvenIfTheReportsStop() throws IOException {
     metrics.update(SidecarReports.healthy());
@@ -156,6 +198,7 @@ class SidecarMetricsTest {
     metrics.update(withDataVolume(SidecarReports.with(partly, watch)));
     metrics.updateWaits(Map.of("m1", MILLI));
     metrics.updateProblems(outage(10), Installation.UNKNOWN);
+    metrics.updateRanking(ranking(new WeekBuilder().watched(0, 2), 2), Installation.UNKNOWN);
 
     Scrape scrape = Scrape.of(metrics);
 

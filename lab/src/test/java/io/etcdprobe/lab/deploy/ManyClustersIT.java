@@ -28,12 +28,14 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>The pages were saved from the three sidecars of a real cluster, while it was healthy and while
  * strace delayed each fdatasync of m3 by 1.5s. The series that the alerts read are from a second
- * run.
+ * run, and those of the ranking are added here.
  */
 @Nightly
 class ManyClustersIT {
 
   private static final List<String> FAULTY = List.of("c17", "c42");
+  private static final String RISK =
+      "etcd_probe_member_risk_elections_per_day{member=\"m3\",concern=\"%s\"} %d\n";
   private static final String CRITICAL =
       "ALERTS{alertname='EtcdRequestsFailing', alertstate='firing'}";
 
@@ -57,9 +59,8 @@ class ManyClustersIT {
       assertThat(rows(server, CRITICAL, "cluster", "member"))
           .containsExactlyInAnyOrder("c17 m3", "c42 m3");
       assertThat(rows(server, "ALERTS", "cluster")).isSubsetOf(FAULTY);
-      List<String> members = rows(server, panel("Members by headroom"), "cluster", "member");
-      assertThat(members).hasSize(300).doesNotHaveDuplicates();
-      assertThat(members.subList(0, 2)).containsExactlyInAnyOrder("c17 m3", "c42 m3");
+      assertThat(rows(server, panel("Members at risk"), "cluster", "member", "concern"))
+          .containsExactlyInAnyOrder("c17 m3 long-stalls", "c42 m3 long-stalls");
       assertThat(rows(server, panel("Clusters by status"))).hasSize(100);
       assertThat(rows(server, panel("Clusters by status") + " > 0", "cluster"))
           .containsExactlyInAnyOrderElementsOf(FAULTY);
@@ -106,6 +107,7 @@ class ManyClustersIT {
               .replaceAll(
                   "(?m)^(etcd_probe_last_report_timestamp_seconds) .*",
                   "$1 " + Instant.now().getEpochSecond())
+              .concat(name.contains("stalled") ? RISK.formatted("long-stalls", 90) : RISK.formatted("none", 0))
               .getBytes(UTF_8);
       exchange.getResponseHeaders().set("Content-Type", "text/plain; version=0.0.4");
       exchange.sendResponseHeaders(200, body.length);

@@ -1,5 +1,11 @@
 package io.etcdprobe.lab.deploy;
 
+import io.etcdprobe.core.watch.history.WeekBuilder;
+import io.etcdprobe.core.risk.HistorySlots;
+import io.etcdprobe.core.risk.RiskPolicy;
+import io.etcdprobe.core.risk.RiskReport;
+import io.etcdprobe.core.common.installation.Installation;
+import io.etcdprobe.core.alert.Problems;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.etcdprobe.core.availability.ClusterAvailability;
@@ -76,6 +82,8 @@ final class SidecarPage implements AutoCloseable {
           new DiskSample(Instant.now(), 0, MILLI, 2 * MILLI, 2 * MILLI + fsync, StallOrigin.DISK));
     }
     metrics.update(report(scrape));
+    metrics.updateProblems(new Problems("cdf818194e3a8c32", null, List.of()), Installation.UNKNOWN);
+    metrics.updateRanking(ranking(), Installation.UNKNOWN);
     metrics.updateWaits(Map.of("m1", 1_200 * MILLI));
     metrics.updateWrites(
         new WriteTimes(
@@ -87,6 +95,15 @@ final class SidecarPage implements AutoCloseable {
     exchange.sendResponseHeaders(200, body.length);
     exchange.getResponseBody().write(body);
     exchange.close();
+  }
+
+  private static RiskReport ranking() {
+    WeekBuilder week = new WeekBuilder().watched(0, 2);
+    week.counted("m1", 1, 1_200 * MILLI).counted("m1", 1.5, 1_200 * MILLI);
+    return RiskPolicy.rank(
+        HistorySlots.of(week.until(2), WeekBuilder.MEMBERS, MemberTiming.ASSUMED),
+        null,
+        io.etcdprobe.core.common.json.Tool.version("0.1.0"));
   }
 
   private static SidecarReport report(long scrape) {

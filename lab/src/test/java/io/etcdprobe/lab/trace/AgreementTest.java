@@ -409,7 +409,7 @@ class AgreementTest {
     }
 
     Finding named = alert.report().lead().orElse(null);
-    if (named == null || id.kind() == Problem.Kind.AT_RISK) {
+    if (named == null || id.kind() == Problem.Kind.DISRUPTED) {
       // It is about a note that lasts, or about an incident that has ended.
       return;
     }

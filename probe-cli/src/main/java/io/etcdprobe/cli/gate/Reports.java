@@ -1,5 +1,6 @@
 package io.etcdprobe.cli.gate;
 
+import io.etcdprobe.core.risk.RunningRanking;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.settings.AccessOptions;
 import io.etcdprobe.cli.settings.SidecarAddress;
@@ -15,7 +16,6 @@ import io.etcdprobe.core.explain.evidence.ProcessTotals;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.history.History;
-import io.etcdprobe.core.watch.history.LongestStalls;
 import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
 import io.etcdprobe.export.text.watch.HistoryText;
 import io.etcdprobe.fsync.ProbeException;
@@ -91,6 +91,7 @@ public interface Reports {
   final class OfProbe implements Reports {
     private final ClusterProbe probe;
     private final History history;
+    private final RunningRanking ranking;
     private @Nullable Instant first;
 
     /** The number of members whose counters have been searched for episodes. */
@@ -104,6 +105,7 @@ public interface Reports {
     public OfProbe(ClusterProbe probe, History history) {
       this.probe = probe;
       this.history = history;
+      ranking = new RunningRanking(_ -> history);
     }
 
     @Override
@@ -113,7 +115,7 @@ public interface Reports {
       if (ready() && probe.pastMetrics().size() > recalled) {
         recall(report, first);
       }
-      return LongestStalls.of(own(report)).addTo(report);
+      return ranking.addTo(report);
     }
 
     private History own(WatchReport report) {

@@ -166,7 +166,7 @@ public final class RiskCommand extends ProbeCommand {
   }
 
   private RiskReport fromPrometheus(Instant start, Instant now, @Nullable Instant changedAt)
-      throws UsageException, SourceException, AccessException, ProbeException {
+      throws UsageException, SourceException, AccessException {
     ElectionTiming given = timing.orNull();
     PrometheusServer server = access.server(prometheus);
     Measurements measured =
@@ -176,14 +176,6 @@ public final class RiskCommand extends ProbeCommand {
             start,
             now,
             given == null ? MemberTiming.ASSUMED : MemberTiming.given(given));
-    if (measured.members().isEmpty()) {
-      throw new ProbeException(
-          "%s has no %s_bucket in that time. Check %sthat it scrapes etcd's /metrics."
-              .formatted(
-                  server.name(),
-                  EtcdMetric.WAL_FSYNC,
-                  prometheus.selector().isEmpty() ? "" : "--select, and "));
-    }
     RiskReport report = RiskPolicy.rank(measured, changedAt, Tool.version(Version.number()));
     return report.withNext(Installation.UNKNOWN.fit(report.next()));
   }

@@ -282,6 +282,7 @@ public final class Sidecar implements AutoCloseable {
     metrics.updateWaits(RequestWait.longest(evaluation.facts()));
     metrics.updateProblems(
         problems.update(evaluation, watched, assessment, report.member()), cluster.installation());
+    metrics.updateRanking(components.history().ranking().of(watched), cluster.installation());
     SidecarReport before = latest;
     latest = report;
     OutputTargets.lines(

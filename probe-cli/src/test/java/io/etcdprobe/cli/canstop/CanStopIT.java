@@ -1,5 +1,6 @@
 package io.etcdprobe.cli.canstop;
 
+import java.util.stream.Stream;
 import static io.etcdprobe.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -285,15 +286,17 @@ class CanStopIT {
   @Nightly
   @Concurrent
   @Test
-  void doesNotMoveLeadershipToAMemberThatStalledEarlier() throws Exception {
+  void doesNotMoveLeadershipToAMemberThatKeepsStalling() throws Exception {
     Instant then = Instant.now().minus(Duration.ofHours(3));
     Fsyncs stall = new Fsyncs(1, 30_000_000_000L, 30_000_000_000L, List.of());
-    HistoryInterval interval =
-        new HistoryInterval(then, then.plusSeconds(60), "", Map.of("m2", stall), null);
+    List<HistoryInterval> intervals =
+        Stream.of(then.minusSeconds(600), then)
+            .map(at -> new HistoryInterval(at, at.plusSeconds(300), "", Map.of("m2", stall), null))
+            .toList();
     Path history = Files.createTempDirectory(data, "history");
     Files.writeString(
         history.resolve("latency-" + LocalDate.ofInstant(then, ZoneOffset.UTC) + ".jsonl"),
-        DocumentType.HISTORY.line(new History(then, List.of(interval), List.of())) + "\n");
+        DocumentType.HISTORY.line(new History(then, intervals, List.of())) + "\n");
     try (EtcdCluster cluster = new EtcdCluster(data, 3)) {
       cluster.lead(0);
       int port = FreePorts.one();
@@ -308,7 +311,7 @@ class CanStopIT {
       try {
         sidecar.until(
             "the sidecar's report has the stall",
-            () -> sidecar(port).text().contains("It is preferred, because m2 stalled for 30s"));
+            () -> sidecar(port).text().contains("It is preferred, because m2 keeps stalling"));
         try (InputStream metrics =
             URI.create("http://127.0.0.1:" + port + "/metrics").toURL().openStream()) {
           assertThat(metrics)
@@ -324,7 +327,7 @@ class CanStopIT {
 
       assertThat(result.status()).as(result.out()).isZero();
       assertThat(result.text())
-          .contains("The leadership was moved to m3, because m2 stalled for 30s in the last day.");
+          .contains("The leadership was moved to m3, because m2 keeps stalling for up to 30s.");
       assertThat(cluster.member(2).ctl("endpoint", "status")).contains(", true, false, ");
     }
   }

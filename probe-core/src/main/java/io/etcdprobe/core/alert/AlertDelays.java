@@ -473,7 +473,7 @@ final class AlertDelays {
             .orElse(incident.time().from());
     return Optional.of(
         new Problem(
-            new Problem.Id(Kind.AT_RISK, member, null),
+            new Problem.Id(Kind.DISRUPTED, member, null),
             length(incident),
             1,
             with(List.of(withLongestStall(findings.getFirst(), incident))).at(worst),
@@ -481,20 +481,11 @@ final class AlertDelays {
   }
 
   /** Adds the stall that {@code check} shows, because a slow disk's finding has only an average. */
-  private Finding withLongestStall(Finding lead, Incident incident) {
+  private static Finding withLongestStall(Finding lead, Incident incident) {
     long longest = incident.longestStall().map(each -> each.finding().stallNanos()).orElse(0L);
-    if (longest > lead.stallNanos()) {
-      return lead.withMore(". The longest stall took " + LatencyText.of(longest), List.of());
-    }
-    return report.members().stream()
-        .filter(each -> longest == 0 && lead.cause().stalls() && each.name().equals(lead.member()))
-        .filter(
-            each -> Objects.requireNonNullElse(each.headroom(), 1.0) <= 1 - RiskPolicy.NEAR_MISS)
-        .flatMap(each -> Stream.ofNullable(each.longestStallNanos()))
-        .findFirst()
-        .map(nanos -> ". The longest stall in the last day took " + LatencyText.of(nanos))
-        .map(more -> lead.withMore(more, List.of()))
-        .orElse(lead);
+    return longest > lead.stallNanos()
+        ? lead.withMore(". The longest stall took " + LatencyText.of(longest), List.of())
+        : lead;
   }
 
   /**

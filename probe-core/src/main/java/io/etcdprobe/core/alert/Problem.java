@@ -36,6 +36,8 @@ public record Problem(
     /** A member keeps being slow. */
     DEGRADED,
     /** A long stall or a short outage has just ended. */
+    DISRUPTED,
+    /** The ranking has a member at risk. This is no incident, so only the metrics have it. */
     AT_RISK,
     /** Something needs work that can wait, and does not go away by itself. */
     MAINTENANCE

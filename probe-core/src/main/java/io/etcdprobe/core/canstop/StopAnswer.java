@@ -94,7 +94,8 @@ public record StopAnswer(
             other.text(),
             other.member().isEmpty()
                 ? List.of(Step.etcdctl("Delete the key", "del etcd-probe/hold"))
-                : List.of()))
+                : List.of(
+                    Step.of("If that stop was called off, its caller can end the hold with --release."))))
         .held(other);
   }
 

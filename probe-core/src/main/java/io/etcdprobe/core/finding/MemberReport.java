@@ -28,9 +28,9 @@ import org.jspecify.annotations.Nullable;
  * @param note the most notable fact about the member
  * @param timing the heartbeat interval and election timeout that were used to evaluate the member;
  *     null if the member was not evaluated
- * @param longestStallNanos the longest stall or WAL fdatasync in the watched part of the last day,
- *     in nanoseconds. Null in a cluster with one voter, and until the member has stalled or has
- *     been watched for 10 minutes
+ * @param longestStallNanos the longest of its stalls that keep coming, as {@code risk} finds them,
+ *     in nanoseconds; 0 if none do. Null in a cluster with one voter, and while there is too little
+ *     data
  */
 public record MemberReport(
     String name,
@@ -60,9 +60,8 @@ public record MemberReport(
     errors = Collections.unmodifiableMap(new TreeMap<>(errors));
   }
 
-  /** Returns a copy with the given stall, unless it already has a longer one. */
+  /** Returns a copy with another longest stall. */
   public MemberReport withStall(long nanos) {
-    long longest = longestStallNanos == null ? nanos : Math.max(longestStallNanos, nanos);
     return new MemberReport(
         name,
         id,
@@ -77,7 +76,7 @@ public record MemberReport(
         errors,
         note,
         timing,
-        longest);
+        nanos);
   }
 
   /**

@@ -202,7 +202,7 @@ class AlertDelaysTest {
     found("m2", Cause.NOT_REACHABLE, WARNING, 130, 190, reached);
     polled("m2", State.NOT_SERVING, 100, 190);
 
-    assertThat(problems()).containsExactly("degraded m2 170-190", "at-risk m2 250-309");
+    assertThat(problems()).containsExactly("degraded m2 170-190", "disrupted m2 250-309");
   }
 
   @Test
@@ -381,7 +381,7 @@ class AlertDelaysTest {
     found("m2", Cause.DISK_STALL, CRITICAL, 100, 128);
     found(Finding.CLUSTER, Cause.WRITES_STALLED, CRITICAL, 101, 109);
 
-    assertThat(problems()).containsExactly("at-risk m2 164-223");
+    assertThat(problems()).containsExactly("disrupted m2 164-223");
   }
 
   @ParameterizedTest
@@ -552,7 +552,7 @@ class AlertDelaysTest {
     found("m3", Cause.NETWORK_SLOW, WARNING, 200, 420);
     found(Finding.CLUSTER, Cause.LEADER_FLAPPING, WARNING, 350, 1200);
 
-    assertThat(problems()).containsExactly("degraded m2 140-400", "at-risk m2 460-519");
+    assertThat(problems()).containsExactly("degraded m2 140-400", "disrupted m2 460-519");
   }
 
   @Test
@@ -682,7 +682,7 @@ class AlertDelaysTest {
     assertThat(due(new AlertDelays(), 200))
         .singleElement()
         .satisfies(ticket -> {
-          assertThat(ticket.id().kind()).isEqualTo(Problem.Kind.AT_RISK);
+          assertThat(ticket.id().kind()).isEqualTo(Problem.Kind.DISRUPTED);
           assertThat(ticket.report().findings().getFirst().text()).endsWith("stall took 2s");
         });
   }

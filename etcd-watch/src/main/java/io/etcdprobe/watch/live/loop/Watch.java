@@ -1,5 +1,7 @@
 package io.etcdprobe.watch.live.loop;
 
+import java.util.function.UnaryOperator;
+import io.etcdprobe.core.risk.RunningRanking;
 import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
@@ -12,7 +14,6 @@ import io.etcdprobe.core.member.RaftReading;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.history.ClusterHistory;
-import io.etcdprobe.core.watch.history.LongestStalls;
 import io.etcdprobe.core.watch.judge.AvailabilityFacts;
 import io.etcdprobe.core.watch.judge.ClusterJudge;
 import io.etcdprobe.core.watch.judge.ClusterReport;
@@ -100,7 +101,7 @@ public final class Watch implements AutoCloseable {
   private final QuietPeriod quiet;
   private final LeaderLog leaders = new LeaderLog();
   private final ClusterHistory history = new ClusterHistory();
-  private Supplier<LongestStalls> stalls = history::longestStalls;
+  private UnaryOperator<WatchReport> ranked = UnaryOperator.identity();
   private final ClockJumpDetector wallClock = new ClockJumpDetector();
   private final ClusterJudge judge;
   private final Probation probation = new Probation();
@@ -230,13 +231,11 @@ public final class Watch implements AutoCloseable {
   }
 
   /**
-   * Takes the members' longest stalls from a history that records this watch, and so knows more
-   * than it. Call this from the thread that calls {@link #judge}.
-   *
-   * @param recorded is called for each report, and must not block
+   * Adds the members' recurring stalls to each report, before the leadership is protected. Call
+   * this from the thread that calls {@link #judge}.
    */
-  public void takeStallsFrom(Supplier<LongestStalls> recorded) {
-    stalls = recorded;
+  public void takeStallsFrom(RunningRanking ranking) {
+    ranked = ranking::addTo;
   }
 
   /**
@@ -579,8 +578,7 @@ public final class Watch implements AutoCloseable {
     report = details.peers() == null ? report : report.with(details.peers());
 
     history.add(window);
-    history.addStalls(report.findings());
-    report = stalls.get().addTo(report);
+    report = ranked.apply(report);
     history.addHangs(report);
     return protection == null
         ? report

@@ -8,7 +8,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Compares candidates for the leadership by their longest stall of the last day. A difference of
+ * Compares candidates for the leadership by the longest of their stalls that keep coming. A difference of
  * less than one heartbeat interval does not count.
  *
  * @param stallNanos the stalls in nanoseconds, by member name. A missing member has no known stall
@@ -34,18 +34,16 @@ public record StallRanking(Map<String, Long> stallNanos, long heartbeatNanos) {
   }
 
   /**
-   * Returns why {@link #best} leaves candidates out, such as "m2 stalled for 700ms in the last
-   * day". Returns an empty string if it leaves none out.
+   * Returns why {@link #best} leaves candidates out, such as "m2 keeps stalling for up to
+   * 700ms". Returns an empty string if it leaves none out.
    */
   public <T> String reason(List<T> candidates, Function<T, String> name) {
     List<T> best = best(candidates, name);
-    String worse =
-        candidates.stream()
+    return candidates.stream()
             .filter(each -> !best.contains(each))
             .map(name)
-            .map(each -> Step.name(each) + " stalled for " + ValueText.nanos(stall(each)))
+            .map(each -> Step.name(each) + " keeps stalling for up to " + ValueText.nanos(stall(each)))
             .collect(Collectors.joining(" and "));
-    return worse.isEmpty() ? "" : worse + " in the last day";
   }
 
   private long stall(String member) {

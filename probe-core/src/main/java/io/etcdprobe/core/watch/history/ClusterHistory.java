@@ -24,7 +24,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records the latencies of a cluster's members for ten minutes, and their longest stalls for a day.
+ * Records the latencies of a cluster's members for ten minutes.
  * It takes less than 5 KB for each member. Thread-safe.
  */
 public final class ClusterHistory {
@@ -51,14 +51,10 @@ public final class ClusterHistory {
 
   private boolean testsWrites;
   private long nowNanos;
-  private @Nullable Long firstNanos;
 
   /** Adds the measurements that have arrived since the last call. */
   public synchronized void add(ClusterWindow window) {
     nowNanos = window.nowNanos();
-    if (firstNanos == null && window.members().stream().anyMatch(MemberWindow::diskSeen)) {
-      firstNanos = nowNanos;
-    }
     members.keySet().retainAll(window.members().stream().map(MemberWindow::endpoint).toList());
     for (MemberWindow member : window.members()) {
       testsWrites |= !member.canary().puts().isEmpty();
@@ -66,29 +62,6 @@ public final class ClusterHistory {
           .computeIfAbsent(member.endpoint(), endpoint -> new Member(nowNanos))
           .add(member, nowNanos, ClientDeadlines.requestNanos(window.timing(member)));
     }
-  }
-
-  /** Adds the stalls that findings report. Call this after {@link #add}. */
-  public synchronized void addStalls(List<Finding> findings) {
-    for (Finding finding : findings) {
-      members.values().stream()
-          .filter(member -> member.name.equals(finding.member()) && !WalHang.unconfirmed(finding))
-          .forEach(member -> member.stalls.add(nowNanos, (float) finding.stallNanos()));
-    }
-  }
-
-  /** Returns the longest stalls of the last day. A stall is forgotten up to 15 minutes early. */
-  public synchronized LongestStalls longestStalls() {
-    Map<String, Long> longest = new HashMap<>();
-    for (Member member : members.values()) {
-      for (float peak : member.stalls.peaks(nowNanos)) {
-        if (peak > 0) {
-          longest.merge(member.name, (long) peak, Math::max);
-        }
-      }
-    }
-    return new LongestStalls(
-        longest, Duration.ofNanos(firstNanos == null ? 0 : nowNanos - firstNanos));
   }
 
   /**
@@ -155,7 +128,6 @@ public final class ClusterHistory {
     final PeakRing writes = new PeakRing(LATENCY_SLOT, LATENCY_SPAN);
     final PeakRing reads = new PeakRing(LATENCY_SLOT, LATENCY_SPAN);
     final PeakRing fsyncs = new PeakRing(LATENCY_SLOT, LATENCY_SPAN);
-    final PeakRing stalls = new PeakRing(Duration.ofMinutes(15), Duration.ofDays(1));
     String name = "";
 
     /** The arrival time of the newest metrics that have been added. */
@@ -179,7 +151,6 @@ public final class ClusterHistory {
         double bucket = step.events().quantileAtMost(1);
         fsyncs.add(
             step.toNanos(), (float) ((bucket <= WalSyncs.SLOW_SECONDS ? bucket : seconds) * 1e9));
-        stalls.add(step.toNanos(), (float) (seconds * 1e9));
         metricsNanos = step.toNanos();
       }
       if (!member.metrics().isEmpty() && !member.metrics().getLast().ok()) {

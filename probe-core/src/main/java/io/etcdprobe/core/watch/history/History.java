@@ -342,12 +342,6 @@ public record History(
         && end.plus(Duration.ofMinutes(2)).isAfter(interval.from());
   }
 
-  /** Returns each member's longest stall or fdatasync in the last day, in nanoseconds, by name. */
-  public Map<String, Long> longestStalls() {
-    return last(Heatmap.DAY).stalls(Heatmap.DAY, 1).stream()
-        .collect(Collectors.toMap(RecordedStall::member, RecordedStall::nanos, Math::max));
-  }
-
   /**
    * Returns the heat map of the last day.
    *

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param planned whether there is proof that a MoveLeader request caused the latest leader change
  * @param hold whether {@code can-stop --hold} is blocking leadership moves
  * @param availability the state that {@code can-stop} judges, which can rule out a new leader
- * @param ranking the members' longest stalls of the last day
+ * @param ranking the members' recurring stalls
  */
 public record Situation(
     Instant now,

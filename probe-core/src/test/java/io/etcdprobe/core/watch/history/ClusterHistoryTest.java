@@ -86,41 +86,6 @@ class ClusterHistoryTest {
     assertThat(history.requests()).extracting(LatencySeries::member).containsExactly("m1");
   }
 
-  private static WatchReport report(int voters) {
-    List<MemberReport> members =
-        Stream.of("m1", "m2", "m3")
-            .limit(voters)
-            .map(name ->
-                RecordBuilder.of(MemberReport.class)
-                    .with("name", name)
-                    .with("timing", MemberTiming.ASSUMED)
-                    .build())
-            .toList();
-    return WatchReport.unknown(Instant.EPOCH).withMembers(members);
-  }
-
-  private @Nullable Double headroom(int voters) {
-    return history.longestStalls().addTo(report(voters)).members().getFirst().headroom();
-  }
-
-  @Test
-  void givesAHealthyMemberAHeadroomOnlyAfterTenMinutes() {
-    Samples member = Samples.leader().healthy(20);
-    history.add(Samples.cluster(member));
-    assertThat(headroom(3)).isNull();
-
-    history.add(Samples.cluster(member.healthy(600)));
-    assertThat(headroom(3)).isBetween(0.98, 1.0);
-  }
-
-  @Test
-  void lowersTheHeadroomAtOnceAfterAStallUnlessTheMemberIsAlone() {
-    history.add(Samples.cluster(Samples.leader().healthy(20).fsync(0.7).healthy(2)));
-
-    assertThat(headroom(3)).isBetween(0.25, 0.35);
-    assertThat(headroom(1)).isNull();
-  }
-
   @Test
   void neverDrawsTheSlowestFsyncBelowTheBucketOfTheP99() {
     history.add(Samples.cluster(Samples.leader().healthy(10)));

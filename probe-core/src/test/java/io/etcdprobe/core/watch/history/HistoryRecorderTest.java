@@ -129,7 +129,9 @@ class HistoryRecorderTest implements HistoryRecorder.Listener {
     assertThat(main.finding().stallNanos()).isCloseTo(1500 * MS, within(50 * MS));
     assertThat(List.of(main.from(), main.to()))
         .allSatisfy(time -> assertThat(time).isCloseTo(stalled, within(3, ChronoUnit.SECONDS)));
-    assertThat(history().longestStalls().get("m2")).isEqualTo(main.finding().stallNanos());
+    assertThat(history().stalls(History.WEEK, 1000 * MS))
+        .extracting(RecordedStall::nanos)
+        .containsExactly(main.finding().stallNanos());
   }
 
   @Test

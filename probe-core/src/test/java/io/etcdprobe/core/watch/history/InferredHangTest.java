@@ -26,7 +26,6 @@ class InferredHangTest {
             recorder.add(readings.window(), report);
             chart.add(readings.window());
             chart.addHangs(report);
-            chart.addStalls(report.findings());
           });
 
   @BeforeEach
@@ -99,7 +98,6 @@ class InferredHangTest {
     assertThat(live).contains(Cause.DISK_STALL);
     assertThat(recorded()).doesNotContain(Cause.DISK_STALL);
     assertThat(slowestFsyncNanos()).isLessThan(16 * MS);
-    assertThat(chart.longestStalls().toString()).doesNotContainPattern("m2=[0-9]{9}");
   }
 
   @Test

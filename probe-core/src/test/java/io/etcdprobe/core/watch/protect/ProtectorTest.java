@@ -216,7 +216,7 @@ class ProtectorTest {
 
     assertThat(run(1)).isEqualTo("m3");
     assertThat(events.getFirst().text())
-        .contains(" m3 is preferred, because m2 stalled for 700ms in the last day. ");
+        .contains(" m3 is preferred, because m2 keeps stalling for up to 700ms. ");
   }
 
   @Test
