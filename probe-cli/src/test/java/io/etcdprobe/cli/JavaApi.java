@@ -1,6 +1,5 @@
 package io.etcdprobe.cli;
 
-import io.etcdprobe.logs.risk.RiskQuery;
 import static java.util.stream.Collectors.joining;
 
 import io.etcdprobe.core.common.timing.ElectionTiming;
@@ -12,6 +11,7 @@ import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.fsync.disk.DiskOptions;
 import io.etcdprobe.fsync.disk.DiskRun;
+import io.etcdprobe.logs.risk.RiskQuery;
 import io.etcdprobe.watch.client.access.Access;
 import io.etcdprobe.watch.engine.ClusterProbe;
 import java.lang.reflect.Constructor;

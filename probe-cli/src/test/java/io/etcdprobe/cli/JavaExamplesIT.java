@@ -1,23 +1,23 @@
 package io.etcdprobe.cli;
 
-import io.etcdprobe.export.json.DocumentType;
-import io.etcdprobe.core.watch.history.History;
-import io.etcdprobe.core.watch.history.HistoryInterval;
-import io.etcdprobe.core.watch.history.Fsyncs;
-import java.nio.file.Files;
-import java.util.stream.Stream;
-import java.util.Map;
-import java.time.ZoneOffset;
-import java.time.LocalDate;
-import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.etcdprobe.core.watch.history.Fsyncs;
+import io.etcdprobe.core.watch.history.History;
+import io.etcdprobe.core.watch.history.HistoryInterval;
+import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.testing.EtcdCluster;
 import io.etcdprobe.testing.Nightly;
 import io.etcdprobe.testing.Programs;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

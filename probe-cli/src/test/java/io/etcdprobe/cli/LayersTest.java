@@ -109,7 +109,12 @@ class LayersTest {
         "cli.watch",
         "cli.sidecar"),
     EXPLAIN("core.explain", "logs", "export.text.explain", "cli.explain"),
-    RISK("core.risk", "logs.risk", "logs.metrics.PrometheusMeasurements", "export.text.risk", "cli.risk"),
+    RISK(
+        "core.risk",
+        "logs.risk",
+        "logs.metrics.PrometheusMeasurements",
+        "export.text.risk",
+        "cli.risk"),
     PREFLIGHT("core.preflight", "preflight", "export.text.preflight", "cli.preflight"),
     CANSTOP("core.canstop", "export.text.canstop", "cli.canstop", "cli.gate"),
     DEFRAG("core.defrag", "export.text.defrag", "cli.defrag"),
@@ -195,7 +200,13 @@ class LayersTest {
               Feature.CHECK, List.of("core.risk", "export.text.risk"), "check shows the ranking"),
           new Allowed(
               Feature.RISK,
-              List.of("core.watch", "watch.engine", "watch.live.loop", "watch.history", "cli.node", "logs.metrics"),
+              List.of(
+                  "core.watch",
+                  "watch.engine",
+                  "watch.live.loop",
+                  "watch.history",
+                  "cli.node",
+                  "logs.metrics"),
               "risk reads a history, the counters or a Prometheus"),
           new Allowed(
               Feature.RISK, List.of("core.disk.forecast"), "risk and disk advise the same timing"),

@@ -1,7 +1,7 @@
 package io.etcdprobe.logs.metrics;
 
-import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.common.timing.MemberTiming;
+import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.risk.Measurements;
 import io.etcdprobe.core.risk.MetricSlots;

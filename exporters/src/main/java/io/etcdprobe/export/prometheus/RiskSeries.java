@@ -1,14 +1,14 @@
 package io.etcdprobe.export.prometheus;
 
-import io.etcdprobe.export.text.StepText;
-import io.etcdprobe.core.common.text.Step;
-import io.etcdprobe.core.common.text.OneLine;
-import io.etcdprobe.core.common.latency.ValueText;
-import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.alert.Problem;
+import io.etcdprobe.core.common.installation.Installation;
+import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.limit.Status;
+import io.etcdprobe.core.common.text.OneLine;
+import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.risk.MemberRisk;
 import io.etcdprobe.core.risk.RiskReport;
+import io.etcdprobe.export.text.StepText;
 import io.etcdprobe.export.text.risk.RiskRow;
 import io.etcdprobe.export.text.risk.RiskSummary;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package io.etcdprobe.export.prometheus;
 
-import io.etcdprobe.core.risk.RiskReport;
 import io.etcdprobe.core.alert.Problems;
 import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.stall.StallOrigin;
 import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.risk.RiskReport;
 import io.etcdprobe.core.watch.history.WriteTimes;
 import io.etcdprobe.core.watch.sidecar.DiskSample;
 import io.etcdprobe.core.watch.sidecar.ProbeState;

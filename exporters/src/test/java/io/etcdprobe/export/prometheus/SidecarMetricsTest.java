@@ -1,15 +1,11 @@
 package io.etcdprobe.export.prometheus;
 
-import io.etcdprobe.core.common.json.Tool;
-import io.etcdprobe.core.watch.history.WeekBuilder;
-import io.etcdprobe.core.risk.HistorySlots;
-import io.etcdprobe.core.risk.RiskPolicy;
-import io.etcdprobe.core.risk.RiskReport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.alert.Problem;
 import io.etcdprobe.core.alert.Problems;
 import io.etcdprobe.core.common.installation.Installation;
+import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.stall.StallOrigin;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.common.timing.MemberTiming;
@@ -21,6 +17,10 @@ import io.etcdprobe.core.finding.Protection;
 import io.etcdprobe.core.finding.ProtectionEvent;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.risk.HistorySlots;
+import io.etcdprobe.core.risk.RiskPolicy;
+import io.etcdprobe.core.risk.RiskReport;
+import io.etcdprobe.core.watch.history.WeekBuilder;
 import io.etcdprobe.core.watch.sidecar.DiskProbeReport;
 import io.etcdprobe.core.watch.sidecar.HostReading;
 import io.etcdprobe.core.watch.sidecar.MemberVolumes;

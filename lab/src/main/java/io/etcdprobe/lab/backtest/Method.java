@@ -1,6 +1,5 @@
 package io.etcdprobe.lab.backtest;
 
-import io.etcdprobe.watch.client.parse.SourceException;
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.member.Buckets;
@@ -13,6 +12,7 @@ import io.etcdprobe.core.risk.RiskPolicy;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.RecordedStall;
 import io.etcdprobe.watch.client.parse.MetricsReadings;
+import io.etcdprobe.watch.client.parse.SourceException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -39,7 +39,8 @@ record Score(List<RecordedRun> runs) {
 
   String text() throws IOException {
     Table each =
-        new Table("Each member's habit, elections and lost seconds", "Seed", "m1", "m2", "m3", "Wrong");
+        new Table(
+            "Each member's habit, elections and lost seconds", "Seed", "m1", "m2", "m3", "Wrong");
     for (RecordedRun run : runs) {
       List<String> wrong = new ArrayList<>();
       for (Method method : Method.values()) {

@@ -107,7 +107,10 @@ class ManyClustersIT {
               .replaceAll(
                   "(?m)^(etcd_probe_last_report_timestamp_seconds) .*",
                   "$1 " + Instant.now().getEpochSecond())
-              .concat(name.contains("stalled") ? RISK.formatted("long-stalls", 90) : RISK.formatted("none", 0))
+              .concat(
+                  name.contains("stalled")
+                      ? RISK.formatted("long-stalls", 90)
+                      : RISK.formatted("none", 0))
               .getBytes(UTF_8);
       exchange.getResponseHeaders().set("Content-Type", "text/plain; version=0.0.4");
       exchange.sendResponseHeaders(200, body.length);

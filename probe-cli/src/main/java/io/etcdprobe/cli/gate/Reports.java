@@ -1,6 +1,5 @@
 package io.etcdprobe.cli.gate;
 
-import io.etcdprobe.core.risk.RunningRanking;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.settings.AccessOptions;
 import io.etcdprobe.cli.settings.SidecarAddress;
@@ -15,6 +14,7 @@ import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.explain.evidence.ProcessTotals;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.risk.RunningRanking;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
 import io.etcdprobe.export.text.watch.HistoryText;

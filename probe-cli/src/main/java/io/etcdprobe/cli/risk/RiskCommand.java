@@ -17,7 +17,6 @@ import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.common.timing.MemberTiming;
-import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.risk.Measurements;
 import io.etcdprobe.core.risk.RiskPolicy;
 import io.etcdprobe.core.risk.RiskReport;

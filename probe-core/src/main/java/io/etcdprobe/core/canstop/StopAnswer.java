@@ -95,7 +95,9 @@ public record StopAnswer(
             other.member().isEmpty()
                 ? List.of(Step.etcdctl("Delete the key", "del etcd-probe/hold"))
                 : List.of(
-                    Step.of("If that stop was called off, its caller can end the hold with --release."))))
+                    Step.of(
+                        "If that stop was called off, its caller can end the hold with"
+                            + " --release."))))
         .held(other);
   }
 

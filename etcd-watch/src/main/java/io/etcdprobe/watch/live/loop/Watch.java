@@ -1,7 +1,5 @@
 package io.etcdprobe.watch.live.loop;
 
-import java.util.function.UnaryOperator;
-import io.etcdprobe.core.risk.RunningRanking;
 import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
@@ -12,6 +10,7 @@ import io.etcdprobe.core.member.Alarm;
 import io.etcdprobe.core.member.MemberInfo;
 import io.etcdprobe.core.member.RaftReading;
 import io.etcdprobe.core.member.ReadResult;
+import io.etcdprobe.core.risk.RunningRanking;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.history.ClusterHistory;
 import io.etcdprobe.core.watch.judge.AvailabilityFacts;
@@ -47,6 +46,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 

@@ -8,8 +8,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Compares candidates for the leadership by the longest of their stalls that keep coming. A difference of
- * less than one heartbeat interval does not count.
+ * Compares candidates for the leadership by the longest of their stalls that keep coming. A
+ * difference of less than one heartbeat interval does not count.
  *
  * @param stallNanos the stalls in nanoseconds, by member name. A missing member has no known stall
  * @param heartbeatNanos the heartbeat interval, in nanoseconds
@@ -34,16 +34,16 @@ public record StallRanking(Map<String, Long> stallNanos, long heartbeatNanos) {
   }
 
   /**
-   * Returns why {@link #best} leaves candidates out, such as "m2 keeps stalling for up to
-   * 700ms". Returns an empty string if it leaves none out.
+   * Returns why {@link #best} leaves candidates out, such as "m2 keeps stalling for up to 700ms".
+   * Returns an empty string if it leaves none out.
    */
   public <T> String reason(List<T> candidates, Function<T, String> name) {
     List<T> best = best(candidates, name);
     return candidates.stream()
-            .filter(each -> !best.contains(each))
-            .map(name)
-            .map(each -> Step.name(each) + " keeps stalling for up to " + ValueText.nanos(stall(each)))
-            .collect(Collectors.joining(" and "));
+        .filter(each -> !best.contains(each))
+        .map(name)
+        .map(each -> Step.name(each) + " keeps stalling for up to " + ValueText.nanos(stall(each)))
+        .collect(Collectors.joining(" and "));
   }
 
   private long stall(String member) {

@@ -21,11 +21,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Records the latencies of a cluster's members for ten minutes.
- * It takes less than 5 KB for each member. Thread-safe.
+ * Records the latencies of a cluster's members for ten minutes. It takes less than 5 KB for each
+ * member. Thread-safe.
  */
 public final class ClusterHistory {
 

@@ -2,21 +2,16 @@ package io.etcdprobe.core.watch.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
-import io.etcdprobe.core.finding.MemberReport;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.watch.history.LatencySeries.Point;
 import io.etcdprobe.core.watch.judge.Samples;
 import io.etcdprobe.testing.RecordBuilder;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class ClusterHistoryTest {
