@@ -151,7 +151,8 @@ class WeekTest {
             null,
             List.of(),
             Duration.ofSeconds(2),
-            null);
+            null,
+            Map.of());
     History history = new History(NOW, List.of(tested), List.of(record));
 
     assertThat(new Week(history, SidecarReports.healthy(), Map.of(), "").availability())
@@ -189,7 +190,7 @@ class WeekTest {
         Stream.of(EARLIER, EARLIER.plus(length).plusSeconds(90))
             .map(from ->
                 new HistoryInterval(
-                    from, from.plus(length), "", Map.of(), null, List.of(), length, null))
+                    from, from.plus(length), "", Map.of(), null, List.of(), length, null, Map.of()))
             .toList();
     History history = new History(NOW, watched, List.of(record(MemberPeriod.State.FAILING)));
     Week week = new Week(history, SidecarReports.healthy(), Map.of(), "");
@@ -214,7 +215,7 @@ class WeekTest {
     Duration length = HistoryInterval.LENGTH;
     HistoryInterval tested =
         new HistoryInterval(
-            EARLIER, EARLIER.plus(length), "", Map.of(), null, List.of(), length, null);
+            EARLIER, EARLIER.plus(length), "", Map.of(), null, List.of(), length, null, Map.of());
     History history = new History(NOW, List.of(tested), List.of(records));
     return new Week(history, SidecarReports.healthy(), Map.of(), "").availability();
   }

@@ -44,13 +44,11 @@ record LiveRun(Path disks, Path etcd, Duration seen, Duration term, InstantSourc
     double seconds = 1.05 * seen.plus(term.multipliedBy(MEMBERS.size())).toSeconds();
     Map<String, Habit> habits = new TreeMap<>();
     MEMBERS.forEach(name -> habits.put(name, Habit.draw(random, seconds)));
-    boolean lossy = habits.values().stream().anyMatch(each -> each.kind() == Habit.Kind.LOSSY_LINK);
-    Set<Cluster.Feature> features = lossy ? Set.of(Cluster.Feature.PROXIES) : Set.of();
     try (Cleanup owner = new Cleanup("backtest");
         ExecutorService tasks = Executors.newCachedThreadPool()) {
       Scratch scratch = owner.own(new Scratch(disks));
       Cluster cluster =
-          new Cluster(owner, scratch, etcd, new Cluster.Plan(Layout.PLAIN, 0, FLAGS, 3, features));
+          new Cluster(owner, scratch, etcd, new Cluster.Plan(Layout.PLAIN, 0, FLAGS, 3, Set.of()));
       cluster.start();
       Group helpers = owner.own(new Group(scratch.name(), "helpers"));
       Injector injector = new Injector(cluster, helpers, scratch.directory(), etcd);

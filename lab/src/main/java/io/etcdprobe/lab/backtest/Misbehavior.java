@@ -1,10 +1,13 @@
 package io.etcdprobe.lab.backtest;
 
 import io.etcdprobe.lab.cluster.Member;
+import io.etcdprobe.lab.cluster.Shell;
 import io.etcdprobe.lab.fault.Fault;
 import io.etcdprobe.lab.fault.Injector;
 import java.io.IOException;
+import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Callable;
 
 /** Gives a member its habit, until the thread is interrupted. */
@@ -17,7 +20,7 @@ record Misbehavior(Injector injector, Member member, Habit habit) implements Cal
     if (habit.kind() == Habit.Kind.STEADILY_SLOW) {
       hold(new Fault.SyncDelay((int) habit.amount(), false), whole);
     } else if (habit.kind() == Habit.Kind.LOSSY_LINK) {
-      hold(new Fault.LinkLoss(habit.amount()), whole);
+      hold(dropPackets(), whole);
     }
     for (Habit.Stall stall : habit.stalls()) {
       Thread.sleep(seconds(stall.at()).minusNanos(System.nanoTime() - start));
@@ -29,11 +32,34 @@ record Misbehavior(Injector injector, Member member, Habit habit) implements Cal
   }
 
   private void hold(Fault fault, Duration time) throws IOException, InterruptedException {
-    Injector.ActiveFault active = injector.begin(fault, member);
+    hold(injector.begin(fault, member), time);
+  }
+
+  private static void hold(Injector.ActiveFault active, Duration time)
+      throws IOException, InterruptedException {
     try {
       Thread.sleep(time);
     } finally {
       active.lift();
+    }
+  }
+
+  /**
+   * Drops packets from and to the member's peer port. The lab's proxy would share a process with
+   * all runs, and delay the healthy links too.
+   */
+  private Injector.ActiveFault dropPackets() throws IOException {
+    firewall("-A");
+    return () -> firewall("-D");
+  }
+
+  private void firewall(String action) throws IOException {
+    int port = URI.create(member.addresses().listenPeer()).getPort();
+    for (String side : List.of("--sport", "--dport")) {
+      Shell.run(
+          "iptables %s INPUT -p tcp %s %d -m statistic --mode random --probability %s -j DROP"
+              .formatted(action, side, port, habit.amount() / 100)
+              .split(" ", -1));
     }
   }
 

@@ -218,7 +218,8 @@ class ExplainHistoryTest {
             null,
             List.of(transfer),
             Duration.ZERO,
-            null);
+            null,
+            Map.of());
     append("latency-2026-12-01.jsonl", new History(interval.to(), List.of(interval), List.of()));
     assertThat(explain()).startsWith("OK No incident");
   }

@@ -13,6 +13,7 @@ import io.etcdprobe.core.watch.history.Fsyncs;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.HistoryInterval;
 import io.etcdprobe.core.watch.history.HistoryRecord;
+import io.etcdprobe.core.watch.history.PauseCount;
 import io.etcdprobe.core.watch.history.RecordedFinding;
 import java.time.Duration;
 import java.time.Instant;
@@ -98,6 +99,12 @@ public final class HistorySlots {
     for (RecordedFinding found : findings(name)) {
       if (!restarts(away, found.from(), found.to())) {
         add(found, slots);
+      }
+    }
+    for (HistoryInterval interval : history.intervals()) {
+      PauseCount pauses = interval.pauses().get(name);
+      if (pauses != null) {
+        slots.computeIfPresent(interval.from(), (_, slot) -> slot.withPauses(pauses));
       }
     }
     return new Measurements.Member(

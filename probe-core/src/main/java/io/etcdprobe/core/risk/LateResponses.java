@@ -2,9 +2,11 @@ package io.etcdprobe.core.risk;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -16,14 +18,17 @@ import java.util.stream.Collectors;
  */
 final class LateResponses {
 
-  private static final int LEAST_SLOTS = 2;
+  private static final int LEAST = 2;
+
+  private static final BinaryOperator<Stalls> WORSE =
+      BinaryOperator.maxBy(Comparator.comparingDouble(Stalls::seconds));
 
   /**
    * The late responses between two members, in either direction.
    *
-   * @param nanos the longest in each slot, by the end of the slot
+   * @param late the worse direction in each slot, by the end of the slot
    */
-  private record Link(List<MemberMetrics> ends, Map<Instant, Long> nanos) {}
+  private record Link(List<MemberMetrics> ends, Map<Instant, Stalls> late) {}
 
   private final List<Link> links = new ArrayList<>();
 
@@ -32,8 +37,8 @@ final class LateResponses {
       MemberMetrics one = members.get(i);
       for (MemberMetrics other : members.subList(0, i)) {
         if (one.measures(other) || other.measures(one)) {
-          Map<Instant, Long> late = new HashMap<>(one.lateResponsesOf(other));
-          other.lateResponsesOf(one).forEach((end, nanos) -> late.merge(end, nanos, Math::max));
+          Map<Instant, Stalls> late = new HashMap<>(one.lateResponsesOf(other));
+          other.lateResponsesOf(one).forEach((end, some) -> late.merge(end, some, WORSE));
           links.add(new Link(List.of(one, other), late));
         }
       }
@@ -41,34 +46,35 @@ final class LateResponses {
   }
 
   /**
-   * Estimates in how many slots a member made one of its links late. A link is late as often as its
-   * two ends together, so the links between the others show what to subtract.
+   * Estimates how often a member made one of its links late. A link is late as often as its two
+   * ends together, so the links between the others show what to subtract.
    */
-  private double ownSlots(MemberMetrics member) {
+  private double ownCount(MemberMetrics member) {
     Map<Boolean, Double> means =
         links.stream()
             .collect(
                 Collectors.groupingBy(
                     each -> each.ends.contains(member),
-                    Collectors.averagingInt(each -> each.nanos.size())));
+                    Collectors.averagingLong(
+                        each -> each.late.values().stream().mapToLong(Stalls::count).sum())));
     return means.size() < 2
         ? 0
         : means.getOrDefault(true, 0.0) - means.getOrDefault(false, 0.0) / 2;
   }
 
-  /** Returns a member's slots, with one more stall in each in which it responded late. */
+  /** Returns a member's slots, with a stall for each of its late responses. */
   List<Slot> addTo(MemberMetrics member) {
-    double own = ownSlots(member);
-    Map<Instant, Long> late = new HashMap<>();
+    double own = ownCount(member);
+    Map<Instant, Stalls> late = new HashMap<>();
     links.stream()
-        .filter(each -> own >= LEAST_SLOTS && each.ends.contains(member))
+        .filter(each -> own >= LEAST && each.ends.contains(member))
         .filter(each ->
-            each.ends.stream().allMatch(end -> end.equals(member) || own >= 2 * ownSlots(end)))
-        .forEach(each -> each.nanos.forEach((end, nanos) -> late.merge(end, nanos, Math::max)));
+            each.ends.stream().allMatch(end -> end.equals(member) || own >= 2 * ownCount(end)))
+        .forEach(each -> each.late.forEach((end, some) -> late.merge(end, some, WORSE)));
     return member.slots().stream()
         .map(slot -> {
-          Long nanos = late.get(slot.to());
-          return nanos == null ? slot : slot.with(new Stalls(Stalls.Kind.UNKNOWN, nanos, 1));
+          Stalls some = late.get(slot.to());
+          return some == null ? slot : slot.with(some);
         })
         .toList();
   }

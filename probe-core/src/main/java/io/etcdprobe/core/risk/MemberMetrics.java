@@ -51,25 +51,29 @@ final class MemberMetrics {
     this.timing = timing;
   }
 
-  /** Returns one slot for a process's life, or null if it has made no fdatasync call. */
-  static @Nullable Slot sinceStart(MetricsReading page, ElectionTiming timing, Instant now) {
+  /** Takes a process's life as one slot, unless it has made no fdatasync call. */
+  void addSinceStart(Instant now, MetricsReading page) {
     Buckets syncs = page.histogram(EtcdMetric.WAL_FSYNC);
     Instant start = start(page);
     Long clock = page.serverSeconds();
     if (syncs == null || syncs.count() == 0 || start == null) {
-      return null;
+      return;
     }
     // The member's clock may differ from ours.
     Duration uptime = Duration.between(start, clock == null ? now : Instant.ofEpochSecond(clock));
-    MemberMetrics member = new MemberMetrics(timing);
-    member.voters = voters(page);
-    return member.slot(
-        now.minusSeconds(Math.max(1, uptime.toSeconds())),
-        now,
-        syncs,
-        page.histogram(EtcdMetric.WAL_WRITE),
-        page.value(EtcdMetric.HEARTBEAT_SEND_FAILURES),
-        syncs.count());
+    id = page.memberId();
+    countVoters(now, page);
+    slots.add(
+        slot(
+            now.minusSeconds(Math.max(1, uptime.toSeconds())),
+            now,
+            syncs,
+            page.histogram(EtcdMetric.WAL_WRITE),
+            page.value(EtcdMetric.HEARTBEAT_SEND_FAILURES),
+            syncs.count()));
+    page.histogramsByLabel()
+        .getOrDefault(EtcdMetric.PEER_RTT, Map.of())
+        .forEach((peer, trips) -> addRoundTrips(now, peer, trips));
   }
 
   void add(Instant time, MetricsReading page) {
@@ -132,10 +136,6 @@ final class MemberMetrics {
                     .count();
   }
 
-  private static int voters(MetricsReading page) {
-    return 1 + page.histogramsByLabel().getOrDefault(EtcdMetric.PEER_RTT, Map.of()).size();
-  }
-
   private static @Nullable Instant start(MetricsReading page) {
     double seconds = page.value(EtcdMetric.PROCESS_START);
     return Double.isFinite(seconds) ? Instant.ofEpochMilli(Math.round(seconds * 1e3)) : null;
@@ -144,10 +144,13 @@ final class MemberMetrics {
   private void addRoundTrips(Instant time, MetricsReading page, MetricsReading earlier) {
     for (String peer :
         page.histogramsByLabel().getOrDefault(EtcdMetric.PEER_RTT, Map.of()).keySet()) {
-      Buckets trips = page.histogramGrowth(EtcdMetric.PEER_RTT, peer, earlier);
-      if (trips != null && trips.count() > 0) {
-        roundTrips.computeIfAbsent(peer, _ -> new RoundTrips(timing)).add(time, trips);
-      }
+      addRoundTrips(time, peer, page.histogramGrowth(EtcdMetric.PEER_RTT, peer, earlier));
+    }
+  }
+
+  private void addRoundTrips(Instant time, String peer, @Nullable Buckets trips) {
+    if (trips != null && trips.count() > 0) {
+      roundTrips.computeIfAbsent(peer, _ -> new RoundTrips(timing)).add(time, trips);
     }
   }
 
@@ -204,11 +207,22 @@ final class MemberMetrics {
     return roundTrips.containsKey(peer.id);
   }
 
-  /** Returns a peer's late responses, from the slots in which that peer did not restart. */
-  Map<Instant, Long> lateResponsesOf(MemberMetrics peer) {
-    Map<Instant, Long> late =
-        new HashMap<>(roundTrips.getOrDefault(peer.id, new RoundTrips(timing)).late());
-    late.keySet().retainAll(peer.slots.stream().map(Slot::to).collect(Collectors.toSet()));
+  /**
+   * Returns a peer's late responses, by the end of their slot. If the peer's slot is shorter,
+   * because it has restarted, only that share of them counts.
+   */
+  Map<Instant, Stalls> lateResponsesOf(MemberMetrics peer) {
+    Map<Instant, Stalls> seen = roundTrips.getOrDefault(peer.id, new RoundTrips(timing)).late();
+    Map<Instant, Double> own = slots.stream().collect(Collectors.toMap(Slot::to, Slot::seconds));
+    Map<Instant, Stalls> late = new HashMap<>();
+    for (Slot slot : peer.slots) {
+      Stalls stalls = seen.get(slot.to());
+      double share = Math.min(1, slot.seconds() / own.getOrDefault(slot.to(), 0.0));
+      long count = stalls == null ? 0 : Math.round(share * stalls.count());
+      if (stalls != null && count > 0) {
+        late.put(slot.to(), new Stalls(stalls.kind(), stalls.nanos(), count));
+      }
+    }
     return late;
   }
 

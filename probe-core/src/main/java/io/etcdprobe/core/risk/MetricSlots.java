@@ -6,8 +6,10 @@ import io.etcdprobe.core.member.MetricsReading;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -39,13 +41,20 @@ public final class MetricSlots {
   /** Returns what the members have counted since their start, from one reading of each. */
   public static Measurements ofCounters(
       Map<String, MetricsReading> pages, List<String> members, MemberTiming timing, Instant now) {
+    Map<String, MemberMetrics> read = new LinkedHashMap<>();
+    members.forEach(name -> read.put(name, new MemberMetrics(timing.timing())));
+    read.forEach((name, metrics) ->
+        Optional.ofNullable(pages.get(name)).ifPresent(page -> metrics.addSinceStart(now, page)));
+    return new Measurements(
+        Measurements.Source.COUNTERS, now, timing, read.size(), withLateResponses(read), List.of());
+  }
+
+  private static List<Measurements.Member> withLateResponses(Map<String, MemberMetrics> members) {
+    LateResponses late = new LateResponses(List.copyOf(members.values()));
     List<Measurements.Member> all = new ArrayList<>();
-    for (String name : members) {
-      MetricsReading page = pages.get(name);
-      Slot slot = page == null ? null : MemberMetrics.sinceStart(page, timing.timing(), now);
-      all.add(new Measurements.Member(name, slot == null ? List.of() : List.of(slot), null));
-    }
-    return new Measurements(Measurements.Source.COUNTERS, now, timing, all.size(), all, List.of());
+    members.forEach((name, metrics) ->
+        all.add(new Measurements.Member(name, late.addTo(metrics), metrics.joined())));
+    return all;
   }
 
   /** Adds a member's reading. One that is not newer than the member's latest is ignored. */
@@ -55,10 +64,7 @@ public final class MetricSlots {
 
   /** Returns the measurements of a period that ends at a time. */
   public Measurements until(Instant time) {
-    LateResponses late = new LateResponses(List.copyOf(members.values()));
-    List<Measurements.Member> all = new ArrayList<>();
-    members.forEach((name, metrics) ->
-        all.add(new Measurements.Member(name, late.addTo(metrics), metrics.joined())));
+    List<Measurements.Member> all = withLateResponses(members);
     return new Measurements(
         Measurements.Source.PROMETHEUS,
         time,

@@ -25,7 +25,7 @@ final class RoundTrips {
 
   private final long heartbeatNanos;
   private final NavigableMap<Instant, Double> medians = new TreeMap<>();
-  private final Map<Instant, Long> late = new HashMap<>();
+  private final Map<Instant, Stalls> late = new HashMap<>();
 
   RoundTrips(ElectionTiming timing) {
     heartbeatNanos = timing.heartbeatNanos();
@@ -40,12 +40,14 @@ final class RoundTrips {
     long nanos = Math.round(WEIGHT * 1e9 * (least * Math.sqrt(2) - usual));
     // The next two buckets are ordinary noise on a long link.
     if (least > 2 * usual && nanos > heartbeatNanos) {
-      late.put(end, nanos);
+      // Both of etcd's probers see a late response, and it stays this high for about one record.
+      long count = Math.max(1, averages.surelyOver(Math.max(least / 2, 2 * usual)) / 2);
+      late.put(end, new Stalls(Stalls.Kind.UNKNOWN, nanos, count));
     }
   }
 
-  /** Returns about how late the slowest response was in nanoseconds, by the end of its slot. */
-  Map<Instant, Long> late() {
+  /** Returns the responses that were about as late as the slowest, by the end of their slot. */
+  Map<Instant, Stalls> late() {
     return late;
   }
 }

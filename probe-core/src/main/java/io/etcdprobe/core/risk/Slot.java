@@ -5,6 +5,7 @@ import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Contributor;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.watch.history.Fsyncs;
+import io.etcdprobe.core.watch.history.PauseCount;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -79,6 +80,23 @@ public record Slot(
       all.add(new Stalls(found.kind(), found.nanos(), found.count() - counted));
     }
     return new Slot(from, to, fsyncs, all, load, explained);
+  }
+
+  /** Returns a copy with the pauses that its findings have not shown. Those show the longest. */
+  Slot withPauses(PauseCount pauses) {
+    long found =
+        stalls.stream()
+            .filter(each -> each.kind() != Stalls.Kind.DISK)
+            .mapToLong(Stalls::count)
+            .sum();
+    Slot longest = found > 0 ? this : with(new Stalls(Stalls.Kind.PAUSE, pauses.longestNanos(), 1));
+    long others = pauses.count() - Math.max(1, found);
+    if (others <= 0) {
+      return longest;
+    }
+    double rest = pauses.count() * (double) pauses.meanNanos() - pauses.longestNanos();
+    long nanos = Math.max(1, Math.round(rest / (pauses.count() - 1)));
+    return longest.with(new Stalls(Stalls.Kind.PAUSE, nanos, others));
   }
 
   /** Returns a copy with a finding that explains a stall, unless it already has one. */

@@ -48,6 +48,45 @@ class MetricSlotsTest {
     return RiskPolicy.rank(slots.until(WeekBuilder.at(2)), null, Tool.version("test")).status();
   }
 
+  /** Ranks the counters of a week, in which a and c have recorded 20 late responses of b. */
+  private static RiskReport ofCounters(double uptimeHoursOfB) {
+    double[] bounds = {0.001, 0.0512, 0.1024, 0.2048, Double.POSITIVE_INFINITY};
+    Buckets late = Buckets.of(bounds, new long[] {40_000, 40_000, 40_000, 40_020, 40_020}, 23);
+    List<String> ids = List.of("a", "b", "c");
+    Map<String, MetricsReading> pages = new HashMap<>();
+    for (String id : ids) {
+      Map<String, Buckets> trips = new HashMap<>();
+      ids.forEach(peer -> trips.put(peer, peer.equals("b") ? late : fast(40_000)));
+      trips.remove(id);
+      double start = WeekBuilder.at(id.equals("b") ? 168 - uptimeHoursOfB : 0).getEpochSecond();
+      pages.put(
+          id,
+          new MetricsReading(
+              Map.of(EtcdMetric.PROCESS_START, start),
+              Map.of(EtcdMetric.SERVER_ID, Map.of(id, 1.0)),
+              Map.of(EtcdMetric.WAL_FSYNC, fast(100_000)),
+              Map.of(EtcdMetric.PEER_RTT, trips),
+              null));
+    }
+    return RiskPolicy.rank(
+        MetricSlots.ofCounters(pages, ids, MemberTiming.ASSUMED, WeekBuilder.at(168)),
+        null,
+        Tool.version("test"));
+  }
+
+  @Test
+  void findsAFollowersPausesInItsPeersCounters() {
+    assertThat(ofCounters(168).atRisk())
+        .singleElement()
+        .returns("b", MemberRisk::name)
+        .returns(MemberRisk.Concern.LONG_STALLS, MemberRisk::concern);
+  }
+
+  @Test
+  void doesNotCrowdAWeekOfLateResponsesIntoTheTimeSinceARestart() {
+    assertThat(ofCounters(2).status()).isEqualTo(Status.OK);
+  }
+
   @Test
   void doesNotMissAMemberThatWasRemoved() {
     assertThat(status(minute -> 4 * Math.min(minute, 30))).isEqualTo(Status.OK);

@@ -94,7 +94,7 @@ class SimulatedWeeksTest {
     int baseline = Math.min(wrong.get("p99"), wrong.get("longest"));
     assertThat(wrong.get("history")).isLessThanOrEqualTo(baseline / 2);
     assertThat(wrong.get("prometheus")).isLessThanOrEqualTo(baseline / 2);
-    // Counters show neither a repair nor a follower's pauses, so they beat only one baseline.
+    // Counters cannot show a repair, so they miss the target.
     assertThat(wrong.get("counters")).isLessThan(wrong.get("p99"));
     assertThat(after).isLessThan(before / 10);
   }

@@ -216,9 +216,9 @@ public record RiskSummary(RiskReport report) {
       case COUNTERS ->
           "The members' counters cover "
               + span
-              + ", since they started. They miss a follower's pauses, and a stall may be long over."
-              + " A sidecar's history shows both. If it is not in the default place, pass"
-              + " --history.";
+              + ", since they started. They miss most of a follower's pauses, and a stall may be"
+              + " long over. A sidecar's history shows both. If it is not in the default place,"
+              + " pass --history.";
     };
   }
 

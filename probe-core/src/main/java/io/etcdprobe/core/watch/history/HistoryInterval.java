@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param transfers the leader changes that were found to be requested with move-leader
  * @param tested for how long test writes were sent, in nanoseconds
  * @param database the largest database at its end; null if unknown
+ * @param pauses the pauses of each member that had any, by name
  */
 public record HistoryInterval(
     Instant from,
@@ -32,7 +33,8 @@ public record HistoryInterval(
     @Nullable Fsyncs probe,
     @JsonSetter(nulls = Nulls.AS_EMPTY) List<LeaderChange> transfers,
     Duration tested,
-    @Nullable Database database) {
+    @Nullable Database database,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, PauseCount> pauses) {
 
   /**
    * The size of a database.
@@ -53,6 +55,7 @@ public record HistoryInterval(
   public HistoryInterval {
     members = Map.copyOf(members);
     transfers = List.copyOf(transfers);
+    pauses = Map.copyOf(pauses);
     if (to.isBefore(from) || Duration.between(from, to).compareTo(LENGTH) > 0) {
       throw new IllegalArgumentException("an interval lasts from " + from + " to " + to);
     }
@@ -65,7 +68,7 @@ public record HistoryInterval(
       String clusterId,
       Map<String, Fsyncs> members,
       @Nullable Fsyncs probe) {
-    this(from, to, clusterId, members, probe, List.of(), Duration.ZERO, null);
+    this(from, to, clusterId, members, probe, List.of(), Duration.ZERO, null, Map.of());
   }
 
   /** Returns the time from the start to the end. */
@@ -90,6 +93,7 @@ public record HistoryInterval(
         probe == null ? null : probe.withoutCounts(),
         transfers,
         tested,
-        database);
+        database,
+        pauses);
   }
 }

@@ -89,6 +89,7 @@ public final class HistoryRecorder {
   private final List<LeaderChange> leaderChanges = new ArrayList<>();
   private final List<LeaderChange> transfers = new ArrayList<>();
   private final Map<String, FsyncTally> members = new HashMap<>();
+  private final PauseTally pauses = new PauseTally();
 
   /** The arrival time of the newest metrics that have been counted, by endpoint. */
   private final Map<String, Long> counted = new HashMap<>();
@@ -267,6 +268,7 @@ public final class HistoryRecorder {
     }
     counted.keySet().retainAll(window.members().stream().map(MemberWindow::endpoint).toList());
     window.members().forEach(member -> count(member, window));
+    pauses.add(window);
   }
 
   private static Instant endOfSlot(Instant time) {
@@ -292,6 +294,7 @@ public final class HistoryRecorder {
     HistoryInterval ended = current(to);
     from = null;
     members.clear();
+    pauses.clear();
     tested = Duration.ZERO;
     probe = new FsyncTally();
     if (ended != null) {
@@ -317,7 +320,7 @@ public final class HistoryRecorder {
             .map(each -> new HistoryInterval.Database(each.dbBytes(), each.quotaBytes()))
             .orElse(null);
     return new HistoryInterval(
-        from, to, clusterId, totals, probe.totals(), transfers, tested, largest);
+        from, to, clusterId, totals, probe.totals(), transfers, tested, largest, pauses.totals());
   }
 
   private void addLeader(ClusterWindow window, WatchReport report) {
