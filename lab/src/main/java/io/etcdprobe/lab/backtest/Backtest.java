@@ -23,7 +23,7 @@ public record Backtest(Path directory, PrintWriter out) {
   /** The history has intervals of five minutes, so it needs a few to show a change. */
   private static final Duration SEEN = Duration.ofMinutes(11);
 
-  private static final Duration TERM = Duration.ofSeconds(90);
+  private static final Duration TERM = Duration.ofSeconds(150);
 
   /** Keeps the start of one cluster from stalling the others. */
   private static final Duration STAGGER = Duration.ofSeconds(8);
