@@ -24,10 +24,15 @@ final class MemberOutlook {
 
   private final List<Block> blocks;
 
+  /** The stalls before the user's change. */
+  private final StallPattern earlier;
+
   MemberOutlook(Measurements.Member member, @Nullable Instant changedAt) {
     name = member.name();
     slots = Slot.since(Slot.since(member.slots(), member.joined()), changedAt);
     change = changedAt == null ? null : Changes.at(member.slots(), changedAt);
+    earlier =
+        new StallPattern(changedAt == null ? List.of() : Slot.until(member.slots(), changedAt));
     stallTrend = Changes.latest(Comparison.Subject.STALLS, slots);
     fsyncTrend = Changes.latest(Comparison.Subject.FSYNC, slots);
     pattern = new StallPattern(since(stallTrend));
@@ -61,6 +66,22 @@ final class MemberOutlook {
 
   @Nullable Comparison change() {
     return change;
+  }
+
+  /**
+   * Returns how much more data must show that the user's change has ended the stalls of at least a
+   * length. It is zero if none kept coming before, or if they have had time to return.
+   */
+  Duration unconfirmed(double leastNanos) {
+    if (change == null
+        || !earlier.recursFrom(leastNanos)
+        || (change.changed() && change.subject() == Comparison.Subject.STALLS)) {
+      return Duration.ZERO;
+    }
+    double left = RiskPolicy.QUIET_GAPS * earlier.longestGap() - Slot.seconds(slots);
+    return change.needs() != null
+        ? change.needs()
+        : Duration.ofSeconds(Math.max(0, Math.round(left)));
   }
 
   /** Returns the change that belongs to a concern, or else any change. */

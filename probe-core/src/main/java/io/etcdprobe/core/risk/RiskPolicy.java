@@ -37,9 +37,11 @@ import org.jspecify.annotations.Nullable;
  *       or 5ms and five times that of its fastest peer.
  * </ol>
  *
- * <p><b>OK</b> needs an hour of data, which must reach into the last 15 minutes.
+ * <p><b>OK</b> needs an hour of data, which must reach into the last 15 minutes. If the long stalls
+ * of point 1 recurred before the user's change, they must also have had time to return.
  *
- * <p><b>The order.</b> Members at risk come first, and those without data last. Then these decide:
+ * <p><b>The order.</b> Members at risk come first, then those whose fix is unconfirmed, and those
+ * without data last. Then these decide:
  *
  * <ol>
  *   <li>The elections that its recurring stalls would cause if it led ({@link ElectionLaw}), from
@@ -77,7 +79,7 @@ public final class RiskPolicy {
   /** How many times slower than its fastest peer a member must be for that to matter. */
   public static final double SLOWER = 1.5;
 
-  private record Judged(MemberOutlook data, MemberRisk risk) {
+  private record Judged(MemberOutlook data, MemberRisk risk, Duration unconfirmed) {
 
     double elections() {
       MemberRisk.Recurring stalls = risk.stalls();
@@ -98,6 +100,7 @@ public final class RiskPolicy {
   private static final Comparator<Judged> ORDER =
       Comparator.comparing((Judged each) -> each.risk.status() == Status.WARNING)
           .thenComparing(each -> each.risk.latest() != null)
+          .thenComparing(each -> each.unconfirmed.isPositive())
           .thenComparingDouble(Judged::elections)
           .thenComparingDouble(Judged::slowness)
           .thenComparingDouble(each -> each.data.pattern().share())
@@ -145,16 +148,16 @@ public final class RiskPolicy {
     boolean warns = risks.stream().anyMatch(each -> each.status() == Status.WARNING);
     boolean known =
         risks.size() >= Math.max(1, measured.voters())
-            && risks.stream().allMatch(each -> each.status() == Status.OK);
-    Duration shortest =
+            && risks.stream().allMatch(each -> each.status() != Status.UNKNOWN);
+    Duration needs =
         ranked.stream()
             // Waiting fills an empty history, but does not make a member's counters readable.
             .filter(each ->
                 isCurrent(each.data)
                     || (from.equals(latest) && measured.source() != Measurements.Source.COUNTERS))
-            .map(each -> each.risk.watched())
-            .min(Comparator.naturalOrder())
-            .orElse(ENOUGH);
+            .flatMap(each -> Stream.of(ENOUGH.minus(each.risk.watched()), each.unconfirmed))
+            .max(Comparator.naturalOrder())
+            .orElse(Duration.ZERO);
     return new RiskReport(
         tool,
         measured.time(),
@@ -163,7 +166,7 @@ public final class RiskPolicy {
         from.equals(latest) ? null : from,
         risks,
         sharedStorage(ranked),
-        !warns && shortest.compareTo(ENOUGH) < 0 ? ENOUGH.minus(shortest) : null,
+        !warns && needs.isPositive() ? needs : null,
         measured.timing(),
         advice(risks, known),
         LoadOutlook.of(measured, ranked.stream().map(Judged::data).toList()),
@@ -179,8 +182,13 @@ public final class RiskPolicy {
             .orElse(null);
     MemberRisk.Recurring stalls = member.pattern().recurring(timing, measured.voters());
     Concern concern = isCurrent(member) ? concern(member, stalls, times == null ? 1 : times) : null;
+    Duration unconfirmed =
+        concern == null && measured.voters() > 1
+            ? member.unconfirmed(NEAR_MISS * timing.election().toNanos())
+            : Duration.ZERO;
     boolean enough =
-        member.watched().compareTo(ENOUGH) >= 0
+        unconfirmed.isZero()
+            && member.watched().compareTo(ENOUGH) >= 0
             && member.slots().getLast().to().plus(STALE).isAfter(measured.time());
     return new Judged(
         member,
@@ -197,7 +205,8 @@ public final class RiskPolicy {
             member.pattern().past(member.slots()),
             member.trend(concern),
             member.change(),
-            member.chart(from, latest)));
+            member.chart(from, latest)),
+        unconfirmed);
   }
 
   private @Nullable Concern concern(

@@ -8,6 +8,7 @@ import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.common.timing.MemberTiming;
+import io.etcdprobe.core.disk.forecast.TimingAdvice;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.risk.Comparison.Outcome;
 import io.etcdprobe.core.risk.MemberRisk.Concern;
@@ -63,6 +64,34 @@ class RiskPolicyTest {
     for (int i = 0; fromHours + i * everyHours < toHours; i++) {
       week.counted(member, fromHours + i * everyHours + 0.01, nanos);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(doubles = {1.5, 4})
+  void givesNoOkAfterAChangeUntilRareStallsHaveHadTimeToReturn(double hoursAgo) {
+    stalls("m2", 0, 168, 3, 1000 * MS);
+
+    RiskReport report =
+        rank(
+            week.until(167.5),
+            WeekBuilder.MEMBERS,
+            MemberTiming.ASSUMED,
+            WeekBuilder.at(167.5 - hoursAgo));
+
+    assertThat(report.status()).isEqualTo(Status.UNKNOWN);
+    assertThat(report.members().getFirst().name()).isEqualTo("m2");
+    assertThat(report.needs()).isGreaterThan(Duration.ofHours(4));
+    assertThat(report.advice()).isNull();
+  }
+
+  @Test
+  void keepsTheTimingIfOnlyShortStallsPutAMemberAtRisk() {
+    stalls("m2", 0, 3, 1 / 12.0, 450 * MS);
+
+    RiskReport report = rank(3);
+
+    assertThat(report.status()).isEqualTo(Status.WARNING);
+    assertThat(report.advice()).isNotNull().returns(false, TimingAdvice::changes);
   }
 
   @Test

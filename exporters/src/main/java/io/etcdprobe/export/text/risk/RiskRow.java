@@ -94,7 +94,9 @@ public record RiskRow(MemberRisk member, RiskReport report) {
             hourly
                 ? number(stalls.perHour()) + " times an hour"
                 : stalls.count() + " times in " + LatencyText.span(watched),
-            stalls.kind() == Stalls.Kind.UNKNOWN ? "roughly" : "up to",
+            stalls.kind() == Stalls.Kind.UNKNOWN
+                ? "roughly"
+                : report.source() == Measurements.Source.HISTORY ? "up to" : "up to about",
             rough(stalls.longestNanos()));
   }
 

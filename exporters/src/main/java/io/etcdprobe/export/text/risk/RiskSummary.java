@@ -70,7 +70,10 @@ public record RiskSummary(RiskReport report) {
       return "No member's metrics could be read. To see why, run check";
     }
     if (needs != null) {
-      return "There is too little data for a ranking. Ask again in " + wait(needs);
+      return (changes().findAny().isPresent()
+              ? "For a verdict, ask again in "
+              : "There is too little data for a ranking. Ask again in ")
+          + wait(needs);
     }
     List<String> lacking =
         report.members().stream()
@@ -109,7 +112,7 @@ public record RiskSummary(RiskReport report) {
             !changed.isEmpty()
                 ? changed + " since " + time
                 : early
-                    ? "The data does not show yet whether anything changed at " + time
+                    ? "There is too little data to tell whether anything changed at " + time
                     : "Nothing has clearly changed since " + time)
         .orElse("");
   }
@@ -123,7 +126,7 @@ public record RiskSummary(RiskReport report) {
           String verdict =
               switch (change.outcome()) {
                 case BETTER, WORSE -> "is " + change.outcome().key();
-                case SAME -> "is about the same";
+                case SAME -> "has not clearly changed";
                 case TOO_LITTLE_DATA ->
                     needs == null
                         ? "has too little data to compare"
@@ -138,7 +141,7 @@ public record RiskSummary(RiskReport report) {
   public String timing() {
     TimingAdvice advice = report.advice();
     if (advice == null) {
-      return "";
+      return report.status() == Status.WARNING ? "There is too little data for advice." : "";
     }
     Duration present = report.timing().timing().election();
     ElectionTiming advised = advice.timing();
@@ -212,7 +215,8 @@ public record RiskSummary(RiskReport report) {
           span
               + " from Prometheus, from "
               + RiskRow.moment(from)
-              + ". etcd's metrics miss most pauses of a follower, which a sidecar sees.";
+              + ". A stall can be 40% longer than etcd's buckets suggest. The metrics also miss"
+              + " most pauses of a follower, which a sidecar sees.";
       case COUNTERS ->
           "The members' counters cover "
               + span
