@@ -215,8 +215,7 @@ public record RiskSummary(RiskReport report) {
           span
               + " from Prometheus, from "
               + RiskRow.moment(from)
-              + ". A stall can be 40% longer than etcd's buckets suggest. The metrics also miss"
-              + " most pauses of a follower, which a sidecar sees.";
+              + ". Stalls are estimates, and most pauses of a follower are missing.";
       case COUNTERS ->
           "The members' counters cover "
               + span
