@@ -54,7 +54,9 @@ record LiveRun(Path disks, Path etcd, Duration seen, Duration term, InstantSourc
       Injector injector = new Injector(cluster, helpers, scratch.directory(), etcd);
       List<Future<Void>> faults = new ArrayList<>();
       habits.forEach((name, habit) ->
-          faults.add(tasks.submit(new Misbehavior(injector, cluster.member(name), habit))));
+          faults.add(
+              tasks.submit(
+                  new Misbehavior(injector, cluster.members(), cluster.member(name), habit))));
       try {
         RecordedRun run = measure(seed, habits, cluster, tasks);
         for (Future<Void> fault : faults) {

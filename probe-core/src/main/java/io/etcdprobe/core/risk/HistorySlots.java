@@ -93,7 +93,7 @@ public final class HistorySlots {
         List<Stalls> stalls = Stalls.ofDisk(fsyncs, timing);
         slots.put(
             interval.from(),
-            new Slot(interval.from(), interval.to(), fsyncs, stalls, load(interval), null));
+            new Slot(interval.from(), interval.to(), fsyncs, stalls, load(interval), null, null));
       }
     }
     for (RecordedFinding found : findings(name)) {
@@ -201,7 +201,7 @@ public final class HistorySlots {
     List<Slot> counted =
         near.stream().filter(each -> each.fsyncs().longestNanos() >= nanos / 2).toList();
     if (kind == Stalls.Kind.DISK && !counted.isEmpty()) {
-      counted.forEach(each -> slots.put(each.from(), each.explainedBy(finding)));
+      counted.forEach(each -> slots.put(each.from(), each.explainedBy(found, nanos)));
       return;
     }
     long lasted = Math.max(0, Duration.between(found.from(), found.to()).toNanos() - nanos);
@@ -219,6 +219,7 @@ public final class HistorySlots {
     }
     counts.forEach((key, times) ->
         slots.computeIfPresent(
-            key, (_, slot) -> slot.withFound(new Stalls(kind, nanos, times)).explainedBy(finding)));
+            key,
+            (_, slot) -> slot.withFound(new Stalls(kind, nanos, times)).explainedBy(found, nanos)));
   }
 }

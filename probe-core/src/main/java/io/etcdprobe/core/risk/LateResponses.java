@@ -15,6 +15,10 @@ import java.util.stream.Collectors;
  *
  * <p>A late response can be the fault of either end. It counts for a member if, over the whole
  * period, that member's links were late far more often than the links between the others.
+ *
+ * <p>A paused member sends no probes, so only those to it are late. If its own are late too, its
+ * links lose packets. A probe is alone on its connection, and waits for timeouts that double.
+ * Raft's busy streams recover sooner, so the average counts then, and not the late probe.
  */
 final class LateResponses {
 
@@ -31,8 +35,10 @@ final class LateResponses {
   private record Link(List<MemberMetrics> ends, Map<Instant, Stalls> late) {}
 
   private final List<Link> links = new ArrayList<>();
+  private final List<MemberMetrics> members;
 
   LateResponses(List<MemberMetrics> members) {
+    this.members = members;
     for (int i = 0; i < members.size(); i++) {
       MemberMetrics one = members.get(i);
       for (MemberMetrics other : members.subList(0, i)) {
@@ -62,6 +68,15 @@ final class LateResponses {
         : means.getOrDefault(true, 0.0) - means.getOrDefault(false, 0.0) / 2;
   }
 
+  /** Counts the late responses to a member's own probes, or to those of its peers. */
+  private long count(MemberMetrics member, boolean own) {
+    return members.stream()
+        .map(peer -> own ? member.lateResponsesOf(peer) : peer.lateResponsesOf(member))
+        .flatMap(late -> late.values().stream())
+        .mapToLong(Stalls::count)
+        .sum();
+  }
+
   /** Returns a member's slots, with a stall for each of its late responses. */
   List<Slot> addTo(MemberMetrics member) {
     double own = ownCount(member);
@@ -71,6 +86,9 @@ final class LateResponses {
         .filter(each ->
             each.ends.stream().allMatch(end -> end.equals(member) || own >= 2 * ownCount(end)))
         .forEach(each -> each.late.forEach((end, some) -> late.merge(end, some, WORSE)));
+    if (3 * count(member, true) >= count(member, false)) {
+      late.replaceAll((_, some) -> RoundTrips.ofLink(some));
+    }
     return member.slots().stream()
         .map(slot -> {
           Stalls some = late.get(slot.to());

@@ -175,7 +175,7 @@ final class MemberMetrics {
     }
     double seconds = Math.max(1, Duration.between(start, end).toSeconds());
     double load = (Double.isNaN(proposals) ? syncs.count() : proposals) / seconds;
-    return new Slot(start, end, fsyncs, stalls, load, null);
+    return new Slot(start, end, fsyncs, stalls, load, null, null);
   }
 
   /**

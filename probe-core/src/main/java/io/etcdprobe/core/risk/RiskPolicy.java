@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * member's stalls or its fdatasync have {@linkplain Changes changed}, the time since then counts.
  *
  * <p><b>What keeps coming.</b> Stalls recur if there were at least two, at most eight days apart on
- * average, and it has been quiet for no more than three times the longest gap between them. Each
- * length is judged together with the longer ones.
+ * average, and it has been quiet for no more than three times the longest gap between them, or
+ * three minutes. Each length is judged together with the longer ones.
  *
  * <p><b>WARNING.</b> A member is at risk if one of these holds:
  *

@@ -23,6 +23,9 @@ final class RoundTrips {
   /** A link that has been slow for this long is slow, and not late. */
   private static final Duration USUAL = Duration.ofMinutes(5);
 
+  /** Linux's shortest timeout (TCP_RTO_MIN). */
+  private static final Duration RETRANSMISSION = Duration.ofMillis(200);
+
   private final long heartbeatNanos;
   private final NavigableMap<Instant, Double> medians = new TreeMap<>();
   private final Map<Instant, Stalls> late = new HashMap<>();
@@ -44,6 +47,12 @@ final class RoundTrips {
       long count = Math.max(1, averages.surelyOver(Math.max(least / 2, 2 * usual)) / 2);
       late.put(end, new Stalls(Stalls.Kind.UNKNOWN, nanos, count));
     }
+  }
+
+  /** Returns late responses as stalls of a link, which last for at least one retransmission. */
+  static Stalls ofLink(Stalls late) {
+    long least = Math.min(late.nanos(), RETRANSMISSION.toNanos());
+    return new Stalls(Stalls.Kind.LINK, Math.max(least, late.nanos() / WEIGHT), late.count());
   }
 
   /** Returns the responses that were about as late as the slowest, by the end of their slot. */

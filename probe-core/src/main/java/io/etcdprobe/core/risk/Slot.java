@@ -6,9 +6,11 @@ import io.etcdprobe.core.finding.Contributor;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.watch.history.Fsyncs;
 import io.etcdprobe.core.watch.history.PauseCount;
+import io.etcdprobe.core.watch.history.RecordedFinding;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param stalls its stalls of any cause
  * @param load the cluster's writes or fdatasync calls per second
  * @param explained a finding that has the process or the reason behind a stall; null if none has
+ * @param dated the time in which findings show its stalls; null if none does
  */
 public record Slot(
     Instant from,
@@ -31,7 +34,15 @@ public record Slot(
     Fsyncs fsyncs,
     List<Stalls> stalls,
     double load,
-    @Nullable Finding explained) {
+    @Nullable Finding explained,
+    @Nullable Dated dated) {
+
+  /**
+   * The time from the first finding about a slot's stalls to the end of the last.
+   *
+   * @param nanos the shortest stall that one of them reports, in nanoseconds
+   */
+  public record Dated(Instant from, Instant to, long nanos) {}
 
   private static final Set<WaitReason> OF_DEVICE =
       Set.of(WaitReason.DISK, WaitReason.DEVICE, WaitReason.BUSY_DEVICE);
@@ -55,7 +66,7 @@ public record Slot(
 
   Slot with(Stalls more) {
     List<Stalls> all = Stream.concat(stalls.stream(), Stream.of(more)).toList();
-    return new Slot(from, to, fsyncs, all, load, explained);
+    return new Slot(from, to, fsyncs, all, load, explained, dated);
   }
 
   /**
@@ -79,7 +90,7 @@ public record Slot(
     if (found.count() > counted) {
       all.add(new Stalls(found.kind(), found.nanos(), found.count() - counted));
     }
-    return new Slot(from, to, fsyncs, all, load, explained);
+    return new Slot(from, to, fsyncs, all, load, explained, dated);
   }
 
   /** Returns a copy with the pauses that its findings have not shown. Those show the longest. */
@@ -99,10 +110,33 @@ public record Slot(
     return longest.with(new Stalls(Stalls.Kind.PAUSE, nanos, others));
   }
 
-  /** Returns a copy with a finding that explains a stall, unless it already has one. */
-  Slot explainedBy(Finding finding) {
+  /** Returns a copy with the time of a finding, and with its explanation unless it has one. */
+  Slot explainedBy(RecordedFinding found, long nanos) {
+    Finding finding = found.finding();
     boolean explains = finding.reason() != null || !finding.contributors().isEmpty();
-    return explained == null && explains ? new Slot(from, to, fsyncs, stalls, load, finding) : this;
+    Dated both =
+        dated == null
+            ? new Dated(found.from(), found.to(), nanos)
+            : new Dated(
+                Collections.min(List.of(dated.from, found.from())),
+                Collections.max(List.of(dated.to, found.to())),
+                Math.min(dated.nanos, nanos));
+    Finding first = explained == null && explains ? finding : explained;
+    return new Slot(from, to, fsyncs, stalls, load, first, both);
+  }
+
+  /**
+   * Returns the seconds from the slot's start until the first and the last of some of its stalls.
+   * Findings date them, unless they are too short for one, or are pauses, which often have none.
+   */
+  double[] during(Stalls some) {
+    if (dated == null || some.nanos() < dated.nanos / 2 || some.kind() == Stalls.Kind.PAUSE) {
+      return new double[] {0, seconds()};
+    }
+    return Stream.of(dated.from, dated.to)
+        .mapToDouble(
+            time -> Math.clamp(Duration.between(from, time).toMillis() / 1e3, 0, seconds()))
+        .toArray();
   }
 
   /** Returns the process or pod behind a stall. */

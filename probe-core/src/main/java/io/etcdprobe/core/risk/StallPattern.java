@@ -3,6 +3,7 @@ package io.etcdprobe.core.risk;
 import io.etcdprobe.core.common.timing.ElectionLaw;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,9 +20,14 @@ final class StallPattern {
   /**
    * Some stalls in a slot.
    *
-   * @param at the watched time until the middle of the slot, in seconds. Gaps do not count
+   * @param from the watched time until they began, in seconds. Gaps do not count
+   * @param to the same until they ended
    */
-  private record Seen(Slot slot, double at, Stalls stalls) {
+  private record Seen(Slot slot, double from, double to, Stalls stalls) {
+
+    double at() {
+      return (from + to) / 2;
+    }
 
     /** Returns a number that grows by two when the length doubles. */
     int level() {
@@ -34,6 +40,9 @@ final class StallPattern {
 
   private static final double[] CHANCES = {0.097, 0.235, 0.336, 0.235, 0.082, 0.015};
 
+  /** A few stalls close together say little about the gap until the next. */
+  private static final double LEAST_GAP_SECONDS = 60;
+
   private static final double DAY_SECONDS = 86_400;
 
   private final double watched;
@@ -45,10 +54,12 @@ final class StallPattern {
     double at = 0;
     for (Slot slot : slots) {
       for (Stalls stalls : slot.stalls()) {
-        all.add(new Seen(slot, at + slot.seconds() / 2, stalls));
+        double[] during = slot.during(stalls);
+        all.add(new Seen(slot, at + during[0], at + during[1], stalls));
       }
       at += slot.seconds();
     }
+    all.sort(Comparator.comparingDouble(Seen::at));
     watched = at;
     Map<Integer, Boolean> recurs = new HashMap<>();
     all.stream()
@@ -77,18 +88,19 @@ final class StallPattern {
     if (count < 2 || watched / count > RiskPolicy.RAREST.toSeconds()) {
       return false;
     }
-    Seen last = some.getLast();
-    double quiet = watched - last.at - last.slot.seconds() / 2;
-    return quiet <= RiskPolicy.QUIET_GAPS * longestGap(some);
+    double quiet = watched - some.stream().mapToDouble(Seen::to).max().orElseThrow();
+    return quiet <= RiskPolicy.QUIET_GAPS * Math.max(LEAST_GAP_SECONDS, longestGap(some));
   }
 
   /** Stalls within one slot are taken to be evenly spread. */
   private static double longestGap(List<Seen> some) {
     double gap = 0;
     for (int i = 1; i < some.size(); i++) {
-      gap = Math.max(gap, some.get(i).at - some.get(i - 1).at);
+      gap = Math.max(gap, some.get(i).at() - some.get(i - 1).at());
     }
-    return gap > 0 || some.isEmpty() ? gap : some.getFirst().slot.seconds() / count(some);
+    return gap > 0 || some.isEmpty()
+        ? gap
+        : (some.getFirst().to - some.getFirst().from) / count(some);
   }
 
   /** Returns the longest watched time between two stalls, in seconds. */
@@ -203,7 +215,7 @@ final class StallPattern {
       double weight =
           each.slot.seconds() > halfLife
               ? 1 / Math.max(1, watched)
-              : Math.pow(2, (each.at - watched) / halfLife) / Math.max(1, weightedSeconds);
+              : Math.pow(2, (each.at() - watched) / halfLife) / Math.max(1, weightedSeconds);
       for (int i = 0; i < FACTORS.length; i++) {
         long nanos = Math.round(each.stalls.nanos() * Math.pow(FACTORS[i], spread));
         elections +=

@@ -49,14 +49,15 @@ class MetricSlotsTest {
   }
 
   /** Ranks the counters of a week, in which a and c have recorded 20 late responses of b. */
-  private static RiskReport ofCounters(double uptimeHoursOfB) {
+  private static RiskReport ofCounters(double uptimeHoursOfB, boolean bothWays) {
     double[] bounds = {0.001, 0.0512, 0.1024, 0.2048, Double.POSITIVE_INFINITY};
     Buckets late = Buckets.of(bounds, new long[] {40_000, 40_000, 40_000, 40_020, 40_020}, 23);
     List<String> ids = List.of("a", "b", "c");
     Map<String, MetricsReading> pages = new HashMap<>();
     for (String id : ids) {
       Map<String, Buckets> trips = new HashMap<>();
-      ids.forEach(peer -> trips.put(peer, peer.equals("b") ? late : fast(40_000)));
+      ids.forEach(peer ->
+          trips.put(peer, peer.equals("b") || (bothWays && id.equals("b")) ? late : fast(40_000)));
       trips.remove(id);
       double start = WeekBuilder.at(id.equals("b") ? 168 - uptimeHoursOfB : 0).getEpochSecond();
       pages.put(
@@ -76,15 +77,26 @@ class MetricSlotsTest {
 
   @Test
   void findsAFollowersPausesInItsPeersCounters() {
-    assertThat(ofCounters(168).atRisk())
+    assertThat(ofCounters(168, false).atRisk())
         .singleElement()
         .returns("b", MemberRisk::name)
         .returns(MemberRisk.Concern.LONG_STALLS, MemberRisk::concern);
   }
 
   @Test
+  void takesLateResponsesInBothDirectionsForALink() {
+    MemberRisk first = ofCounters(168, true).members().getFirst();
+
+    assertThat(first.name()).isEqualTo("b");
+    assertThat(first.stalls())
+        .isNotNull()
+        .returns(Stalls.Kind.LINK, MemberRisk.Recurring::kind)
+        .returns(0.0, MemberRisk.Recurring::electionsPerDay);
+  }
+
+  @Test
   void doesNotCrowdAWeekOfLateResponsesIntoTheTimeSinceARestart() {
-    assertThat(ofCounters(2).status()).isEqualTo(Status.OK);
+    assertThat(ofCounters(2, false).status()).isEqualTo(Status.OK);
   }
 
   @Test

@@ -85,6 +85,13 @@ class RiskPolicyTest {
   }
 
   @Test
+  void takesABurstAcrossTwoIntervalsAsOverAfterSomeQuietMinutes() {
+    week.stall("m2", 2 - 40 / 3600.0, 3000 * MS).stall("m2", 2 + 5 / 3600.0, 3000 * MS);
+
+    assertThat(rank(2 + 5 / 60.0).status()).isEqualTo(Status.OK);
+  }
+
+  @Test
   void keepsTheTimingIfOnlyShortStallsPutAMemberAtRisk() {
     stalls("m2", 0, 3, 1 / 12.0, 450 * MS);
 

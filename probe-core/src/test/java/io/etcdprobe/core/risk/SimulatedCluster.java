@@ -161,7 +161,9 @@ final class SimulatedCluster {
         if (peer != member) {
           Counter counter = trips.computeIfAbsent(peer, _ -> new Counter(TRIP_BOUNDS));
           counter.add(0.0006, 20);
-          Stream.concat(step.stalls().stream(), members.get(peer).steps.get(i).stalls().stream())
+          Stream.concat(
+                  step.stalls().stream().filter(each -> each.kind() == Stalls.Kind.LINK),
+                  members.get(peer).steps.get(i).stalls().stream())
               .filter(each -> each.kind() != Stalls.Kind.DISK)
               .forEach(each -> probe(each, counter));
           byPeer.put("a" + peer, counter.read());

@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.timing.ElectionTiming;
+import io.etcdprobe.core.common.timing.MemberTiming;
 import io.etcdprobe.core.disk.forecast.TimingAdvice;
 import io.etcdprobe.core.risk.Measurements.Source;
 import io.etcdprobe.core.risk.SimulatedMember.Pattern;
+import io.etcdprobe.core.watch.history.WeekBuilder;
 import io.etcdprobe.testing.Sweep;
 import java.time.Instant;
 import java.util.Collections;
@@ -97,6 +99,22 @@ class SimulatedWeeksTest {
     // Counters cannot show a repair, so they miss the target.
     assertThat(wrong.get("counters")).isLessThan(wrong.get("p99"));
     assertThat(after).isLessThan(before / 10);
+  }
+
+  @Test
+  void findsNoTrendInStallsThatComeAtASteadyRate() {
+    int trends = 0;
+    for (int i = 0; i < WEEKS; i++) {
+      WeekBuilder week = new WeekBuilder().watched(0, 168);
+      for (double at = 0; at < 168; at += random.nextExponential() / 6) {
+        week.counted("m2", at, random.nextLong(300, 700) * WeekBuilder.MS);
+      }
+      Measurements measured = HistorySlots.of(week.until(168), MEMBERS, MemberTiming.ASSUMED);
+      trends += rank(measured, null).members().getFirst().trend() == null ? 0 : 1;
+    }
+    System.out.printf("%d trends in %d steady weeks%n", trends, WEEKS);
+
+    assertThat(trends).isLessThanOrEqualTo(WEEKS / 20);
   }
 
   @ParameterizedTest

@@ -70,8 +70,8 @@ public record RiskLine(RiskReport ranking) {
               new Item(
                   Topic.RISK,
                   null,
-                  "the disks of all members have stalled or been slow since their start, which"
-                      + " suggests shared storage"))
+                  "no history, but the disks of all members have stalled or been slow since their"
+                      + " start, which suggests shared storage"))
           .filter(_ -> ranking.sharedStorage() && ranking.status() == Status.WARNING);
     }
     return ranking.members().stream()
