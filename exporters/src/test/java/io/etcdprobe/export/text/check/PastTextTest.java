@@ -113,6 +113,20 @@ class PastTextTest {
   }
 
   @Test
+  void namesTheLeaderChangesOfCountedStallsBesideAPresentProblem() {
+    ProcessTotals stalled =
+        RecordBuilder.from(member("m1", 600, 0, Map.of()))
+            .with("stalls", 2L)
+            .with("leaderChanges", 6L)
+            .build();
+
+    assertThat(checkAt(Status.WARNING, null, stalled).items())
+        .singleElement()
+        .asString()
+        .contains("m1: disk stalled", "and it saw 5 leader changes");
+  }
+
+  @Test
   void givesNoVerdictOnARestartDuringWhichRequestsFailed() {
     CheckReport report =
         check(
