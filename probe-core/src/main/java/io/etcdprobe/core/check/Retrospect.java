@@ -238,7 +238,8 @@ public record Retrospect(
     Cause cause = problem.cause();
     return present.stream()
         .anyMatch(now ->
-            (now.harm().isPresent() || now.cause() == cause)
+            (now.cause() == cause
+                    || now.harm().filter(harm -> harm.atLeast(problem.kind().harm())).isPresent())
                 && (cause == null || now.member().equals(problem.member())));
   }
 

@@ -8,7 +8,6 @@ import io.etcdprobe.core.check.Topic;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.limit.Ranked;
 import io.etcdprobe.core.common.limit.Status;
-import io.etcdprobe.core.common.text.Plural;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.WordList;
 import io.etcdprobe.core.explain.CountedProblem;
@@ -168,26 +167,19 @@ public record PastText(CheckReport present) {
                     == watch.cluster().size()));
   }
 
-  /** Returns one row for all earlier incidents, so that a present problem stands out. */
+  /** Returns one row for the worst of the past, so that a present problem stands out. */
   private List<Item> summary(PastReport past) {
     List<String> titles =
         Stream.concat(
                 past.warnings().stream().map(each -> text(each).title()),
-                counts(past, Status.WARNING).map(each -> title(each) + leaderChanges(each)))
+                counts(past, Status.WARNING)
+                    .sorted(Ranked.by((CountedProblem each) -> each.kind().harm()).reversed())
+                    .map(this::title))
             .toList();
     String more = titles.size() > 1 ? " (and " + (titles.size() - 1) + " more)" : "";
     return titles.isEmpty()
         ? List.of()
         : List.of(new Item(Topic.EARLIER, Status.WARNING, titles.getFirst() + more));
-  }
-
-  /** A count with a cause stands for its effects, which have no row of their own. */
-  private static String leaderChanges(CountedProblem count) {
-    Long seen = count.totals().leaderChanges();
-    // etcd also counts the first leader that a member learns of.
-    return count.cause() == null || seen == null || seen < 2
-        ? ""
-        : ", and it saw " + Plural.of(seen - 1, "leader change");
   }
 
   /** Returns the rows for the past of a cluster that works now. */

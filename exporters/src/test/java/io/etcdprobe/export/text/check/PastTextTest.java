@@ -3,6 +3,7 @@ package io.etcdprobe.export.text.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.check.CheckReport;
+import io.etcdprobe.core.check.PastReport;
 import io.etcdprobe.core.check.Retrospect;
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.limit.Status;
@@ -113,17 +114,24 @@ class PastTextTest {
   }
 
   @Test
-  void namesTheLeaderChangesOfCountedStallsBesideAPresentProblem() {
-    ProcessTotals stalled =
-        RecordBuilder.from(member("m1", 600, 0, Map.of()))
-            .with("stalls", 2L)
-            .with("leaderChanges", 6L)
-            .build();
+  void namesTheElectionsBesideAPresentStall() {
+    List<ProcessTotals> totals =
+        Stream.of("m1", "m2", "m3")
+            .map(name ->
+                RecordBuilder.from(member(name, 600, 0, Map.of()))
+                    .with("stalls", 2L)
+                    .with("leaderChanges", 6L)
+                    .build())
+            .toList();
+    List<Finding> present = List.of(Weeks.stall("m1", Severity.WARNING, 1));
+    PastReport past =
+        new Retrospect(History.empty(NOW), null, present, LookbackPeriod.DEFAULT)
+            .report(totals, 3, List.of(), _ -> true);
 
-    assertThat(checkAt(Status.WARNING, null, stalled).items())
-        .singleElement()
+    assertThat(new PastText(checkAt(Status.WARNING, null).with(past)).describe(null, "").items())
+        .last()
         .asString()
-        .contains("m1: disk stalled", "and it saw 5 leader changes");
+        .contains("The cluster had 5 unplanned leader changes");
   }
 
   @Test
