@@ -223,7 +223,7 @@ public record Retrospect(
             && present.stream().noneMatch(now -> now.cause() == incident.cause());
     boolean worseBefore =
         harm != null
-            && harm.kind().outage()
+            && harm.kind().atLeast(Harm.Kind.LEADER_LOST)
             && present.stream()
                 .flatMap(now -> now.harm().stream())
                 .noneMatch(now -> now.atLeast(harm.kind()));
