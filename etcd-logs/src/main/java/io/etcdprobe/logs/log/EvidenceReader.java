@@ -8,6 +8,7 @@ import io.etcdprobe.core.common.stall.Throttling;
 import io.etcdprobe.core.common.timing.ElectionTiming;
 import io.etcdprobe.core.explain.Assessment;
 import io.etcdprobe.core.explain.Claim;
+import io.etcdprobe.core.explain.CpuLimit;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Explanation.Working;
 import io.etcdprobe.core.explain.Incident;
@@ -15,7 +16,6 @@ import io.etcdprobe.core.explain.LookbackPeriod;
 import io.etcdprobe.core.explain.Observations;
 import io.etcdprobe.core.explain.OwnHarm;
 import io.etcdprobe.core.explain.ShortDelays;
-import io.etcdprobe.core.explain.ThrottledMember;
 import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.explain.event.EventStore;
 import io.etcdprobe.core.explain.event.EventType;
@@ -732,7 +732,8 @@ public final class EvidenceReader {
     Observations counted =
         (throttling == null || now == null || members.size() != 1
                 ? logged
-                : new ThrottledMember(members.getFirst().member(), throttling, now).addTo(logged))
+                : logged.and(
+                    new CpuLimit(members.getFirst().member(), throttling, now).during(logged)))
             .withCounters(totals, LookbackPeriod.DEFAULT.recent());
     Assessment assessment =
         OwnHarm.keep(
@@ -742,7 +743,8 @@ public final class EvidenceReader {
                     counted.and(seen).and(new Observations(reported, List.of(), 0)), now));
     // A record can reach into the time range with only a part of its trouble.
     List<Incident> all =
-        assessment.incidents().stream()
+        assessment.all().stream()
+            .filter(each -> !each.risk() || each.ongoing() || assessment.incidents().isEmpty())
             .filter(each ->
                 each.recorded() == null || each.time().overlaps(given.fromNanos(), given.toNanos()))
             .toList();

@@ -12,9 +12,9 @@ import io.etcdprobe.core.check.Retrospect;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.stall.Throttling;
 import io.etcdprobe.core.common.timing.MemberTiming;
+import io.etcdprobe.core.explain.CpuLimit;
 import io.etcdprobe.core.explain.LookbackPeriod;
 import io.etcdprobe.core.explain.MemberLog;
-import io.etcdprobe.core.explain.ThrottledMember;
 import io.etcdprobe.core.explain.evidence.ProcessTotals;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Measure;
@@ -222,7 +222,7 @@ record PastCheck(
             all.findings(),
             period.apply(present.time()),
             pods == null ? List.of() : pods.starts(),
-            throttling == null ? null : new ThrottledMember(member, throttling, present.time()));
+            throttling == null ? null : new CpuLimit(member, throttling, present.time()));
     MemberTiming timing = all.memberTiming();
     RiskReport recorded = earlier.ranking(all.memberNames(), timing, present.tool());
     RiskReport ranking =

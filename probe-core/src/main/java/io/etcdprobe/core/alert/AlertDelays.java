@@ -148,7 +148,7 @@ final class AlertDelays {
     members().filter(this::away).forEach(member -> awayAt.put(member, now()));
     awayAt.keySet().removeIf(this::portBlocked);
     List<Problem> all = new ArrayList<>(unavailable ? unavailable(outage) : failing());
-    for (Incident incident : assessment.incidents().stream().sorted(Incident.ORDER).toList()) {
+    for (Incident incident : assessment.all().stream().sorted(Incident.ORDER).toList()) {
       if (incident.ongoing()) {
         all.addAll(states(incident));
       }
@@ -343,7 +343,7 @@ final class AlertDelays {
    * 20s ago, and one request through it fails when the leader m2 exits. That is no page for m2.
    */
   private Instant endOfOwnIncident(String member, Incident counting) {
-    return assessment.incidents().stream()
+    return assessment.all().stream()
         .filter(each -> each.member().equals(member) && !member.equals(counting.member()))
         .filter(each -> !each.ongoing() && each.time().to().isBefore(counting.time().from()))
         .map(each -> each.time().to())
@@ -460,7 +460,7 @@ final class AlertDelays {
     }
     // Within a minute, the incident would continue if its cause came back.
     boolean justEnded = quiet.compareTo(MINUTE) >= 0 && quiet.compareTo(MINUTE.multipliedBy(2)) < 0;
-    if (!justEnded || !(lasted || isSerious(incident))) {
+    if (!justEnded || incident.risk() || !(lasted || isSerious(incident))) {
       return Optional.empty();
     }
     Instant worst =
@@ -540,7 +540,7 @@ final class AlertDelays {
   /** Returns an incident and the same ones shortly before it, the latest first. */
   private List<Incident> series(Incident incident) {
     List<Incident> series = new ArrayList<>(List.of(incident));
-    for (Incident each : assessment.incidents().reversed()) {
+    for (Incident each : assessment.all().reversed()) {
       Incident next = series.getLast();
       if (next.follows(each)
           && each.hasCauseOf(incident)
@@ -555,7 +555,7 @@ final class AlertDelays {
   /** Returns whether the member already had an old ticket, which would hide this incident. */
   private boolean followsChronic(Incident incident) {
     Instant from = incident.time().from();
-    return assessment.incidents().stream()
+    return assessment.all().stream()
         .filter(old -> old.member().equals(incident.member()) && old.cause() != incident.cause())
         .filter(old -> old.ongoing() || old.time().to().plus(MINUTE).isAfter(from))
         .filter(old -> old.time().from().isBefore(from) && isDelay(old))
@@ -582,7 +582,7 @@ final class AlertDelays {
     Instant from = incident.time().from();
     Instant to = end(incident);
     Stream<Incident> others =
-        assessment.incidents().stream()
+        assessment.all().stream()
             .filter(each -> !each.member().equals(incident.member()))
             .filter(each -> !each.member().equals(Finding.CLUSTER))
             .filter(each -> isDelay(each) || each.cause() == Cause.MEMBER_DOWN);
@@ -614,7 +614,7 @@ final class AlertDelays {
     return !incident.member().equals(local)
         && !incident.member().equals(Finding.CLUSTER)
         && (mayBeEffect(incident) || SILENCES.contains(incident.cause()))
-        && assessment.incidents().stream()
+        && assessment.all().stream()
             .filter(own -> own.member().equals(local))
             .filter(own -> own.cause() != null && own.cause().ofLink())
             // TCP can take 40s to recover after a link is back.

@@ -11,13 +11,13 @@ import io.etcdprobe.core.explain.Assessment;
 import io.etcdprobe.core.explain.Confidence;
 import io.etcdprobe.core.explain.CountedProblem;
 import io.etcdprobe.core.explain.CountedProblems;
+import io.etcdprobe.core.explain.CpuLimit;
 import io.etcdprobe.core.explain.Explanation;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.explain.LookbackPeriod;
 import io.etcdprobe.core.explain.MemberLog;
 import io.etcdprobe.core.explain.Observations;
 import io.etcdprobe.core.explain.OwnHarm;
-import io.etcdprobe.core.explain.ThrottledMember;
 import io.etcdprobe.core.explain.Verdict;
 import io.etcdprobe.core.explain.evidence.ProcessTotals;
 import io.etcdprobe.core.finding.Cause;
@@ -56,7 +56,7 @@ import org.jspecify.annotations.Nullable;
  * @param log the local member's log, or those of all pods; null if there is none
  * @param present the findings of the check itself
  * @param replaced the starts of pods that Kubernetes has replaced
- * @param throttled the local member, if its CPU limit has held it up; otherwise null
+ * @param limit the local member's CPU limit, if that has held it up; otherwise null
  */
 public record Retrospect(
     History history,
@@ -64,7 +64,7 @@ public record Retrospect(
     List<Finding> present,
     LookbackPeriod period,
     List<MemberPeriod> replaced,
-    @Nullable ThrottledMember throttled) {
+    @Nullable CpuLimit limit) {
 
   /** The part of a period that a history must cover to show that nothing happened in it. */
   private static final double MOSTLY = 0.9;
@@ -110,12 +110,16 @@ public record Retrospect(
   public PastReport report(
       List<ProcessTotals> totals, int members, List<MemberRisk> risks, Predicate<String> shown) {
     List<CountedProblem> ofEtcd = CountedProblems.judge(totals, members, period);
-    List<CountedProblem> counted = throttled == null ? ofEtcd : throttled.addTo(ofEtcd);
+    List<CountedProblem> counted =
+        Stream.concat(
+                Stream.ofNullable(limit).flatMap(each -> each.beside(ofEtcd).stream()),
+                ofEtcd.stream())
+            .toList();
     Explanation read = log == null ? null : log.explanation();
     Observations logged =
         Optional.ofNullable(read)
             .map(Explanation::logged)
-            .map(each -> throttled == null ? each : throttled.addTo(each))
+            .map(each -> limit == null ? each : each.and(limit.during(each)))
             .orElse(Observations.NONE)
             .withCounters(totals, period.length());
     // A follower's log shows a transfer like any election. The counters tell them apart, but they
@@ -138,7 +142,7 @@ public record Retrospect(
                   : Assessment.of(judged, present, now());
             });
     List<Incident> all =
-        assessment.incidents().stream()
+        assessment.all().stream()
             .filter(each -> !(onlyTransfers && each.onlyLeaderChange()))
             .filter(each -> each.ongoing() || each.timeWithStalls().to().isAfter(from()))
             .sorted(Incident.ORDER)
@@ -223,7 +227,7 @@ public record Retrospect(
             && present.stream().noneMatch(now -> now.cause() == incident.cause());
     boolean worseBefore =
         harm != null
-            && harm.kind().atLeast(Harm.Kind.LEADER_LOST)
+            && (harm.kind().outage() || incident.elections() > 1)
             && present.stream()
                 .flatMap(now -> now.harm().stream())
                 .noneMatch(now -> now.atLeast(harm.kind()));
@@ -234,13 +238,17 @@ public record Retrospect(
     return !logStatesCause && !worseBefore && !old;
   }
 
+  /** Any present harm can account for slow and failed requests, but not for elections. */
   private boolean isPresent(CountedProblem problem) {
     Cause cause = problem.cause();
+    Harm.Kind least =
+        problem.kind() == CountedProblem.Kind.ELECTIONS
+            ? Harm.Kind.MEMBER_OUT
+            : Harm.Kind.SLOW_REQUESTS;
     return present.stream()
+        .filter(now -> cause == null || now.member().equals(problem.member()))
         .anyMatch(now ->
-            (now.cause() == cause
-                    || now.harm().filter(harm -> harm.atLeast(problem.kind().harm())).isPresent())
-                && (cause == null || now.member().equals(problem.member())));
+            now.cause() == cause || now.harm().filter(each -> each.atLeast(least)).isPresent());
   }
 
   /** Returns the counters of the members that have a metrics page, which are given by name. */

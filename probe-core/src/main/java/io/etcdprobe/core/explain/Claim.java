@@ -6,6 +6,7 @@ import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.explain.evidence.ClientRequests;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Impact;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.core.watch.history.HistoryRecord;
@@ -55,13 +56,7 @@ public record Claim(
       String observer,
       @Nullable RecordedFinding finding,
       boolean ended,
-      @Nullable Finding open) {
-
-    /** Returns whether another sidecar has sent it. */
-    boolean ofPeer() {
-      return HistoryRecord.ofPeer(record);
-    }
-  }
+      @Nullable Finding open) {}
 
   /** Creates a claim from logs and metrics that names no clients. */
   public Claim(
@@ -95,22 +90,6 @@ public record Claim(
         elections,
         suspects,
         missing,
-        lostLeader,
-        events,
-        leftOut,
-        clients,
-        reported,
-        polled);
-  }
-
-  /** Returns a copy with other suspects, for which no input is missing. */
-  Claim withSuspects(List<Suspect> others) {
-    return new Claim(
-        time,
-        kind,
-        elections,
-        others,
-        List.of(),
         lostLeader,
         events,
         leftOut,
@@ -183,6 +162,61 @@ public record Claim(
     return polled != null
         && polled.finding != null
         && polled.finding.finding().member().equals(polled.observer);
+  }
+
+  /** Returns whether a sidecar on another node than its member's has recorded it. */
+  boolean secondHand() {
+    return !observer().isEmpty() && !firstHand() && !member().equals(Finding.CLUSTER);
+  }
+
+  /** Returns the member whose sidecar has recorded it, or an empty string. */
+  String observer() {
+    return polled == null ? "" : polled.observer;
+  }
+
+  /** Returns whether another sidecar has sent it. */
+  boolean ofPeer() {
+    return polled != null && HistoryRecord.ofPeer(polled.record);
+  }
+
+  /** Returns whether the same sidecar or check has seen both. */
+  boolean hasSourceOf(Claim other) {
+    return polled != null && other.polled != null && polled.observer.equals(other.polled.observer);
+  }
+
+  /** Returns the member that it blames, or else {@code cluster}. */
+  String member() {
+    return culprit().map(Culprit::member).orElse(Finding.CLUSTER);
+  }
+
+  /** Returns whether it is a finding that needed action. */
+  boolean warns() {
+    RecordedFinding found = finding();
+    return found != null && found.finding().severity() != Severity.INFO;
+  }
+
+  /** Returns whether it is about a leader that delayed the requests through all members. */
+  boolean ofLeader() {
+    RecordedFinding found = finding();
+    Impact impact = found == null ? null : found.finding().impact();
+    return impact != null && impact.effect() == Impact.Effect.LEADER_DELAYS;
+  }
+
+  boolean stalled() {
+    RecordedFinding found = finding();
+    return found != null && found.stalled();
+  }
+
+  boolean isTransfer() {
+    return polled != null && has(EventType.LEADER_MOVED);
+  }
+
+  boolean has(EventType type) {
+    return events.stream().anyMatch(each -> each.is(type));
+  }
+
+  boolean hasOutage() {
+    return harms().anyMatch(each -> each.kind().outage());
   }
 
   boolean lasts() {

@@ -94,6 +94,7 @@ public record Incident(
           .thenComparing(each -> each.ongoing() || each.statusAfterward() == Status.WARNING)
           .thenComparing(Ranked.by(Incident::recency))
           .thenComparing(Verdict::critical)
+          .thenComparing(each -> !each.risk())
           .thenComparing(Incident::dataLost)
           .thenComparing(each -> each.lasting().anyMatch(Finding::isolated))
           .thenComparing(each -> each.ongoing() ? each.endangersWrites() : each.hadOutage())
@@ -179,6 +180,7 @@ public record Incident(
    * @param ended whether the sidecar saw it end
    * @param absent whether a member was only down for a while, as after a crash or a planned restart
    * @param restart that time if it did no other harm; otherwise null
+   * @param risk whether it did no harm, or only slowed requests that a larger fault accounts for
    */
   public record Measured(
       List<String> records,
@@ -187,7 +189,8 @@ public record Incident(
       @JsonIgnore @JsonSetter(nulls = Nulls.AS_EMPTY) List<Finding> open,
       boolean ended,
       boolean absent,
-      @Nullable Restart restart) {}
+      @Nullable Restart restart,
+      boolean risk) {}
 
   /** Whether an incident put the leadership at risk. The milder kind comes first. */
   public enum Kind implements Keyed, Ranked<Kind> {
@@ -234,6 +237,11 @@ public record Incident(
   @JsonProperty(access = READ_ONLY)
   public Status statusAfterward() {
     return Verdict.afterward(this);
+  }
+
+  /** Returns whether it is only a risk, because it did no harm of its own. */
+  public boolean risk() {
+    return recorded != null && recorded.risk();
   }
 
   /** Returns whether it has not ended. */
@@ -523,7 +531,7 @@ public record Incident(
             .sorted(Comparator.comparingLong(Incident::beganNanos))
             .toList();
     return faults.size() > 1
-            && beganNanos(faults.getLast()) - beganNanos(faults.getFirst()) > Grouping.NEAR_NANOS
+            && beganNanos(faults.getLast()) - beganNanos(faults.getFirst()) > Sign.NEAR_NANOS
         ? faults
         : List.of();
   }

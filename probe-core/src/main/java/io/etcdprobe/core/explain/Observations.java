@@ -139,8 +139,7 @@ public record Observations(List<MemberPeriod> periods, List<Claim> claims, int v
     List<Finding> unrecorded = new ArrayList<>(present);
     List<Claim> all = new ArrayList<>();
     for (Claim claim : claims) {
-      Finding was =
-          claim.polled() == null || claim.polled().ofPeer() ? null : claim.polled().open();
+      Finding was = claim.polled() == null || claim.ofPeer() ? null : claim.polled().open();
       Finding is =
           unrecorded.stream()
               .filter(each -> was != null && each.isSameAs(was))

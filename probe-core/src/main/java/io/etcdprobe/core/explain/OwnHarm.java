@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 public final class OwnHarm {
 
   /** How far from an incident a restart can still excuse a part of it. */
-  private static final Duration REACH = MergedClaims.LINGER.plus(Timeline.GAP);
+  private static final Duration REACH = Blame.RECOVERY.plus(Timeline.GAP);
 
   /**
    * How much later than its own node we may see a member stop. etcd closes its client ports up to
@@ -87,16 +87,13 @@ public final class OwnHarm {
 
   /** Returns the times of the incidents that are milder in another assessment. */
   private static List<TimeRange> milder(Assessment alone, Assessment other) {
-    return alone.incidents().stream()
-        .filter(each -> isMilder(each, other))
-        .map(Incident::time)
-        .toList();
+    return alone.all().stream().filter(each -> isMilder(each, other)).map(Incident::time).toList();
   }
 
   /** A short warning that has ended may turn out to be the effect of other trouble. */
   private static boolean isMilder(Incident own, Assessment other) {
     List<Incident> near =
-        other.incidents().stream()
+        other.all().stream()
             .filter(each -> each.time().gapNanos(own.time()) <= Timeline.GAP.toNanos())
             .toList();
     Status status = own.status();

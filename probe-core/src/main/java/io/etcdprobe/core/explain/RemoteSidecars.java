@@ -39,21 +39,25 @@ public record RemoteSidecars(History history, List<ReportedFinding> reported) {
     Observations ours = Observations.of(own).with(report.findings(), now);
     Observations theirs = Observations.of(recorded);
     List<Claim> claims = new ArrayList<>();
-    ours.claims().forEach(each -> claims.add(fromOutside(each)));
+    ours.claims().forEach(each -> claims.add(observed(each, down)));
     Stream.concat(theirs.claims().stream(), unrecorded(recorded, now))
-        .map(each -> updated(each, now))
-        .forEach(each -> claims.add(Witnesses.overrule(each, down)));
+        .map(each -> updated(each, now, down))
+        .forEach(claims::add);
     Observations all = ours.and(theirs);
     return Assessment.of(new Observations(all.periods(), claims, all.voters()), now, true)
         .addTo(report);
   }
 
-  private static Claim fromOutside(Claim claim) {
+  /** A supervisor speaks from its member's node, and we see the members from outside. */
+  private static Claim observed(Claim claim, List<Finding> down) {
     Claim.Polled was = Objects.requireNonNull(claim.polled());
-    return was.finding() == null
-        ? claim
-        : Observations.claim(
-            new Claim.Polled(was.record(), OUTSIDE, was.finding(), was.ended(), was.open()));
+    RecordedFinding found = was.finding();
+    if (found == null) {
+      return claim;
+    }
+    String observer = down.stream().anyMatch(found.finding()::isSameAs) ? claim.member() : OUTSIDE;
+    return Observations.claim(
+        new Claim.Polled(was.record(), observer, found, was.ended(), was.open()));
   }
 
   /** Returns the warnings that no record has as open, because a history is old or unreadable. */
@@ -78,15 +82,20 @@ public record RemoteSidecars(History history, List<ReportedFinding> reported) {
 
   /**
    * Returns a claim as of the latest reports. It is open only while a report has it. It then gets
-   * that report's values, because a record has a finding at its worst moment.
+   * the values of the supervisor or of that report, because a record has a finding at its worst
+   * moment.
    */
-  private Claim updated(Claim claim, Instant now) {
+  private Claim updated(Claim claim, Instant now, List<Finding> down) {
     Claim.Polled was = Objects.requireNonNull(claim.polled());
     RecordedFinding recorded = was.finding();
     if (recorded == null) {
       return claim;
     }
-    Optional<Finding> latest = claim.open().flatMap(this::latest);
+    Optional<Finding> latest =
+        claim
+            .open()
+            .flatMap(
+                open -> down.stream().filter(open::isSameAs).findFirst().or(() -> latest(open)));
     Instant to = latest.map(each -> RecordedFinding.of(each, now).to()).orElse(recorded.to());
     return Observations.claim(
         new Claim.Polled(

@@ -21,7 +21,7 @@ record Transfers(List<Event> moves) {
 
   static Transfers in(List<Claim> claims) {
     return new Transfers(
-        claims.stream().filter(Trouble::isTransfer).map(each -> each.events().getFirst()).toList());
+        claims.stream().filter(Claim::isTransfer).map(each -> each.events().getFirst()).toList());
   }
 
   /** Returns the periods without the moments in which a log had no leader because of a transfer. */

@@ -82,6 +82,9 @@ public final class Verdict {
   }
 
   static Status afterward(Incident incident) {
+    if (incident.risk()) {
+      return Status.OK;
+    }
     if (incident.crashOrRestart() || (incident.quorumInDoubt() && !incident.decided())) {
       return Status.UNKNOWN;
     }

@@ -19,6 +19,7 @@ public enum Cause implements Keyed {
   /** Many or all of the member's fdatasync calls or commits are slow. */
   DISK_SLOW(
       "disk slow",
+      Nature.DISK,
       Felt.THROUGH_ALL,
       Step.check("Find what else uses the disk", "%"),
       Step.run(
@@ -29,6 +30,7 @@ public enum Cause implements Keyed {
   /** Individual fdatasync calls block for about as long as an election timeout. */
   DISK_STALL(
       "disk stalls",
+      Nature.DISK,
       Felt.THROUGH_ALL,
       Step.check("Find what else uses the disk", "%"),
       Step.run(
@@ -39,6 +41,7 @@ public enum Cause implements Keyed {
   /** The volume is full. */
   DISK_FULL(
       "disk full",
+      Nature.EXIT,
       Step.of("Free space on the data volume, but delete nothing in etcd's directory.")
           .then(Step.run("To see the volumes", HostCommand.FREE_SPACE))
           .on("%"),
@@ -46,41 +49,51 @@ public enum Cause implements Keyed {
   /** The thin pool under the volume is full, or nearly so. */
   POOL_FULL(
       "thin pool running out of space",
+      Nature.RISK,
       Step.of("Extend the pool with lvextend.")
           .then(Step.run("To see its data and metadata", HostCommand.LOGICAL_VOLUMES))
           .on("%")),
   /** A thin pool's usage, or the redundancy of an LVM RAID or of multipath, cannot be read. */
-  LAYER_NOT_VISIBLE("storage layer not monitored", LayerSteps.SHOW_POOL),
+  LAYER_NOT_VISIBLE("storage layer not monitored", Nature.RISK, LayerSteps.SHOW_POOL),
   /** An array under the volume lacks a disk, or a multipath device lacks a path. */
-  STORAGE_DEGRADED("storage degraded", Step.check("See which disk or path is missing", "%")),
+  STORAGE_DEGRADED(
+      "storage degraded", Nature.RISK, Step.check("See which disk or path is missing", "%")),
   /** The member's memory is near the limit of its cgroup. */
   MEMORY_LIMIT(
       "nearing its memory limit",
+      Nature.RISK,
       Step.of("Raise the memory limit of etcd's unit, container or pod on %."),
       Step.run("Look for large values and lists", "sudo etcd-probe top")),
   /** The database is near or at its quota. */
   QUOTA(
       "database running out of space",
+      Nature.SPACE,
       Step.of("Free space in the database, or raise --quota-backend-bytes.")
           .then(Step.check("To see what fills it", "%"))),
   /** The kernel or etcd's log shows that the process gets no CPU time or is paused. */
   CPU_STARVED(
       "CPU starved",
+      Nature.CPU,
       Felt.THROUGH_ALL,
       Step.check("See what holds etcd up", "%"),
       Step.of("Reserve CPUs for etcd on %, and remove any CPU limit.")),
   /** The member responds late or not at all, and no measurement shows why. */
   UNRESPONSIVE(
-      "slow or not responding", Felt.THROUGH_ALL, Step.check("See what etcd is waiting for", "%")),
+      "slow or not responding",
+      Nature.SLOWNESS,
+      Felt.THROUGH_ALL,
+      Step.check("See what etcd is waiting for", "%")),
   /** The network latency between the member and its peers is high. */
   NETWORK_SLOW(
       "network slow",
+      Nature.LINK,
       Felt.THROUGH_ALL,
       Step.check("Measure the link to each peer", "%"),
       Step.of("Look for traffic that fills the link, such as a backup.")),
   /** Some messages between the member and its peers are delayed or lost. */
   NETWORK_LOSS(
       "packet loss",
+      Nature.LINK,
       Felt.THROUGH_ALL,
       Step.check("See which link loses packets", "%"),
       Step.run("Check the cables and the interfaces", HostCommand.INTERFACE_ERRORS).on("%")),
@@ -90,11 +103,13 @@ public enum Cause implements Keyed {
    */
   SLOW_REQUESTS(
       "slow requests (cause unknown)",
+      Nature.SLOWNESS,
       Felt.THROUGH_ALL,
       Step.check("Pass --metrics-endpoints, or tell the disk from the network", "%")),
   /** Large packets between the member and its peers are lost, but small ones arrive. */
   NETWORK_MTU(
       "network drops large packets",
+      Nature.LINK,
       Felt.THROUGH_ALL,
       Step.run(
               "Compare the MTU with that of the peers and the network between them",
@@ -103,32 +118,38 @@ public enum Cause implements Keyed {
   /** The member and its peers cannot reach each other. */
   NETWORK_PARTITION(
       "cut off from its peers",
+      Nature.CUT,
       Step.of("Check the firewalls and routes between % and its peers."),
       Step.check("See which peers it reaches", "%")),
   /** Two followers cannot reach each other, although both can reach the leader. */
   PEER_LINK_DOWN(
       "link between followers down",
+      Nature.RISK,
       Step.etcdctl(
           "Check the firewalls and routes between the followers' peer URLs", "member list"),
       Step.of("Do not stop the leader until the link is back.")),
   /** The member is not running or does not respond to anyone. */
-  MEMBER_DOWN("member down", Step.check("See whether etcd runs, and why not", "%")),
+  MEMBER_DOWN("member down", Nature.EXIT, Step.check("See whether etcd runs, and why not", "%")),
   /** etcd-probe cannot reach the member, but the rest of the cluster can. */
   NOT_REACHABLE(
       "not reachable from here",
+      Nature.NO_CONTACT,
       Step.of("Check the firewall for the client port of %, or pass --endpoints that reach it."),
       Step.check("Or check it from its own node", "%")),
   /** The member runs, but does not listen at its peer URL in the member list. */
   ADDRESS_MISMATCH(
       "address differs from the member list",
+      Nature.EXIT,
       Step.check("Compare its addresses, and get the fix", "%")),
   /** The member works, but one of its URLs in the member list leads to another host, or to none. */
   WRONG_ADDRESS(
       "listed at a wrong address",
+      Nature.BARRIER,
       Step.etcdctl("Compare the URLs of % with the addresses of its node", "member list")),
   /** The member was added but never started, so it counts toward the quorum but cannot vote. */
   NOT_STARTED(
       "never started",
+      Nature.EXIT,
       Step.etcdctl(
           "Start etcd on % or remove the member, because it counts toward the quorum. To see its"
               + " ID",
@@ -139,49 +160,63 @@ public enum Cause implements Keyed {
    */
   NOT_SERVING(
       "not serving clients",
+      Nature.UNREADY,
       Step.of("Wait until % serves requests before you restart, drain or replace another member."),
       Step.readLog("If that takes over a minute, see what it is doing", "%")),
   /** The cluster has no leader. */
   NO_LEADER(
       "no leader",
+      Nature.OUTAGE,
       Step.of("Start the members that are down, and check the network between the members."),
       Step.check("See what is wrong", Role.EACH_MEMBER)),
   /** Requests are waiting, and the cluster commits nothing. */
   WRITES_STALLED(
       "writes are not committing",
+      Nature.OUTAGE,
       Step.of("Check the disks, and any storage that the members share.")
           .then(Step.run("To see errors", HostCommand.KERNEL_ERRORS))
           .on(Role.EACH_MEMBER)),
   /** The leader changes frequently. */
   LEADER_FLAPPING(
       "frequent leader elections",
+      Nature.RISK,
       Step.run(
               "Fix any other problem first. Then see why each leader was lost",
               "sudo etcd-probe explain -v")
           .on(Role.EACH_MEMBER)),
   /** The member's Raft loop is blocked. */
-  RAFT_STUCK("Raft loop stuck", Felt.THROUGH_ALL, Step.check("See what etcd is waiting for", "%")),
+  RAFT_STUCK(
+      "Raft loop stuck",
+      Nature.SLOWNESS,
+      Felt.THROUGH_ALL,
+      Step.check("See what etcd is waiting for", "%")),
   /** The member is far behind the leader. */
   FOLLOWER_LAGGING(
       "lagging behind the leader",
+      Nature.SLOWNESS,
       Step.check("See whether its disk, CPU or network is slow", "%"),
       Step.of("Restart no other member until it has caught up.")),
   /** The member receives more requests than it can handle. */
   OVERLOAD(
       "overloaded",
+      Nature.BACKLOG,
       Step.run("Find the clients that write or list too much", "sudo etcd-probe top")),
   /** Many of the member's requests fail, but nothing shows that it has too many. */
   REQUESTS_FAIL(
-      "requests fail (cause unknown)", Step.readLog("Look for the errors in its log", "%")),
+      "requests fail (cause unknown)",
+      Nature.BACKLOG,
+      Step.readLog("Look for the errors in its log", "%")),
   /** The member itself uses a lot of CPU, and even local reads are slow. */
   CLIENT_LOAD(
       "busy with client requests",
+      Nature.ACTIVITY,
       Felt.THROUGH_ALL,
       Step.run("See which requests keep % busy", "sudo etcd-probe top"),
       Step.of("Reduce them, or give etcd more CPU.")),
   /** Some of the member's watchers lag behind, so their clients use stale data. */
   SLOW_WATCHERS(
       "watchers fall behind",
+      Nature.RISK,
       Step.of("Restart the client that hangs or is short of CPU.")
           .then(Step.run("To find one with a large Send-Q", HostCommand.SEND_QUEUES))
           .on("%")),
@@ -191,23 +226,28 @@ public enum Cause implements Keyed {
    */
   APPLY_BACKLOG(
       "apply backlog",
+      Nature.SLOWNESS,
       Step.run("Find the clients that write too much", "sudo etcd-probe top"),
       Step.check("See whether its disk or CPU is slow", "%")),
   /** The member is near or at its limit of open files and connections. */
   OPEN_FILES(
       "too many open files",
+      Nature.RISK,
       Step.run("Find the client that holds the connections", HostCommand.CONNECTIONS).on("%"),
       Step.of(
           "If all are needed, raise etcd's open file limit, and restart it when can-stop says"
               + " yes.")),
   /** A kernel table of the member's node, such as that of conntrack, is full or nearly so. */
   KERNEL_TABLE(
-      "kernel table filling up", Step.check("See which table it is, and get the fix", "%")),
+      "kernel table filling up",
+      Nature.BARRIER,
+      Step.check("See which table it is, and get the fix", "%")),
   /** The bond that carries the member's peer traffic has lost a link. */
-  BOND_DEGRADED("network bond degraded", Step.check("See which link is down", "%")),
+  BOND_DEGRADED("network bond degraded", Nature.RISK, Step.check("See which link is down", "%")),
   /** The member is rewriting its database and serves no reads in the meantime. */
   DEFRAGMENTATION(
       "defragmentation",
+      Nature.ACTIVITY,
       Felt.THROUGH_ALL,
       Step.run(
           "Next time, let etcd-probe defragment one member at a time. To see its plan",
@@ -215,45 +255,57 @@ public enum Cause implements Keyed {
   /** The member is busy sending or receiving a snapshot, or compacting. */
   MAINTENANCE(
       "database maintenance",
+      Nature.ACTIVITY,
       Step.of(
           "Save the snapshots of % to another disk or another machine, or limit their write"
               + " rate.")),
   /** Requests waited for a compaction (etcd issue 19406). */
   COMPACTION(
       "requests wait during compaction",
+      Nature.ACTIVITY,
       Step.of(
           "Update etcd to the latest patch release, because some releases compact without pauses."),
       Step.run("Find the keys whose writes leave many old revisions", "sudo etcd-probe top")),
   /** Several members stall at the same time because they share a host, storage or power. */
   SHARED_STALL(
       "members stall together, probably on shared storage",
+      Nature.DISK,
       Step.of(
           "Give each member its own host and storage. If they already have that, look for a backup"
               + " or another job that runs on all of them at once.")),
   /** The member acknowledges writes that are not yet on disk ({@code --unsafe-no-fsync}). */
   NOT_DURABLE(
       "writes not durable",
+      Nature.RISK,
       Step.changeFlags("Make its writes durable", "%", List.of("--unsafe-no-fsync"))),
   /** The member's data is on a file system that {@code disk} warns about. */
-  FILE_SYSTEM("file system not suitable", Step.check("See what is wrong with it", "%")),
+  FILE_SYSTEM(
+      "file system not suitable", Nature.RISK, Step.check("See what is wrong with it", "%")),
   /** Much of the database file is unused space. */
   FRAGMENTATION(
-      "database fragmented", Step.run("Defragment at a quiet time", "sudo etcd-probe defrag")),
+      "database fragmented",
+      Nature.RISK,
+      Step.run("Defragment at a quiet time", "sudo etcd-probe defrag")),
   /** Old revisions pile up because etcd has never compacted them. */
   NOT_COMPACTED(
       "old revisions never compacted",
+      Nature.RISK,
       Remedies.compactHourly("Turn on hourly compaction").as(Step.Action.AUTO_COMPACT)),
   /** Members return different data. */
   DATA_DIVERGED(
       "data differs between members",
+      Nature.RISK,
       Step.etcdctl("Compare the members", "endpoint hashkv --cluster"),
       Step.of("Save a snapshot of each, then replace the one that differs.")),
   /** A certificate has expired, or its renewal is overdue. */
   CERTIFICATE_EXPIRY(
-      "certificate needs renewal", Step.renewCertificates("Renew the certificates of %.", "%")),
+      "certificate needs renewal",
+      Nature.RISK,
+      Step.renewCertificates("Renew the certificates of %.", "%")),
   /** Members run with different quotas, timings or versions. */
   SETTINGS_DIFFER(
       "settings differ between members",
+      Nature.RISK,
       Step.run(
               "Give all members the same version and flags, and restart one at a time. Ask before"
                   + " each restart",
@@ -262,6 +314,7 @@ public enum Cause implements Keyed {
   /** The revision went back, so clients' watches and caches no longer match the data. */
   REVISION_WENT_BACK(
       "revision went back",
+      Nature.RISK,
       Step.of(
           "Restart the clients that watch keys, or restore the snapshot again with --bump-revision"
               + " 1000000000 --mark-compacted. That discards all writes since the first restore.")),
@@ -269,6 +322,7 @@ public enum Cause implements Keyed {
   /** An etcd alarm, such as NOSPACE or CORRUPT, is active. */
   ALARM(
       "alarm blocks writes",
+      Nature.SPACE,
       Step.check("See which alarm is raised, and how to clear it", "%"),
       Step.of(
           "For NOSPACE, compact, defragment and disarm it. For CORRUPT, replace the member whose"
@@ -276,10 +330,12 @@ public enum Cause implements Keyed {
   /** The member's etcd version has a known bug that matters here. */
   VERSION_DEFECT(
       "etcd version has a known bug",
+      Nature.RISK,
       Step.of("Update etcd to the latest patch release of its minor version.")),
   /** The member's data and its peers' data belong to different clusters. */
   OTHER_CLUSTER(
       "members belong to different clusters",
+      Nature.BARRIER,
       Step.etcdctl("See which cluster has your data", "endpoint status -w fields")
           .on(Role.EACH_MEMBER),
       Step.of("For the other member, follow \"other-cluster\" in docs/runbook.md.")),
@@ -289,6 +345,7 @@ public enum Cause implements Keyed {
    */
   VIEW_MISSING(
       "sidecar view missing",
+      Nature.RISK,
       Step.of(
           "Run a sidecar on %, and open the TCP port of its view (10579 by default) for the other"
               + " members' nodes.")),
@@ -297,18 +354,21 @@ public enum Cause implements Keyed {
   // the explain command reports the causes below it.
   CLOCK(
       "clock is wrong",
+      Nature.RISK,
       Step.of("Synchronize the clocks of all members with NTP.")
           .then(Step.run("To turn it on", HostCommand.TIME_SYNC))
           .on("%")),
   /** The member's process shut down on SIGTERM or SIGINT, as from systemctl stop. */
   STOPPED(
       "stopped on request",
+      Nature.EXIT,
       Step.of(
           "etcd on % did not crash. To find the person or supervisor that stopped it, follow"
               + " \"stopped\" in docs/runbook.md.")),
   /** The member keeps starting, and something ends it each time before it is ready. */
   RESTART_LOOP(
       "restart loop",
+      Nature.EXIT,
       Step.allowSlowStart(
           "If a startup probe, a liveness probe or a start timeout ends etcd on %, give it more"
               + " time.",
@@ -319,6 +379,7 @@ public enum Cause implements Keyed {
   /** No member was running for a while, and no member's log states an error that explains it. */
   DOWN_TOGETHER(
       "members were down at the same time",
+      Nature.EXIT,
       Step.of(
               "Look for what the members share, such as a host, power, or a script that restarts"
                   + " them.")
@@ -326,6 +387,7 @@ public enum Cause implements Keyed {
   /** The members started with empty data directories, so they formed a new, empty cluster. */
   RECREATED(
       "members started again without their data",
+      Nature.EXIT,
       Step.of(
           "Unless you recreated the cluster on purpose, stop etcd and check that --data-dir is on a"
               + " persistent, mounted volume. If the data is gone, follow \"Backup and recovery\""
@@ -333,12 +395,14 @@ public enum Cause implements Keyed {
   /** The kernel killed the member's process because the host or the cgroup ran out of memory. */
   OUT_OF_MEMORY(
       "out of memory",
+      Nature.EXIT,
       Step.of("Give etcd more memory, and look for large requests.")
           .then(Step.run("To see what the kernel killed", HostCommand.OOM_KILLS))
           .on("%")),
   /** The member's data directory is damaged or incomplete. */
   DATA_DAMAGED(
       "data damaged",
+      Nature.EXIT,
       Step.of(
           "Keep the data of every member. If the others have a quorum without %, follow \"Replace a"
               + " member\" in docs/runbook.md. Otherwise, follow \"Recover from a lost"
@@ -349,6 +413,7 @@ public enum Cause implements Keyed {
    */
   DATA_LOST(
       "data lost",
+      Nature.EXIT,
       Step.of(
           "If the right volume is not mounted on %, mount it. Otherwise, follow \"Replace a"
               + " member\" in docs/runbook.md, or \"Recover from a lost majority\" if the others"
@@ -356,20 +421,23 @@ public enum Cause implements Keyed {
   /** The member has no data yet, and the cluster does not respond to it or rejects it. */
   JOIN_FAILED(
       "cannot join the cluster",
+      Nature.EXIT,
       Step.run(
               "Check that a peer runs and is reachable, with the peer certificates if it uses TLS",
               HostCommand.PEER_MEMBERS)
           .on("%"),
       Step.of("For a new cluster, set --initial-cluster-state=new.")),
   /** The kernel reports errors on the member's disk, or has made the volume read-only. */
-  DISK_ERROR("I/O errors", LayerSteps.FIND_FAILED_DEVICE.on("%")),
+  DISK_ERROR("I/O errors", Nature.EXIT, LayerSteps.FIND_FAILED_DEVICE.on("%")),
   /** The member was removed from the cluster, but still runs or starts with its old data. */
   MEMBER_REMOVED(
       "removed from the cluster",
+      Nature.EXIT,
       Step.of("Stop etcd on %. To bring it back, follow \"Add a member\" in docs/runbook.md.")),
   /** A certificate is rejected on a connection between the member and its peers. */
   CERTIFICATE(
       "certificate rejected",
+      Nature.BARRIER,
       Step.run(
           "Compare the clocks, and check the names, addresses, dates and issuer of each"
               + " certificate",
@@ -377,11 +445,13 @@ public enum Cause implements Keyed {
   /** The member's user may not use one of its files or directories. */
   PERMISSION_DENIED(
       "permission denied",
+      Nature.EXIT,
       Step.run("Check that etcd's user can access the path in the error", HostCommand.FILE_ACCESS)
           .on("%")),
   /** The member cannot start with its current configuration on this host. */
   CERTIFICATE_FILE(
       "certificate or key file missing or unreadable",
+      Nature.EXIT,
       Step.run(
               "Check that the file exists, is mounted into the container, and is readable by etcd's"
                   + " user",
@@ -389,30 +459,35 @@ public enum Cause implements Keyed {
           .on("%")),
   PORT_IN_USE(
       "port already in use",
+      Nature.EXIT,
       Step.run(
               "Find the process that has the port, and stop it or change etcd's port",
               HostCommand.LISTENERS)
           .on("%")),
   CONFIGURATION(
       "invalid configuration",
+      Nature.EXIT,
       Step.of(
           "Fix the setting that the error names on %, in etcd's flags, its ETCD_ variables or its"
               + " configuration file.")),
   /** The member rejects data that a newer etcd wrote, or that an older one left behind. */
   DATA_VERSION(
       "data from another etcd version",
+      Nature.EXIT,
       Step.of("Start the version that wrote the data, and upgrade one minor version at a time.")
           .then(Step.run("To check for v2 data with the old etcdutl", HostCommand.V2_STORE))
           .on("%")),
   /** One end of a connection uses TLS, and the other does not. */
   ONE_SIDED_TLS(
       "TLS on one side only",
+      Nature.BARRIER,
       Step.etcdctl(
           "Use https:// in all member and client URLs, or http:// in all. To see the URLs",
           "member list")),
   /** The member's process exited with an error that does not point to a cause outside etcd. */
   CRASHED(
       "etcd crashed",
+      Nature.EXIT,
       Step.start("Start etcd on % again.", "%"),
       Step.of(
           "If it crashes again, search etcd's issues for the error, and update to the latest patch"
@@ -423,6 +498,7 @@ public enum Cause implements Keyed {
    */
   NAME_LOOKUP(
       "hostname not resolved",
+      Nature.EXIT,
       Step.run("Look up the name", HostCommand.LOOK_UP_NAME).on("%"),
       Step.of(
           "In Kubernetes, check CoreDNS and the headless service, which needs"
@@ -430,12 +506,14 @@ public enum Cause implements Keyed {
   /** The member is waiting to open its database file at startup. */
   DATABASE_LOCKED(
       "database file locked or slow to open",
+      Nature.EXIT,
       Step.run("Check whether a second etcd runs", HostCommand.ETCD_PROCESSES).on("%"),
       Step.of(
           "If not, check whether a liveness probe kills etcd before it has read a large file.")),
   /** A member cannot be added, promoted or removed now. */
   CHANGE_REFUSED(
       "membership change rejected",
+      Nature.EXIT,
       Step.etcdctl(
           "Start or remove the members that never started, and promote one learner before you add"
               + " the next. To see them",
@@ -446,18 +524,21 @@ public enum Cause implements Keyed {
    */
   HIGHER_TERM(
       "made a healthy leader step down",
+      Nature.LINK,
       Step.of(
           "Check the network and the load of % at that time. Set --pre-vote=true (the default since"
               + " etcd 3.5), so that one member cannot force an election.")),
   /** The member needs a snapshot from the leader to catch up, but the transfer fails. */
   SNAPSHOT_FAILED(
       "snapshot transfer fails",
+      Nature.BARRIER,
       Step.of(
           "Check the link to % and its free disk space, because it has to receive the whole"
               + " database.")),
   /** etcd logged that something failed or was refused, but not for a reason that has a name. */
   OPERATION_FAILED(
       "an operation failed",
+      Nature.RISK,
       Step.check("Read the log around that line, and see how the member is now", "%"));
 
   /** Which requests are affected when the leader has this problem. */
@@ -499,44 +580,19 @@ public enum Cause implements Keyed {
                   SNAPSHOT_FAILED,
                   OPERATION_FAILED)));
 
-  private static final Set<Cause> EXITS =
-      Collections.unmodifiableSet(
-          EnumSet.of(
-              MEMBER_DOWN,
-              STOPPED,
-              RESTART_LOOP,
-              DOWN_TOGETHER,
-              RECREATED,
-              OUT_OF_MEMORY,
-              DATA_DAMAGED,
-              DATA_LOST,
-              JOIN_FAILED,
-              DISK_ERROR,
-              DISK_FULL,
-              MEMBER_REMOVED,
-              CONFIGURATION,
-              CERTIFICATE_FILE,
-              PERMISSION_DENIED,
-              PORT_IN_USE,
-              ADDRESS_MISMATCH,
-              NAME_LOOKUP,
-              DATABASE_LOCKED,
-              NOT_STARTED,
-              NOT_SERVING,
-              CHANGE_REFUSED,
-              CRASHED));
-
   private final String text;
+  private final Nature nature;
   private final Felt felt;
 
   @SuppressWarnings("ImmutableEnumChecker") // The list and its steps are immutable.
   private final List<Step> advice;
 
-  Cause(String text, Step... advice) {
-    this(text, Felt.BY_ITSELF, advice);
+  Cause(String text, Nature nature, Step... advice) {
+    this(text, nature, Felt.BY_ITSELF, advice);
   }
 
-  Cause(String text, Felt felt, Step... advice) {
+  Cause(String text, Nature nature, Felt felt, Step... advice) {
+    this.nature = nature;
     this.text = text;
     this.felt = felt;
     this.advice = List.of(advice);
@@ -556,30 +612,27 @@ public enum Cause implements Keyed {
 
   /** Returns whether a member with this problem exits, or does not start. */
   public boolean endsProcess() {
-    return EXITS.contains(this);
+    return nature == Nature.EXIT || nature == Nature.UNREADY;
+  }
+
+  /** Returns what it does to etcd. */
+  public Nature nature() {
+    return nature;
+  }
+
+  /** Returns whether it only says that a member is missing, and not why. */
+  public boolean onlyAbsence() {
+    return this == MEMBER_DOWN || this == NOT_STARTED || this == NOT_SERVING;
   }
 
   /** Returns whether a member with this problem runs, but is slow or cut off. */
   public boolean delays() {
-    return affectsAllMembers()
-        || switch (this) {
-          case NETWORK_PARTITION,
-              SHARED_STALL,
-              FOLLOWER_LAGGING,
-              OVERLOAD,
-              REQUESTS_FAIL,
-              APPLY_BACKLOG,
-              MAINTENANCE,
-              COMPACTION,
-              HIGHER_TERM ->
-              true;
-          default -> false;
-        };
+    return nature.delays();
   }
 
   /** Returns whether this only says that the cluster cannot write, and not why. */
   public boolean ofOutage() {
-    return this == NO_LEADER || this == WRITES_STALLED;
+    return nature == Nature.OUTAGE;
   }
 
   /**

@@ -22,8 +22,14 @@ public final class Boots {
   public static Stream<MemberPeriod> addDownTimes(List<MemberPeriod> periods) {
     List<MemberPeriod> boots = periods.stream().filter(each -> each.is(State.BOOTED)).toList();
     return Stream.concat(
-        periods.stream().map(each -> untilBack(each, boots, periods)),
-        boots.stream().flatMap(boot -> downBefore(boot, periods).stream()));
+        periods.stream().map(each -> untilBack(each, boots, periods)), downTimes(periods));
+  }
+
+  /** Returns the times in which silent members turned out to be down. */
+  public static Stream<MemberPeriod> downTimes(List<MemberPeriod> periods) {
+    return periods.stream()
+        .filter(each -> each.is(State.BOOTED))
+        .flatMap(boot -> downBefore(boot, periods).stream());
   }
 
   /** A peer's log misses a member that has booted until its stale connections have closed. */

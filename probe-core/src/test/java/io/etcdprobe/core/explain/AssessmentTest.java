@@ -329,7 +329,6 @@ class AssessmentTest {
     }
 
     assertThat(only(300).suspects()).extracting(Suspect::cause).containsOnly(Cause.MEMBER_DOWN);
-    assertThat(only(300).time().from()).isEqualTo(at(100));
   }
 
   private void allAreWarnings() {
@@ -365,7 +364,8 @@ class AssessmentTest {
 
     List<Incident> incidents = assess(300).incidents();
 
-    assertThat(incidents).extracting(each -> each.time().from()).containsExactly(at(100), at(130));
+    assertThat(incidents).extracting(each -> each.time().from()).containsExactly(at(100));
+    assertThat(assess(300).risks()).extracting(Incident::member).containsExactly("m1");
     assertThat(incidents.getFirst().suspects())
         .extracting(Suspect::member)
         .containsExactlyInAnyOrder("m2", "m3");
@@ -881,7 +881,7 @@ class AssessmentTest {
             List.of(),
             List.of());
 
-    assertThat(Assessment.of(Observations.of(history(380)), List.of(count), at(380)).incidents())
+    assertThat(Assessment.of(Observations.of(history(380)), List.of(count), at(380)).all())
         .extracting(Incident::member, Incident::time, Incident::phase)
         .containsExactly(
             tuple("m2", TimeRange.of(at(100), at(220)), Incident.Phase.RECENT),
@@ -1217,15 +1217,17 @@ class AssessmentTest {
     assertThat(only(400).member()).isIn("m2", "m3");
   }
 
-  @ParameterizedTest
-  @CsvSource({"180, 1", "240, 2"})
-  void listsALinkBetweenFollowersAfterAnOutageOnlyIfItStaysDown(int until, int incidents) {
-    found(Finding.CLUSTER, Cause.PEER_LINK_DOWN, 171, until);
+  @Test
+  void takesALinkBetweenFollowersAfterAnOutageForARisk() {
+    found(Finding.CLUSTER, Cause.PEER_LINK_DOWN, 171, 240);
     allAreWarnings();
     survivor();
     peersBoot();
 
-    assertThat(assess(400).incidents()).hasSize(incidents);
+    assertThat(only(400).noQuorum()).isPresent();
+    assertThat(assess(400).risks())
+        .extracting(Incident::cause)
+        .containsExactly(Cause.PEER_LINK_DOWN);
   }
 
   @Test
@@ -1246,7 +1248,7 @@ class AssessmentTest {
         new HistoryRecord(
             "20261201T000200Z",
             "",
-            "",
+            "m3",
             at(400),
             false,
             Map.of(),

@@ -6,7 +6,7 @@ import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.Where;
 import io.etcdprobe.core.common.text.Where.Role;
 import io.etcdprobe.core.explain.CountedProblem;
-import io.etcdprobe.core.explain.ThrottledMember;
+import io.etcdprobe.core.explain.CpuLimit;
 import io.etcdprobe.core.finding.Cause;
 import java.time.Duration;
 import java.util.List;
@@ -67,7 +67,7 @@ public final class CounterText {
   /** Returns the way to the time and the cause, which only the members' logs have. */
   public static List<Step> next(CountedProblem problem) {
     if (problem.throttling() != null) {
-      return Cause.forMember(List.of(ThrottledMember.lift(problem.throttling())), problem.member());
+      return Cause.forMember(List.of(CpuLimit.lift(problem.throttling())), problem.member());
     }
     if (problem.kind() == CountedProblem.Kind.SLOW_FSYNCS) {
       // etcd logs no fsync under 1s.

@@ -10,6 +10,7 @@ import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Impact;
 import io.etcdprobe.core.finding.LoadSource;
 import io.etcdprobe.core.finding.Measure;
+import io.etcdprobe.core.finding.Nature;
 import io.etcdprobe.core.finding.ProcessExit;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.StallPeriod;
@@ -314,11 +315,11 @@ public record RecordedFinding(Finding finding, Instant from, Instant to) {
     return finding.reason() != null || Measure.NODE_FROZEN_SECONDS.isIn(finding.evidence());
   }
 
-  /** Returns whether the finding only says that a member or the cluster does not serve. */
-  public boolean onlySymptom() {
-    Cause cause = finding.cause();
-    return !measured()
-        && (SYMPTOMS.contains(cause) || cause.ofOutage() || cause == Cause.NOT_SERVING);
+  /** Returns what it does to etcd, as far as its evidence shows. */
+  public Nature nature() {
+    // A full volume is only a risk for as long as etcd runs.
+    boolean risk = background() || finding.cause() == Cause.DISK_FULL;
+    return risk ? Nature.RISK : hostSilent() ? Nature.SLOWNESS : finding.cause().nature();
   }
 
   /** Returns whether this is steal or CPU pressure, which can go on beside anything else. */
@@ -342,7 +343,6 @@ public record RecordedFinding(Finding finding, Instant from, Instant to) {
 
   /** Returns whether a member was missing, as after a crash or in a planned restart. */
   public boolean absent() {
-    Cause cause = finding.cause();
-    return cause == Cause.MEMBER_DOWN || cause == Cause.NOT_STARTED || cause == Cause.NOT_SERVING;
+    return finding.cause().onlyAbsence();
   }
 }

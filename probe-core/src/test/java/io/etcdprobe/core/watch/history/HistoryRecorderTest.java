@@ -72,7 +72,7 @@ class HistoryRecorderTest implements HistoryRecorder.Listener {
   }
 
   private List<Incident> incidents() {
-    return Assessment.of(history()).incidents();
+    return Assessment.of(history()).all();
   }
 
   private static long longestStall(Incident incident) {

@@ -245,7 +245,7 @@ class PeerRecordsTest {
             List.of(),
             List.of(cpuLimit("m1").withReason(Cause.CPU_STARVED, stopped))));
 
-    List<Incident> both = Assessment.of(history()).incidents();
+    List<Incident> both = Assessment.of(history()).all();
     assertThat(both).hasSize(2);
     assertThat(both.getLast().repeats(both.getFirst())).isFalse();
   }
@@ -287,9 +287,7 @@ class PeerRecordsTest {
     says("m1", cpuLimit("m1"));
     receive("m1", NOW);
 
-    assertThat(Assessment.of(history()).incidents())
-        .singleElement()
-        .returns(false, Incident::ongoing);
+    assertThat(Assessment.of(history()).all()).singleElement().returns(false, Incident::ongoing);
   }
 
   @Test
