@@ -1,5 +1,6 @@
 package io.etcdprobe.cli;
 
+import io.etcdprobe.core.finding.Cause;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
@@ -683,6 +684,16 @@ class LayersTest {
                         .getFullName()
                         .matches(
                             ".*\\.(Files\\.(newInputStream|newBufferedReader|newByteChannel|readString|readAll|lines)|FileChannel\\.open|FileInputStream\\.|RandomAccessFile\\.).*")))
+        .check(CLASSES);
+  }
+
+  @Test
+  void theBlameNamesNoCause() {
+    noClasses()
+        .that()
+        .haveNameMatching(".*\\.core\\.explain\\.(Blame|Disruptions?|Fault|Sign)(\\$.*)?")
+        .should()
+        .accessFieldWhere(JavaAccess.Predicates.targetOwner(JavaClass.Predicates.type(Cause.class)))
         .check(CLASSES);
   }
 

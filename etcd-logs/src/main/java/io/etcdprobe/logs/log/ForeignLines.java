@@ -65,6 +65,9 @@ final class ForeignLines {
    */
   private @Nullable Killed killed;
 
+  /** The number of the latest line that was not in etcd's format. */
+  private long lastNumber;
+
   private @Nullable ClientLogError client;
   private boolean untimed;
 
@@ -109,7 +112,8 @@ final class ForeignLines {
     String line = record.message();
     noteKilledContainer(record, number);
     noteClientError(line, number);
-    int panic = panic(line);
+    int panic = panic(line, number > lastNumber + 1);
+    lastNumber = number;
     if (panic >= 0) {
       return streams.program().mayBeEtcd() && panicked(record, panic, number);
     }
@@ -247,12 +251,16 @@ final class ForeignLines {
     return line.contains("Kill process ") || line.contains("Killed process ");
   }
 
-  /** Returns the index of a panic or a fatal Go runtime error, or -1 if there is none. */
-  private static int panic(String line) {
+  /**
+   * Returns the index of a panic or a fatal Go runtime error, or -1 if there is none.
+   *
+   * @param afterEtcd whether etcd wrote the line before it
+   */
+  private static int panic(String line, boolean afterEtcd) {
     int at = line.startsWith("fatal error: ") ? 0 : near(line, "panic: ");
-    // A panic that quotes an etcd error response comes from an etcd client, not from the server.
+    // Only a client quotes etcd's response. If it shares etcd's output, it embeds etcd and ends it.
     return (at == 0 || line.startsWith(" ", at - 1))
-            && line.indexOf(SERVER_ERROR, at) < 0
+            && (afterEtcd || line.indexOf(SERVER_ERROR, at) < 0)
             && !LineDecoder.hasClientHeader(line.substring(0, at))
         ? at
         : -1;

@@ -67,7 +67,7 @@ public final class Week {
             Tool.version(report.version()));
     Map<String, Integer> taken = new HashMap<>();
     cards =
-        Stream.concat(assessment.incidents().stream(), assessment.notes().stream())
+        Stream.concat(assessment.all().stream(), assessment.notes().stream())
             .sorted(Comparator.comparing(each -> each.time().from()))
             .map(each -> new WeekEntry(id(each, taken), each, trace(each, traces), history.time()))
             .toList()
@@ -147,11 +147,15 @@ public final class Week {
   public String summary() {
     long minor = assessment.notes().size();
     long major = cards.stream().filter(WeekEntry::counts).count();
-    long restarts = cards.size() - minor - major + assessment.planned().size();
+    long risks = assessment.risks().size();
+    long restarts = cards.size() - minor - major - risks + assessment.planned().size();
     List<String> parts = new ArrayList<>();
     parts.add(major == 0 ? "No incident" : Plural.of(major, "incident"));
     if (restarts > 0) {
       parts.add(Plural.of(restarts, "restart"));
+    }
+    if (risks > 0) {
+      parts.add(Plural.of(risks, "risk"));
     }
     if (minor > 0) {
       parts.add(Plural.of(minor, "short stall"));

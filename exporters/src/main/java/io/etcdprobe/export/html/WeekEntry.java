@@ -33,7 +33,7 @@ public record WeekEntry(String id, Incident incident, @Nullable Path trace, Inst
 
   /** Returns the style of the status. Short stalls and harmless restarts are notes. */
   public StatusStyle look() {
-    return counts() ? StatusStyle.of(incident.status()) : StatusStyle.of(Severity.INFO);
+    return counts() || ongoing() ? StatusStyle.of(incident.status()) : StatusStyle.of(Severity.INFO);
   }
 
   /** Returns whether this is only a short stall. */
@@ -41,14 +41,14 @@ public record WeekEntry(String id, Incident incident, @Nullable Path trace, Inst
     return incident.status() == Status.OK;
   }
 
-  /** Returns whether this is an incident, and not a short stall or a harmless restart. */
+  /** Returns whether this is an incident, and not a risk, a short stall or a harmless restart. */
   public boolean counts() {
-    return !minor() && !incident.onlyRestart();
+    return !minor() && !incident.onlyRestart() && !incident.risk();
   }
 
   /** Returns what kind of entry this is. */
   public String label() {
-    return counts() ? "Incident" : minor() ? "Short stall" : "Restart";
+    return counts() ? "Incident" : minor() ? "Short stall" : incident.risk() ? "Risk" : "Restart";
   }
 
   /** Returns whether it goes on. */
@@ -93,7 +93,7 @@ public record WeekEntry(String id, Incident incident, @Nullable Path trace, Inst
     TimeRange time = incident.time();
     return incident
         .main()
-        .filter(_ -> counts() || minor())
+        .filter(_ -> !incident.onlyRestart())
         .map(main -> incident.longestStall().orElse(main).withLoadOf(main))
         .map(each ->
             HistoryText.facts(new RecordedFinding(each.finding(), time.from(), time.to()), now))

@@ -132,7 +132,8 @@ public interface Reports {
     }
 
     private void recall(WatchReport report, PastReport past, Instant start) {
-      past.warnings().stream()
+      // A stall that another member's incident accounts for can still come back.
+      Stream.concat(past.warnings().stream(), past.notes().stream().filter(Incident::risk))
           .filter(Incident::unsteady)
           .sorted(Comparator.comparing(each -> each.timeWithStalls().to()))
           .forEach(each -> {

@@ -49,7 +49,7 @@ final class AlertKinds {
           SETTINGS_DIFFER,
           STORAGE_DEGRADED ->
           Kind.MAINTENANCE;
-      default -> finding.onlySteal() && !critical ? Kind.MAINTENANCE : Kind.DEGRADED;
+      default -> Kind.DEGRADED;
     };
   }
 

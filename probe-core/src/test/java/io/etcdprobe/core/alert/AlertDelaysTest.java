@@ -503,19 +503,6 @@ class AlertDelaysTest {
   }
 
   @Test
-  void takesStealWithoutAStallForMaintenance() {
-    found(
-        "m1",
-        Cause.CPU_STARVED,
-        WARNING,
-        100,
-        200,
-        new Evidence(Measure.CPU_STEAL_RATIO, 0.11, ""));
-
-    assertThat(problems()).containsExactly("maintenance m1 cpu-starved 100-200");
-  }
-
-  @Test
   void reportsASecondFailingMemberSeparately() {
     polled("m2", State.FAILING, 100, 300);
     polled("m3", State.FAILING, 200, 300);

@@ -158,6 +158,14 @@ public final class SlowRequests {
         .sum();
   }
 
+  /** Returns whether some requests deleted a range, or had 10 MB of data on average. */
+  public static boolean anyLarge(List<SlowRequestGroup> all) {
+    return all.stream()
+        .anyMatch(each ->
+            each.access() == Access.DELETION
+                || each.bytes() >= LARGE_BYTES * Math.max(1, each.sized()));
+  }
+
   /**
    * Returns a text that describes the first {@link #MAX_GROUPS_IN_TEXT} groups. Returns an empty
    * string if the list is empty.

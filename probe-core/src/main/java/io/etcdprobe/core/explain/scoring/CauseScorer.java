@@ -279,7 +279,7 @@ final class CauseScorer {
       } else {
         // The disk may be the cause here. Applying a change also waits for database commits, and
         // etcd does not log slow commits.
-        boolean disk = incident.history().slowDisk(member);
+        boolean disk = incident.history().slowDisk(member) || !showsLoad(member);
         add(member, Cause.OVERLOAD, disk ? WEAK + WEAK / 2 : MEDIUM, slow);
         add(member, Cause.DISK_STALL, disk ? MEDIUM : WEAK + WEAK / 2, slow);
       }
@@ -291,6 +291,13 @@ final class CauseScorer {
       add(member, Cause.OVERLOAD, MEDIUM, compactions);
       add(member, Cause.DISK_STALL, WEAK + WEAK / 2, compactions);
     }
+  }
+
+  /** Returns whether a member was slow for many requests, or for large ones. */
+  private boolean showsLoad(String member) {
+    List<Event> slow = incident.of(member, EventType.SLOW_APPLY, EventType.SLOW_REQUEST);
+    return IncidentEvidence.count(slow) >= OVERLOAD_REQUESTS
+        || slow.stream().anyMatch(each -> SlowRequests.anyLarge(each.requests()));
   }
 
   /** Blames a compaction if requests were slow only while it ran, and the disk was not. */

@@ -237,11 +237,11 @@ class LocalMemberTest {
   @ParameterizedTest
   @CsvSource({
     "0.05, 0.2, 0.1, NONE",
-    "0.15, 0.2, 0.1, WARNING",
+    "0.15, 0.2, 0.1, INFO",
     "0.0, 0.7, 0.1, INFO",
-    "0.0, 0.2, 0.3, WARNING"
+    "0.0, 0.2, 0.3, INFO"
   })
-  void reportsCpuAndMemoryShortageOfTheMachine(
+  void onlyNotesAShortageOfTheMachineThatHarmsNobody(
       double steal, double cpu, double memory, String severity) {
     Samples member = leader();
     for (int second = 0; second < 20; second++) {

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.rule.process;
 
+import io.etcdprobe.core.watch.fact.HarmedRequests;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
@@ -20,7 +21,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reports CPU steal, memory pressure and CPU pressure on the local member's machine. */
+/**
+ * Reports CPU steal, memory pressure and CPU pressure on the local member's machine. They can last
+ * for weeks without harm, so they are notes unless the member suffers.
+ */
 public final class HostRule implements MemberRule {
 
   /** Less than this is not worth a note. */
@@ -32,9 +36,10 @@ public final class HostRule implements MemberRule {
     if (shortage.nanos() < HostShortage.WINDOW_NANOS / 2) {
       return swapped(member);
     }
+    Severity severity = suffers(member, facts) ? Severity.WARNING : Severity.INFO;
     double stolen = shortage.steal();
     if (stolen >= Thresholds.STEAL_RATIO) {
-      return suspicion(member, Severity.WARNING)
+      return suspicion(member, severity)
           .text(
               "CPU steal is %s, so the hypervisor gives that time to other guests"
                   .formatted(ValueText.percent(stolen)))
@@ -49,11 +54,11 @@ public final class HostRule implements MemberRule {
     Suspicion swapped = swapped(member);
     if (swapped != null && memory >= Thresholds.MEMORY_PRESSURE_RATIO && swapsIn(member, facts)) {
       return swapped
-          .withSeverity(Severity.WARNING)
+          .withSeverity(severity)
           .evidence(Measure.MEMORY_PRESSURE_RATIO, memory, "/proc/pressure/memory");
     }
     if (memory >= Thresholds.MEMORY_PRESSURE_RATIO) {
-      return suspicion(member, Severity.WARNING)
+      return suspicion(member, severity)
           .text(
               "tasks on its node wait for memory %s of the time, which can stall etcd"
                   .formatted(ValueText.percent(memory)))
@@ -68,6 +73,15 @@ public final class HostRule implements MemberRule {
                 "tasks on its node wait for a CPU %s of the time".formatted(ValueText.percent(cpu)))
             .evidence("cpu_pressure_ratio", cpu, "/proc/pressure/cpu")
             .under(facts.of(member).ownLoad());
+  }
+
+  private static boolean suffers(MemberWindow member, Facts facts) {
+    long now = facts.window().nowNanos();
+    return HarmedRequests.justNow(member, facts)
+        || HarmedRequests.often(member, facts)
+        || facts.window().electionsNanos().stream()
+            .filter(election -> now - election <= Thresholds.EVENT_WINDOW_NANOS)
+            .anyMatch(election -> member.ledBetween(election - Thresholds.FRESH_NANOS, election - 1));
   }
 
   private static boolean swapsIn(MemberWindow member, Facts facts) {
