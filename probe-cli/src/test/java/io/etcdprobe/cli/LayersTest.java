@@ -1,6 +1,5 @@
 package io.etcdprobe.cli;
 
-import io.etcdprobe.core.finding.Cause;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
@@ -26,6 +25,7 @@ import io.etcdprobe.cli.common.Environment;
 import io.etcdprobe.core.common.json.Json;
 import io.etcdprobe.core.common.text.Argument.Trusted;
 import io.etcdprobe.core.common.text.Step;
+import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.watch.fact.ProbeLateness;
 import io.etcdprobe.core.watch.judge.Rules;
 import io.etcdprobe.core.watch.rule.Rule;

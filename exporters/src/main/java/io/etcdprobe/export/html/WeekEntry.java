@@ -33,7 +33,9 @@ public record WeekEntry(String id, Incident incident, @Nullable Path trace, Inst
 
   /** Returns the style of the status. Short stalls and harmless restarts are notes. */
   public StatusStyle look() {
-    return counts() || ongoing() ? StatusStyle.of(incident.status()) : StatusStyle.of(Severity.INFO);
+    return counts() || ongoing()
+        ? StatusStyle.of(incident.status())
+        : StatusStyle.of(Severity.INFO);
   }
 
   /** Returns whether this is only a short stall. */

@@ -1,11 +1,5 @@
 package io.etcdprobe.lab.trace;
 
-import java.util.stream.Stream;
-import java.util.Map;
-import io.etcdprobe.core.watch.judge.Rules;
-import io.etcdprobe.core.watch.judge.ClusterReport;
-import io.etcdprobe.watch.trace.TraceReader;
-import io.etcdprobe.core.watch.window.WatchReadings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.explain.Assessment;
@@ -16,16 +10,22 @@ import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.history.HistoryRecorder;
 import io.etcdprobe.core.watch.judge.ClusterJudge;
+import io.etcdprobe.core.watch.judge.ClusterReport;
 import io.etcdprobe.core.watch.judge.Evaluation;
+import io.etcdprobe.core.watch.judge.Rules;
 import io.etcdprobe.core.watch.rule.Rule;
+import io.etcdprobe.core.watch.window.WatchReadings;
+import io.etcdprobe.watch.trace.TraceReader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -72,13 +72,18 @@ class WithoutOneCauseTest {
     for (Cause removed : known.stream().map(Named::cause).collect(Collectors.toSet())) {
       for (Incident incident : replay(readings, removed).incidents()) {
         Cause cause = incident.cause();
-        if (cause != null && !UNKNOWN.contains(cause) && !OFF.getOrDefault(trace.toString(), List.of()).contains(incident.member()) && !isVaguer(new Named(incident.member(), cause), known)) {
+        if (cause != null
+            && !UNKNOWN.contains(cause)
+            && !OFF.getOrDefault(trace.toString(), List.of()).contains(incident.member())
+            && !isVaguer(new Named(incident.member(), cause), known)) {
           wrong.add(incident.member() + " " + cause.key());
         }
       }
     }
 
-    assertThat(wrong).as("%s, which shows %s", trace, known).containsExactlyElementsOf(WRONG.getOrDefault(trace.toString(), List.of()));
+    assertThat(wrong)
+        .as("%s, which shows %s", trace, known)
+        .containsExactlyElementsOf(WRONG.getOrDefault(trace.toString(), List.of()));
   }
 
   private record Named(String member, Cause cause) {}

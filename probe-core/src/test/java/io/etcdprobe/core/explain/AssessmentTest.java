@@ -1299,6 +1299,40 @@ class AssessmentTest {
   }
 
   @Test
+  void namesACutAfterwardAndNotTheRetransmissionsThatFollowedIt() {
+    found("m1", Cause.NETWORK_PARTITION, 100, 130);
+    allAreWarnings();
+    found("m1", Cause.NETWORK_PARTITION, 132, 180, new Evidence(Measure.BACKOFF_SECONDS, 50, ""));
+
+    assertThat(only(400).main()).map(RecordedFinding::from).contains(at(100));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"135, 0", "200, 1"})
+  void takesASlightlySlowDiskAfterARestartForItsEffectUnlessItLasts(int until, int incidents) {
+    periods.add(new MemberPeriod("m3", STOPPED, at(100), at(110), "m3"));
+    polled("m3", DOWN, 100, 110);
+    polled("m3", SLOW, 112, until);
+    found("m3", Cause.DISK_SLOW, 112, until);
+    allAreWarnings();
+
+    assertThat(assess(300).planned()).hasSize(1);
+    assertThat(assess(300).incidents()).hasSize(incidents);
+  }
+
+  @Test
+  void opensNoIncidentWithoutHarm() {
+    found("m1", Cause.DISK_SLOW, 100, 200);
+    allAreWarnings();
+
+    assertThat(assess(300).incidents()).isEmpty();
+    assertThat(assess(300).risks())
+        .extracting(Incident::member, Incident::cause, Incident::statusAfterward)
+        .containsExactly(tuple("m1", Cause.DISK_SLOW, Status.OK));
+    assertThat(report(200).status()).isEqualTo(Status.WARNING);
+  }
+
+  @Test
   void stillWarnsAfterABlockedClientPortHasReopened() {
     found("m1", Cause.NOT_REACHABLE, 100, 170);
     findings.replaceAll(each ->

@@ -92,6 +92,9 @@ final class CauseScorer {
   /** etcd logs a failed probe of a peer every 5s (rafthttp/probing_status.go). */
   private static final long SAME_TIME_NANOS = 5_000_000_000L;
 
+  /** A member that has started needs up to this long to catch up. */
+  private static final long RECOVERY_NANOS = 15_000_000_000L;
+
   private final IncidentEvidence incident;
   private final Map<Explanation, Case> cases = new LinkedHashMap<>();
 
@@ -160,6 +163,10 @@ final class CauseScorer {
     List<Event> missed =
         incident.about(member, EventType.STREAM_LOST, EventType.PEER_INACTIVE, EventType.REFUSED);
     Cause cause = StatedCauses.end(incident, member);
+    if (cause == Cause.STOPPED && wasBackEarly(ends, starts)) {
+      add(member, cause, WEAK, ends);
+      return;
+    }
     add(member, cause, STRONG + WEAK, ends.isEmpty() ? starts : ends);
     add(member, cause, STRONG, failed);
     add(member, cause, MEDIUM, incident.of(member, EventType.UNANSWERED));
@@ -170,6 +177,14 @@ final class CauseScorer {
       add(member, cause, WEAK, starts);
       add(member, cause, WEAK, missed);
     }
+  }
+
+  /** Returns whether a member ran again for most of the incident, and so did not cause that. */
+  private boolean wasBackEarly(List<Event> ends, List<Event> starts) {
+    long ended = ends.stream().mapToLong(Event::toNanos).max().orElse(Long.MAX_VALUE);
+    long back = starts.stream().mapToLong(Event::toNanos).max().orElse(Long.MIN_VALUE);
+    long after = incident.time().toNanos() - back;
+    return back > ended && after > RECOVERY_NANOS && 2.0 * after > incident.time().nanos();
   }
 
   private void disk(String member) {

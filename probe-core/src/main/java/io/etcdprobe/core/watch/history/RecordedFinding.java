@@ -319,7 +319,9 @@ public record RecordedFinding(Finding finding, Instant from, Instant to) {
   public Nature nature() {
     // A full volume is only a risk for as long as etcd runs.
     boolean risk = background() || finding.cause() == Cause.DISK_FULL;
-    return risk ? Nature.RISK : hostSilent() ? Nature.SLOWNESS : finding.cause().nature();
+    // A silent host shows no reason, and connections that back off are what a cut has left.
+    boolean symptom = hostSilent() || Measure.BACKOFF_SECONDS.isIn(finding.evidence());
+    return risk ? Nature.RISK : symptom ? Nature.SLOWNESS : finding.cause().nature();
   }
 
   /** Returns whether this is steal or CPU pressure, which can go on beside anything else. */

@@ -1,6 +1,5 @@
 package io.etcdprobe.core.watch.rule.process;
 
-import io.etcdprobe.core.watch.fact.HarmedRequests;
 import io.etcdprobe.core.common.latency.ValueText;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
@@ -9,6 +8,7 @@ import io.etcdprobe.core.finding.Remedies;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.fact.HarmedRequests;
 import io.etcdprobe.core.watch.fact.HostShortage;
 import io.etcdprobe.core.watch.rule.MemberRule;
 import io.etcdprobe.core.watch.rule.Suspicion;
@@ -81,7 +81,8 @@ public final class HostRule implements MemberRule {
         || HarmedRequests.often(member, facts)
         || facts.window().electionsNanos().stream()
             .filter(election -> now - election <= Thresholds.EVENT_WINDOW_NANOS)
-            .anyMatch(election -> member.ledBetween(election - Thresholds.FRESH_NANOS, election - 1));
+            .anyMatch(
+                election -> member.ledBetween(election - Thresholds.FRESH_NANOS, election - 1));
   }
 
   private static boolean swapsIn(MemberWindow member, Facts facts) {

@@ -63,6 +63,7 @@ final class ReachVerdict {
    */
   Optional<Suspicion> find(boolean cutOff, String others) {
     return wrongAddress()
+        .or(this::wrongScheme)
         .or(this::wrongCertificate)
         .or(this::backoff)
         .or(() -> clientPort(others))
@@ -153,6 +154,37 @@ final class ReachVerdict {
             .advice(
                 !moved ? List.of(back) : hasAddress ? List.of(back, update) : List.of(update, back))
             .asMeasured());
+  }
+
+  /** Compares the scheme in the flags of this node's member with that in the member list. */
+  private Optional<Suspicion> wrongScheme() {
+    Own own = reach.own();
+    Climb listed = reach.peer();
+    if (own == null || listed == null || own.peerUrls().contains(listed.url()) || takesPart()) {
+      return Optional.empty();
+    }
+    String name = Step.name(member.name());
+    return own.peerUrls().stream()
+        .filter(url -> url.endsWith("//" + listed.authority()))
+        .findFirst()
+        .map(url ->
+            absent(Cause.ADDRESS_MISMATCH)
+                .text("the member list has %s, but its flags have %s".formatted(listed.url(), url))
+                .evidence("peer_listeners", own.peerListeners().size(), "NETLINK_SOCK_DIAG")
+                .advice(
+                    Step.of(
+                        "Give %s the scheme of the member list again in its peer URLs, and restart it. Do the same on each member that you have changed."
+                            .formatted(name)),
+                    ClusterSteps.etcdctl(
+                            "To change the scheme, tell the cluster while it has a leader, and only"
+                                + " then restart "
+                                + name,
+                            cluster,
+                            "member update")
+                        .reported(member.id())
+                        .words("--peer-urls")
+                        .reported(url))
+                .asMeasured());
   }
 
   private Optional<Suspicion> wrongCertificate() {

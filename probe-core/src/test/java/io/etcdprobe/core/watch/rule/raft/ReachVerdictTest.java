@@ -98,6 +98,17 @@ class ReachVerdictTest {
   }
 
   @Test
+  void comparesTheSchemeOfTheFlagsWithTheMemberList() {
+    Samples m3 = Samples.follower("m3").healthy(10).state("StateFollower", "0").healthy(10);
+    Own own = own("https://10.0.0.3:2380", "10.0.0.3:2380");
+
+    Suspicion found = only(window(leader(false), m3, own, peer(Rung.MEMBER, Kind.NOT_ETCD)));
+
+    assertThat(found.cause()).isEqualTo(Cause.ADDRESS_MISMATCH);
+    assertThat(Steps.flat(found.advice())).contains("--peer-urls https://10.0.0.3:2380");
+  }
+
+  @Test
   void doesNotCallThisNodesMemberDownWhileItListens() {
     Climb client = climb("http://m3", M3, Rung.TCP, Kind.NO_CONNECTION);
 
