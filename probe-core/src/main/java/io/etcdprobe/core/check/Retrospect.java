@@ -227,7 +227,7 @@ public record Retrospect(
             && present.stream().noneMatch(now -> now.cause() == incident.cause());
     boolean worseBefore =
         harm != null
-            && (harm.kind().outage() || incident.elections() > 1)
+            && harm.kind().outage()
             && present.stream()
                 .flatMap(now -> now.harm().stream())
                 .noneMatch(now -> now.atLeast(harm.kind()));
@@ -341,6 +341,12 @@ public record Retrospect(
 
   /** Returns whether an incident did as much harm as was counted, on the member that it blames. */
   private static boolean accountsFor(Incident incident, CountedProblem problem) {
+    // The row of an ongoing incident says nothing about its elections.
+    if (problem.kind() == CountedProblem.Kind.ELECTIONS
+        && problem.count() > 1
+        && incident.ongoing()) {
+      return false;
+    }
     return incident.harms().stream().anyMatch(each -> each.kind().atLeast(problem.kind().harm()))
         && (problem.cause() == null
             || incident
