@@ -74,7 +74,7 @@ class ExcerptsTest {
       delimiter = '|',
       textBlock =
           """
-          EXPLAINED m1: overload or disk-stall | apply entries took too long [3.1s for 7 entries]
+          EXPLAINED m1: disk-stall or overload | apply entries took too long [3.1s for 7 entries]
           UNKNOWN                    | apply entries took too long [310ms for 7 entries]
           OPEN nobody, ask leader    | read-only range request "key:1" with result "size:5" took too long (3.1s) to execute
           UNKNOWN                    | read-only range request "key:1" with result "size:5" took too long (310ms) to execute

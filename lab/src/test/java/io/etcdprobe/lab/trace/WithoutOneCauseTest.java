@@ -6,6 +6,7 @@ import io.etcdprobe.core.explain.Assessment;
 import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Nature;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.watch.history.HistoryRecorder;
@@ -92,7 +93,7 @@ class WithoutOneCauseTest {
 
   /** Returns whether it names a member that had a problem, and no reason of another nature. */
   private static boolean isVaguer(Named blamed, Set<Named> known) {
-    boolean onlySeen = blamed.cause().nature().symptom() || blamed.cause().onlyAbsence();
+    boolean onlySeen = Nature.of(blamed.cause()).symptom() || blamed.cause().onlyAbsence();
     return known.stream()
         .filter(each ->
             each.member().equals(blamed.member())
@@ -101,7 +102,7 @@ class WithoutOneCauseTest {
         .filter(each -> !each.cause().ofOutage())
         .anyMatch(each ->
             onlySeen
-                || each.cause().nature() == blamed.cause().nature()
+                || Nature.of(each.cause()) == Nature.of(blamed.cause())
                 || (each.cause().ofLink() && blamed.cause().ofLink()));
   }
 

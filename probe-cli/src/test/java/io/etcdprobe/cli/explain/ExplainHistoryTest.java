@@ -149,7 +149,7 @@ class ExplainHistoryTest {
         "20261201T031000Z",
         List.of(),
         lasting("m1", Cause.DISK_SLOW, Severity.CRITICAL),
-        lasting("m2", Cause.NETWORK_LOSS, Severity.WARNING));
+        lasting("m2", Cause.NETWORK_LOSS, Severity.CRITICAL));
 
     assertThat(explain()).containsSubsequence("m1: disk slow", "m2: packet loss");
   }
@@ -194,7 +194,7 @@ class ExplainHistoryTest {
     assertThat(explain()).startsWith("CRITICAL m2: member down");
 
     watched("04:00:00");
-    assertThat(explain()).startsWith("WARNING m1: ");
+    assertThat(explain()).startsWith("UNKNOWN m2: member down, but the history cannot tell");
   }
 
   @Test

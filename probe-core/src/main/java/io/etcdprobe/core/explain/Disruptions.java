@@ -12,6 +12,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -40,6 +41,7 @@ final class Disruptions {
     harms.stream()
         .sorted(Ranked.by(Harm::kind).reversed().thenComparing(Harm::from))
         .forEachOrdered(each -> all.blame(each, all.faults));
+    all.faults.forEach(all::joinStatedOutages);
     timeline.doubts().forEach(all::blame);
     return all.disruptions(timeline);
   }
@@ -83,10 +85,26 @@ final class Disruptions {
             },
             () -> blamed.add(harm));
     if (harm.is(Harm.Kind.NO_QUORUM, Harm.Kind.WRITES_REFUSED)) {
-      faults.stream()
-          .filter(each -> first(each) != first(blamed) && isPartOf(each, harm))
-          .forEach(each -> joint.put(first(each), first(blamed)));
+      join(blamed, each -> isPartOf(each, harm));
     }
+  }
+
+  /** A history without periods has a lost quorum only as a finding, which names no member. */
+  private void joinStatedOutages(Fault fault) {
+    fault.signs().stream()
+        .filter(Sign::polled)
+        .flatMap(each -> each.claim().harms())
+        .filter(each -> each.is(Harm.Kind.NO_QUORUM))
+        .forEach(outage ->
+            join(
+                fault,
+                each -> each.nature() == Nature.EXIT && each.time().gapNanos(time(outage)) == 0));
+  }
+
+  private void join(Fault blamed, Predicate<Fault> others) {
+    faults.stream()
+        .filter(each -> first(each) != first(blamed) && others.test(each))
+        .forEach(each -> joint.put(first(each), first(blamed)));
   }
 
   /** A possible outage belongs to what else was serious then, or to the cut that hides it. */

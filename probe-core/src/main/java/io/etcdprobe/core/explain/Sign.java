@@ -44,6 +44,7 @@ record Sign(
   /** Orders signs so that the one with the best evidence is the greatest. */
   static final Comparator<Sign> BY_EVIDENCE =
       Comparator.comparing((Sign each) -> !each.note())
+          .thenComparing(each -> each.nature != Nature.SPACE || each.claim.hasOutage())
           .thenComparing(Ranked.by(Sign::basis))
           .thenComparing(each -> each.nature != Nature.NO_CONTACT)
           .thenComparing(each -> each.basis != Basis.SEEN || each.severe())
@@ -94,7 +95,7 @@ record Sign(
 
   private static Nature nature(Claim claim, Cause cause) {
     RecordedFinding found = claim.finding();
-    return found == null ? cause.nature() : found.nature();
+    return found == null ? Nature.of(cause) : found.nature();
   }
 
   private static Basis basis(Claim claim, Culprit culprit, Nature nature, boolean confirmed) {

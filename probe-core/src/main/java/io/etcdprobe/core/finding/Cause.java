@@ -615,8 +615,7 @@ public enum Cause implements Keyed {
     return nature == Nature.EXIT || nature == Nature.UNREADY;
   }
 
-  /** Returns what it does to etcd. */
-  public Nature nature() {
+  Nature nature() {
     return nature;
   }
 

@@ -36,6 +36,11 @@ public enum Nature {
   /** A risk. */
   RISK;
 
+  /** Returns the nature of a cause. It is not a method of that, so that it is not in the API. */
+  public static Nature of(Cause cause) {
+    return cause.nature();
+  }
+
   /** Returns whether it only says that etcd suffered. */
   public boolean symptom() {
     return switch (this) {

@@ -321,7 +321,7 @@ public record RecordedFinding(Finding finding, Instant from, Instant to) {
     boolean risk = background() || finding.cause() == Cause.DISK_FULL;
     // A silent host shows no reason, and connections that back off are what a cut has left.
     boolean symptom = hostSilent() || Measure.BACKOFF_SECONDS.isIn(finding.evidence());
-    return risk ? Nature.RISK : symptom ? Nature.SLOWNESS : finding.cause().nature();
+    return risk ? Nature.RISK : symptom ? Nature.SLOWNESS : Nature.of(finding.cause());
   }
 
   /** Returns whether this is steal or CPU pressure, which can go on beside anything else. */

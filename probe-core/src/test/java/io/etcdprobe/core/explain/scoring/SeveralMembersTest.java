@@ -382,11 +382,9 @@ class SeveralMembersTest {
   }
 
   @Test
-  void ranksTheDiskFirstAsCauseOfSlowWritesIfTheDiskStalledAtAnotherTime() {
-    Story story = Story.of("a").then(10, "a", SLOW_APPLY, "", 1.5);
-    assertThat(only(story).culprit().orElseThrow().alternative()).isEqualTo(Cause.DISK_STALL);
-
-    assertThat(answers(story.then(2000, "a", SLOW_FDATASYNC, "", 1.2)))
-        .containsExactly("a: disk-stall", "a: disk-stall");
+  void ranksTheDiskFirstAsCauseOfASlowWriteWithoutSignsOfLoad() {
+    assertThat(only(Story.of("a").then(10, "a", SLOW_APPLY, "", 1.5)).culprit().orElseThrow())
+        .returns(Cause.DISK_STALL, Incident.Culprit::cause)
+        .returns(Cause.OVERLOAD, Incident.Culprit::alternative);
   }
 }
