@@ -119,8 +119,7 @@ public final class RiskCommand extends ProbeCommand {
     Instant changedAt = changed == null ? null : past("--changed-at", changed, now);
     if (changedAt != null && !changedAt.isAfter(start)) {
       throw new UsageException(
-          "--changed-at: there is nothing to compare with, because the data starts later. Pass an"
-              + " earlier "
+          "--changed-at: that is before the period begins. Pass a later time, or an earlier "
               + option
               + ".");
     }

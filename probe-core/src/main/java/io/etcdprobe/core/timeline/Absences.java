@@ -33,6 +33,7 @@ final class Absences {
   private final List<MemberPeriod> periods;
 
   private final QuorumSweep sweep;
+  private final int voters;
   private final List<Harm> outages;
   private final List<Harm> leaderGaps;
 
@@ -40,8 +41,9 @@ final class Absences {
   private final List<List<MemberPeriod>> absences = new ArrayList<>();
 
   /** Takes periods that are sorted by their start, and the harm that they show. */
-  Absences(List<MemberPeriod> periods, List<Harm> harms, QuorumSweep sweep) {
+  Absences(List<MemberPeriod> periods, List<Harm> harms, QuorumSweep sweep, int voters) {
     this.sweep = sweep;
+    this.voters = voters;
     this.periods =
         periods.stream()
             .filter(each ->
@@ -185,12 +187,14 @@ final class Absences {
   }
 
   /** Returns the restarts in the series of one member that have short gaps and a least size. */
-  private static Stream<Restart> series(List<Restart> all, Duration gap, int least) {
+  private Stream<Restart> series(List<Restart> all, Duration gap, int least) {
     List<List<Restart>> series = new ArrayList<>();
     Map<String, List<Restart>> latest = new HashMap<>();
     for (Restart next : all) {
       List<Restart> open = latest.get(next.member());
-      if (open == null || open.getLast().to().plus(gap).isBefore(next.from())) {
+      if (open == null
+          || open.getLast().to().plus(gap).isBefore(next.from())
+          || wentRound(open.getLast(), next, all)) {
         open = new ArrayList<>();
         series.add(open);
         latest.put(next.member(), open);
@@ -198,6 +202,17 @@ final class Absences {
       open.add(next);
     }
     return series.stream().filter(each -> each.size() >= least).flatMap(List::stream);
+  }
+
+  /** Returns whether all members shut down cleanly in turn, as in a rolling restart. */
+  private boolean wentRound(Restart earlier, Restart again, List<Restart> all) {
+    List<Restart> round =
+        all.stream()
+            .filter(each -> each.from().isAfter(earlier.to()) && !each.from().isAfter(again.from()))
+            .toList();
+    return earlier.clean()
+        && round.stream().allMatch(Restart::clean)
+        && round.stream().map(Restart::member).distinct().count() >= Math.max(voters, round.size());
   }
 
   private static boolean alone(Restart restart, List<Restart> all) {

@@ -103,7 +103,7 @@ public record Timeline(
     harms.addAll(ofMembers(all));
     harms.sort(Comparator.comparing(Harm::from));
     doubts.sort(Comparator.comparing(Outage::from));
-    Absences absences = new Absences(all, harms, sweep);
+    Absences absences = new Absences(all, harms, sweep, Math.max(LEAST_VOTERS, voters));
     return new Timeline(harms, doubts, absences.restarts(), absences.loops());
   }
 

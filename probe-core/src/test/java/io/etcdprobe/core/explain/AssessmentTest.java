@@ -1320,6 +1320,23 @@ class AssessmentTest {
     assertThat(assess(300).incidents()).hasSize(incidents);
   }
 
+  @ParameterizedTest
+  @CsvSource({"3, true, 10", "3, false, 0", "2, true, 0"})
+  void takesCleanRestartsThatGoRoundAllMembersForPlannedWork(
+      int members, boolean clean, int planned) {
+    for (int i = 0; i < 10; i++) {
+      String member = WeekBuilder.MEMBERS.get(i % members);
+      int from = 100 + 45 * i;
+      polled(member, DOWN, from, from + 3);
+      if (clean) {
+        periods.add(new MemberPeriod(member, STOPPED, at(from), at(from + 3), member));
+      }
+    }
+
+    assertThat(assess(900).planned()).hasSize(planned);
+    assertThat(assess(900).incidents().isEmpty()).isEqualTo(planned > 0);
+  }
+
   @Test
   void opensNoIncidentWithoutHarm() {
     found("m1", Cause.DISK_SLOW, 100, 200);

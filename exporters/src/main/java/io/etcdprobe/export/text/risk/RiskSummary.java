@@ -60,7 +60,7 @@ public record RiskSummary(RiskReport report) {
     Double times = first.timesSlower();
     return times == null || times < RiskPolicy.SLOWER
         ? ""
-        : ". The disk of %s takes %s times as long as the fastest, but is fast enough"
+        : ". The disk of %s usually takes %s times as long as the fastest, but is fast enough"
             .formatted(first.name(), RiskRow.number(times));
   }
 
