@@ -8,7 +8,7 @@ import io.etcdprobe.core.timeline.Outage;
 import io.etcdprobe.core.timeline.Timeline;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.IdentityHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,9 +24,9 @@ final class Disruptions {
   private List<Fault> faults = new ArrayList<>();
 
   /** The fault that each of the others caused an outage together with. */
-  private final Map<Fault, Fault> joint = new IdentityHashMap<>();
+  private final Map<Fault, Fault> joint = new HashMap<>();
 
-  private final Map<Fault, Outage> doubts = new IdentityHashMap<>();
+  private final Map<Fault, Outage> doubts = new HashMap<>();
 
   private Disruptions() {}
 
@@ -157,7 +157,7 @@ final class Disruptions {
   }
 
   private List<Disruption> disruptions(Timeline timeline) {
-    Map<Fault, List<Fault>> together = new IdentityHashMap<>();
+    Map<Fault, List<Fault>> together = new HashMap<>();
     faults.forEach(each -> together.computeIfAbsent(first(each), _ -> new ArrayList<>()).add(each));
     List<Disruption> all =
         faults.stream()

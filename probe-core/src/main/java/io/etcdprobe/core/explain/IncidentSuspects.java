@@ -53,7 +53,7 @@ record IncidentSuspects(Disruption disruption, List<Claim> claims) {
     List<Sign> blamed = disruption.causes().stream().flatMap(Fault::blamed).toList();
     Map<List<Object>, Suspect> all = new LinkedHashMap<>();
     for (Sign sign : disruption.signs()) {
-      boolean first = sign == disruption.signs().getFirst();
+      boolean first = sign.equals(disruption.signs().getFirst());
       for (Suspect suspect : sign.claim().suspects()) {
         List<Object> key = List.of(suspect.member(), suspect.cause());
         Suspect known = all.get(key);
