@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Tells the restarts that did no harm from the other times in which a member was away. */
@@ -192,16 +193,19 @@ final class Absences {
     Map<String, List<Restart>> latest = new HashMap<>();
     for (Restart next : all) {
       List<Restart> open = latest.get(next.member());
-      if (open == null
-          || open.getLast().to().plus(gap).isBefore(next.from())
-          || wentRound(open.getLast(), next, all)) {
+      if (open == null || open.getLast().to().plus(gap).isBefore(next.from())) {
         open = new ArrayList<>();
         series.add(open);
         latest.put(next.member(), open);
       }
       open.add(next);
     }
-    return series.stream().filter(each -> each.size() >= least).flatMap(List::stream);
+    return series.stream()
+        .filter(each -> each.size() >= least)
+        .filter(each ->
+            !IntStream.range(1, each.size())
+                .allMatch(i -> wentRound(each.get(i - 1), each.get(i), all)))
+        .flatMap(List::stream);
   }
 
   /** Returns whether all members shut down cleanly in turn, as in a rolling restart. */
