@@ -60,7 +60,7 @@ class RiskIT {
     "--prometheus=127.0.0.1:1 --password=x, --password cannot be used with --prometheus",
     "--prometheus=127.0.0.1:1 --since=40d, more than 31 days",
     "--select=a, --select needs --prometheus",
-    "--changed-at=8d, Pass an earlier --since",
+    "--changed-at=8d, or an earlier --since",
     "--changed-at=2999-01-01, is not in the past",
     "--changed-at=soon, is not a time"
   })
