@@ -98,10 +98,10 @@ record NodeOutputs(WatchReport report, History history, String local) {
     return text(html.substring(html.indexOf("<summary>"), html.indexOf("</summary>")));
   }
 
-  /** Returns the incidents that the page lists when it is opened. */
+  /** Returns the incidents and risks that the page lists when it is opened. */
   List<WeekEntry> listed() {
     return new Week(history, sidecar(), Map.of(), "")
-        .listed().stream().filter(WeekEntry::counts).toList();
+        .listed().stream().filter(each -> each.counts() || each.incident().risk()).toList();
   }
 
   static String line(WeekEntry entry) {
