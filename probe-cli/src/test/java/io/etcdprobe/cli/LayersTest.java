@@ -691,7 +691,7 @@ class LayersTest {
   void theBlameNamesNoCause() {
     noClasses()
         .that()
-        .haveNameMatching(".*\\.core\\.explain\\.(Blame|Disruptions?|Fault|Sign)(\\$.*)?")
+        .haveNameMatching(".*\\.core\\..*\\.(Blame|Disruptions?|Fault|Sign|Causality|Effects|Layer)(\\$.*)?")
         .should()
         .accessFieldWhere(JavaAccess.Predicates.targetOwner(JavaClass.Predicates.type(Cause.class)))
         .check(CLASSES);

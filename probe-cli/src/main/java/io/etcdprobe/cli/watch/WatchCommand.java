@@ -102,7 +102,7 @@ public final class WatchCommand extends ProbeCommand {
 
   @Option(
       names = "--why",
-      description = "also print the facts, the rules that fired, and what was suppressed")
+      description = "also print the facts, the rules that fired, and which problems explain others")
   private boolean why;
 
   @Spec private CommandSpec command;

@@ -91,7 +91,7 @@ final class Fault {
       return List.of(member());
     }
     Nature nature = nature();
-    boolean state = nature == Nature.RISK || nature == Nature.BARRIER;
+    boolean state = nature == Nature.RISK || nature == Nature.SPARE_LINK || nature == Nature.BARRIER;
     return List.of(
         cause.ofCluster() ? Finding.CLUSTER : member(),
         state
@@ -223,7 +223,7 @@ final class Fault {
     }
     return switch (nature()) {
       case OUTAGE -> signs.isEmpty() || has(each -> !each.claim().isTransfer());
-      case SPACE, RISK, BARRIER, NO_CONTACT ->
+      case SPACE, SPARE_LINK, RISK, BARRIER, NO_CONTACT ->
           !polled || has(each -> each.isNear(when) && each.claim().hasOutage());
       default -> severe || when.fromNanos() - time.fromNanos() < Incident.CHRONIC.toNanos();
     };

@@ -103,7 +103,7 @@ public enum Cause implements Keyed {
    */
   SLOW_REQUESTS(
       "slow requests (cause unknown)",
-      Nature.SLOWNESS,
+      Nature.LAG,
       Felt.THROUGH_ALL,
       Step.check("Pass --metrics-endpoints, or tell the disk from the network", "%")),
   /** Large packets between the member and its peers are lost, but small ones arrive. */
@@ -124,7 +124,7 @@ public enum Cause implements Keyed {
   /** Two followers cannot reach each other, although both can reach the leader. */
   PEER_LINK_DOWN(
       "link between followers down",
-      Nature.RISK,
+      Nature.SPARE_LINK,
       Step.etcdctl(
           "Check the firewalls and routes between the followers' peer URLs", "member list"),
       Step.of("Do not stop the leader until the link is back.")),
@@ -187,13 +187,13 @@ public enum Cause implements Keyed {
   /** The member's Raft loop is blocked. */
   RAFT_STUCK(
       "Raft loop stuck",
-      Nature.SLOWNESS,
+      Nature.LAG,
       Felt.THROUGH_ALL,
       Step.check("See what etcd is waiting for", "%")),
   /** The member is far behind the leader. */
   FOLLOWER_LAGGING(
       "lagging behind the leader",
-      Nature.SLOWNESS,
+      Nature.LAG,
       Step.check("See whether its disk, CPU or network is slow", "%"),
       Step.of("Restart no other member until it has caught up.")),
   /** The member receives more requests than it can handle. */
@@ -209,7 +209,7 @@ public enum Cause implements Keyed {
   /** The member itself uses a lot of CPU, and even local reads are slow. */
   CLIENT_LOAD(
       "busy with client requests",
-      Nature.ACTIVITY,
+      Nature.LOAD,
       Felt.THROUGH_ALL,
       Step.run("See which requests keep % busy", "sudo etcd-probe top"),
       Step.of("Reduce them, or give etcd more CPU.")),
@@ -226,7 +226,7 @@ public enum Cause implements Keyed {
    */
   APPLY_BACKLOG(
       "apply backlog",
-      Nature.SLOWNESS,
+      Nature.LOAD,
       Step.run("Find the clients that write too much", "sudo etcd-probe top"),
       Step.check("See whether its disk or CPU is slow", "%")),
   /** The member is near or at its limit of open files and connections. */
@@ -262,7 +262,7 @@ public enum Cause implements Keyed {
   /** Requests waited for a compaction (etcd issue 19406). */
   COMPACTION(
       "requests wait during compaction",
-      Nature.ACTIVITY,
+      Nature.LOAD,
       Step.of(
           "Update etcd to the latest patch release, because some releases compact without pauses."),
       Step.run("Find the keys whose writes leave many old revisions", "sudo etcd-probe top")),

@@ -11,6 +11,8 @@ public enum Nature {
   OUTAGE,
   /** A symptom: the member is late. */
   SLOWNESS,
+  /** A symptom: the member responds, but Raft is late through it. */
+  LAG,
   /** A symptom: requests through the member queue up or fail, which any member can cause. */
   BACKLOG,
   /** A symptom: the member runs, but serves no clients. */
@@ -27,12 +29,16 @@ public enum Nature {
   CUT,
   /** A fault: etcd is busy with work that someone asked for. */
   ACTIVITY,
+  /** A fault: etcd's usual work takes long, as it also does on a slow disk or CPU. */
+  LOAD,
   /** A fault: the process has ended, or does not start. */
   EXIT,
   /** A fault: the member runs, but its setup keeps connections from working. */
   BARRIER,
   /** A risk that becomes a fault when etcd refuses writes: the database is filling up. */
   SPACE,
+  /** A risk: a link is down that only a later leader will need. */
+  SPARE_LINK,
   /** A risk. */
   RISK;
 
@@ -41,19 +47,29 @@ public enum Nature {
     return cause.nature();
   }
 
+  /** Returns the nature of a cause that a rule found. A full volume is a risk until etcd exits. */
+  public static Nature whileRunning(Cause cause) {
+    return cause == Cause.DISK_FULL ? RISK : cause.nature();
+  }
+
+  /** Returns whether a cause delays only a few requests, as any short stall does too. */
+  public static boolean delaysFew(Cause cause) {
+    return cause == Cause.NETWORK_LOSS;
+  }
+
   /** Returns whether it only says that etcd suffered. */
   public boolean symptom() {
     return switch (this) {
-      case OUTAGE, SLOWNESS, BACKLOG, UNREADY, NO_CONTACT -> true;
-      case DISK, CPU, LINK, CUT, ACTIVITY, EXIT, BARRIER, SPACE, RISK -> false;
+      case OUTAGE, SLOWNESS, LAG, BACKLOG, UNREADY, NO_CONTACT -> true;
+      case DISK, CPU, LINK, CUT, ACTIVITY, LOAD, EXIT, BARRIER, SPACE, SPARE_LINK, RISK -> false;
     };
   }
 
   /** Returns whether the member runs, but is slow or cut off. */
   public boolean delays() {
     return switch (this) {
-      case SLOWNESS, BACKLOG, DISK, CPU, LINK, CUT, ACTIVITY -> true;
-      case OUTAGE, UNREADY, NO_CONTACT, EXIT, BARRIER, SPACE, RISK -> false;
+      case SLOWNESS, LAG, BACKLOG, DISK, CPU, LINK, CUT, ACTIVITY, LOAD -> true;
+      case OUTAGE, UNREADY, NO_CONTACT, EXIT, BARRIER, SPACE, SPARE_LINK, RISK -> false;
     };
   }
 

@@ -9,7 +9,6 @@ import io.etcdprobe.core.watch.fact.PathState;
 import io.etcdprobe.core.watch.fact.Pause;
 import io.etcdprobe.core.watch.fact.WalSyncs;
 import io.etcdprobe.core.watch.judge.Evaluation;
-import io.etcdprobe.core.watch.judge.SuppressionTable;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.export.text.Page;
@@ -91,14 +90,9 @@ public final class WhyText {
   }
 
   private static String outcome(Evaluation.Fired fired, Evaluation evaluation) {
-    Evaluation.Suppressed suppressed = fired.suppressed();
-    if (suppressed != null) {
-      return "suppressed by %s%s (row %d: %s)"
-          .formatted(
-              suppressed.recent() ? "the recent finding " : "",
-              name(suppressed.by()),
-              SuppressionTable.ROWS.indexOf(suppressed.row()) + 1,
-              suppressed.row().reason());
+    Evaluation.Explained explained = fired.explained();
+    if (explained != null) {
+      return "an effect of " + (explained.recent() ? "the recent finding " : "") + name(explained.by());
     }
     Suspicion suspicion = fired.suspicion();
     return evaluation.findings().stream()

@@ -317,11 +317,9 @@ public record RecordedFinding(Finding finding, Instant from, Instant to) {
 
   /** Returns what it does to etcd, as far as its evidence shows. */
   public Nature nature() {
-    // A full volume is only a risk for as long as etcd runs.
-    boolean risk = background() || finding.cause() == Cause.DISK_FULL;
     // A silent host shows no reason, and connections that back off are what a cut has left.
     boolean symptom = hostSilent() || Measure.BACKOFF_SECONDS.isIn(finding.evidence());
-    return risk ? Nature.RISK : symptom ? Nature.SLOWNESS : Nature.of(finding.cause());
+    return background() ? Nature.RISK : symptom ? Nature.SLOWNESS : Nature.whileRunning(finding.cause());
   }
 
   /** Returns whether this is steal or CPU pressure, which can go on beside anything else. */

@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.judge;
 
+import io.etcdprobe.core.finding.Nature;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
@@ -17,8 +18,7 @@ import java.util.Set;
 
 /**
  * Turns the data that the probe has read from one cluster into findings. It derives the {@link
- * Facts} and runs the diagnosis rules. It drops a problem if the {@link SuppressionTable} says that
- * another problem explains it. It then tracks the remaining problems over time.
+ * Facts} and runs the diagnosis rules. It drops the {@link Effects} of other problems. It then tracks the remaining problems over time.
  *
  * <p>This class is used both for a live watch and for the replay of a recording. It is not
  * thread-safe.
@@ -113,9 +113,8 @@ public final class ClusterJudge {
     boolean ofCluster = effect.member().equals(Finding.CLUSTER);
     boolean near = ofCluster || cause.member().equals(effect.member());
     return cause.severity().atLeast(effect.severity())
-        && SuppressionTable.ROWS.stream()
-            .filter(row -> near || row.scope() == Suppression.Scope.BEHIND_LINK)
-            .anyMatch(row -> row.applies(suspicion(cause), suspicion(effect), facts));
+        && (near || Nature.of(cause.cause()).ofPath())
+        && Causality.explains(suspicion(cause), suspicion(effect), facts);
   }
 
   private Suspicion suspicion(Finding finding) {
@@ -157,14 +156,13 @@ public final class ClusterJudge {
   }
 
   /**
-   * Runs all diagnosis rules and collects the problems that they suspect. A problem is marked as
-   * suppressed (hidden) if another problem explains it.
+   * Runs all diagnosis rules and collects the problems that they suspect. A problem is marked if another problem explains it.
    *
    * @param open the findings that are being reported
    * @param ended the findings that have ended recently
    */
   static List<Fired> fire(
-      List<Rule> rules, Facts facts, List<Finding> open, List<Finding> ended, Runnable between) {
+      List<Rule> rules, Facts facts, List<Suspicion> open, List<Suspicion> ended, Runnable between) {
     List<Fired> fired = new ArrayList<>();
     for (Rule rule : rules) {
       between.run();
@@ -173,10 +171,10 @@ public final class ClusterJudge {
               suspicion -> fired.add(new Fired(rule.getClass().getSimpleName(), suspicion, null)));
     }
     List<Suspicion> present = fired.stream().map(Fired::suspicion).toList();
-    Suppressor suppressor = new Suppressor(present, open, ended, facts);
+    Effects effects = new Effects(present, open, ended, facts);
     return fired.stream()
         .map(each ->
-            new Fired(each.rule(), each.suspicion(), suppressor.of(each.suspicion()).orElse(null)))
+            new Fired(each.rule(), each.suspicion(), effects.of(each.suspicion()).orElse(null)))
         .toList();
   }
 

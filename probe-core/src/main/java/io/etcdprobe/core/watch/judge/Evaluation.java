@@ -23,9 +23,9 @@ public record Evaluation(
    * A suspected problem, the rule that detected it, and whether another problem explains it.
    *
    * @param rule the name of the rule's class
-   * @param suppressed why the problem is not reported; null if it is not suppressed
+   * @param explained why the problem is not reported; null if it is
    */
-  public record Fired(String rule, Suspicion suspicion, @Nullable Suppressed suppressed) {}
+  public record Fired(String rule, Suspicion suspicion, @Nullable Explained explained) {}
 
   /**
    * The reason why a suspected problem is not reported.
@@ -34,5 +34,5 @@ public record Evaluation(
    * @param recent true if the other problem comes from a recent finding, false if the current run
    *     of the rules detected it
    */
-  public record Suppressed(Suspicion by, boolean recent, Suppression row) {}
+  public record Explained(Suspicion by, boolean recent) {}
 }

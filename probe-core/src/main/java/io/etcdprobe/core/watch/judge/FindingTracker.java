@@ -123,19 +123,23 @@ public final class FindingTracker {
 
   /** Returns the open findings, and the ended findings that are still remembered. */
   public List<Finding> recent() {
-    List<Finding> recent = ended();
-    recent.addAll(open());
+    List<Finding> recent = reported(ended);
+    recent.addAll(reported(states));
     return recent;
   }
 
-  /** Returns the open findings. */
-  List<Finding> open() {
-    return reported(states);
+  /** Returns the problems of the open findings. */
+  List<Suspicion> open() {
+    return problems(states);
   }
 
-  /** Returns the ended findings that are still remembered. */
-  List<Finding> ended() {
-    return reported(ended);
+  /** Returns the problems of the ended findings that are still remembered. */
+  List<Suspicion> ended() {
+    return problems(ended);
+  }
+
+  private static List<Suspicion> problems(Map<Key, State> states) {
+    return states.values().stream().filter(each -> each.reported).map(each -> each.suspicion).toList();
   }
 
   /**

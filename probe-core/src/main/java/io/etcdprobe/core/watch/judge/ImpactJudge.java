@@ -17,7 +17,7 @@ import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.fact.MemberFacts;
 import io.etcdprobe.core.watch.fact.RequestWait;
 import io.etcdprobe.core.watch.judge.Evaluation.Fired;
-import io.etcdprobe.core.watch.judge.Evaluation.Suppressed;
+import io.etcdprobe.core.watch.judge.Evaluation.Explained;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import io.etcdprobe.core.watch.window.ClusterWindow;
 import io.etcdprobe.core.watch.window.Lookback;
@@ -73,12 +73,12 @@ final class ImpactJudge {
           critical.addAll(
               fired.stream()
                   .filter(each -> critical.contains(each.suspicion()))
-                  .flatMap(each -> Stream.ofNullable(each.suppressed()))
-                  .map(Suppressed::by)
+                  .flatMap(each -> Stream.ofNullable(each.explained()))
+                  .map(Explained::by)
                   .toList());
     }
     return fired.stream()
-        .filter(each -> each.suppressed() == null)
+        .filter(each -> each.explained() == null)
         .map(Fired::suspicion)
         .map(each ->
             critical.contains(each) && severity(each, facts) != Severity.INFO

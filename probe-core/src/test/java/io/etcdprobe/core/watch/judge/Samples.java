@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.judge;
 
+import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.common.stall.Wait;
 import io.etcdprobe.core.common.stall.WaitDetail;
 import io.etcdprobe.core.common.stall.WaitReason;
@@ -613,8 +614,13 @@ public final class Samples {
    */
   public static List<Suspicion> judge(ClusterWindow cluster, List<Finding> recent) {
     Facts facts = Facts.of(cluster);
+    List<Suspicion> ended =
+        recent.stream()
+            .map(each -> Suspicion.of(each.member(), each.cause(), each.severity()))
+            .map(each -> each.cause() == Cause.NETWORK_MTU ? each.asMeasured() : each)
+            .toList();
     return ClusterJudge.remaining(
-        ClusterJudge.fire(Rules.ALL, facts, List.of(), recent, () -> {}), facts);
+        ClusterJudge.fire(Rules.ALL, facts, List.of(), ended, () -> {}), facts);
   }
 
   public static ClusterWindow cluster(Samples... members) {

@@ -112,6 +112,7 @@ public final class DefragmentationRule implements Rule {
       evidence.add(new Evidence(Measure.LONGEST_FSYNC_SECONDS, longest, EtcdMetric.WAL_FSYNC));
     }
     return Suspicion.of(member, Cause.DEFRAGMENTATION, severity)
+        .asUnrelatedToDisk()
         .text(
             what(defragmentation, seconds, bytes)
                 + (leads && cluster.voters() > 1 ? " as the leader" : "")

@@ -296,6 +296,7 @@ public final class QuotaRule implements Rule {
     evidence.addAll(space ? sizes : List.of());
     return Suspicion.of(
             space ? member(alarm, cluster) : Finding.CLUSTER, Cause.ALARM, Severity.CRITICAL)
+        .asMeasured()
         .text(
             "the %s alarm is raised%s"
                 .formatted(

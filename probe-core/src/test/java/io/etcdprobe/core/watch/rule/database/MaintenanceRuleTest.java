@@ -33,7 +33,9 @@ class MaintenanceRuleTest {
     assertThat(judge(cluster(leader, follower, follower("m3").healthy(32))))
         .filteredOn(suspicion -> suspicion.cause() == Cause.MAINTENANCE)
         .extracting(Suspicion::text, Suspicion::severity)
-        .containsExactly(tuple("it is sending a snapshot to m2 (20 MB)", Severity.INFO));
+        .containsExactly(
+            tuple("it is sending a snapshot to m2 (20 MB)", Severity.INFO),
+            tuple("it is receiving a snapshot from m1", Severity.INFO));
     assertThat(judge(cluster(leader().healthy(32), follower, follower("m3").healthy(32))))
         .extracting(Suspicion::text, Suspicion::severity)
         .containsExactly(tuple("it is receiving a snapshot from m1", Severity.INFO));

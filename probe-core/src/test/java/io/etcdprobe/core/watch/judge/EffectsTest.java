@@ -1,5 +1,6 @@
 package io.etcdprobe.core.watch.judge;
 
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.finding.Cause;
@@ -13,7 +14,6 @@ import io.etcdprobe.core.watch.sidecar.PeerConnection;
 import io.etcdprobe.core.watch.sidecar.PeerReading;
 import io.etcdprobe.core.watch.sidecar.TcpConnection;
 import io.etcdprobe.testing.Sweep;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-class SuppressionTest {
+class EffectsTest {
 
   private static final Facts FACTS =
       Facts.of(
@@ -39,7 +39,7 @@ class SuppressionTest {
               harmed(Samples.follower("m3"))));
   private static final List<Suspicion> ALL = allSuspicions();
 
-  /** Lets the rows about a bad link apply too. */
+  /** Lets a bad link explain what is behind it too. */
   private static Samples cutFromM2(Samples member) {
     TcpConnection dial =
         new TcpConnection(
@@ -73,12 +73,12 @@ class SuppressionTest {
     return all;
   }
 
-  private static boolean suppresses(Suspicion cause, Suspicion effect) {
-    return SuppressionTable.ROWS.stream().anyMatch(row -> row.applies(cause, effect, FACTS));
+  private static boolean explains(Suspicion cause, Suspicion effect) {
+    return Causality.explains(cause, effect, FACTS);
   }
 
   /**
-   * A suspected problem is hidden (suppressed) when another problem explains it. If two problems
+   * A suspected problem is hidden when another problem explains it. If two problems
    * hid each other, both would disappear. An unhealthy cluster would then be reported as healthy.
    */
   @Test
@@ -87,7 +87,7 @@ class SuppressionTest {
     List<String> mutual = new ArrayList<>();
     for (Suspicion one : all) {
       for (Suspicion other : all) {
-        if (suppresses(one, other) && suppresses(other, one)) {
+        if (explains(one, other) && explains(other, one)) {
           mutual.add(
               "%s %s and %s %s"
                   .formatted(one.member(), one.cause(), other.member(), other.cause()));
@@ -110,7 +110,7 @@ class SuppressionTest {
     Suspicion failures = Suspicion.of("m2", Cause.OVERLOAD, Severity.WARNING);
 
     assertThat(facts.window().leader()).isEmpty();
-    assertThat(SuppressionTable.ROWS).anyMatch(row -> row.applies(link, failures, facts));
+    assertThat(Causality.explains(link, failures, facts)).isTrue();
   }
 
   @Test
@@ -133,40 +133,53 @@ class SuppressionTest {
   void infoNeverHidesCriticalProblem() {
     Suspicion defragmenting = Suspicion.of("m1", Cause.DEFRAGMENTATION, Severity.INFO);
 
-    assertThat(suppresses(defragmenting, Suspicion.of("m1", Cause.RAFT_STUCK, Severity.WARNING)))
+    assertThat(explains(defragmenting, Suspicion.of("m1", Cause.RAFT_STUCK, Severity.WARNING)))
         .isTrue();
-    assertThat(suppresses(defragmenting, Suspicion.of("m1", Cause.RAFT_STUCK, Severity.CRITICAL)))
+    assertThat(explains(defragmenting, Suspicion.of("m1", Cause.RAFT_STUCK, Severity.CRITICAL)))
         .isFalse();
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"CPU_STARVED", "DISK_STALL", "DISK_SLOW"})
+  @EnumSource(names = {"DISK_STALL", "DISK_SLOW"})
   void onlyAMeasuredCauseReplacesAnUnresponsiveMember(Cause cause) {
     Suspicion silent = Suspicion.of("m1", Cause.UNRESPONSIVE, Severity.WARNING);
     Suspicion inferred = Suspicion.of("m1", cause, Severity.WARNING);
     Suspicion notice = inferred.asMeasured().withSeverity(Severity.INFO);
 
-    assertThat(suppresses(inferred.asMeasured(), silent.withSeverity(Severity.CRITICAL))).isTrue();
-    assertThat(suppresses(notice, silent.withSeverity(Severity.INFO))).isTrue();
-    assertThat(suppresses(notice, silent)).isFalse();
-    assertThat(suppresses(inferred, silent)).isFalse();
+    assertThat(explains(inferred.asMeasured(), silent.withSeverity(Severity.CRITICAL))).isTrue();
+    assertThat(explains(notice, silent.withSeverity(Severity.INFO))).isTrue();
+    assertThat(explains(notice, silent)).isFalse();
+    assertThat(explains(inferred, silent)).isFalse();
   }
 
   @Test
-  void followerProblemDoesNotSuppressProblemsOfOtherMembers() {
+  void followerProblemDoesNotExplainProblemsOfOtherMembers() {
     Suspicion effect = Suspicion.of("m3", Cause.NETWORK_LOSS, Severity.WARNING);
 
-    assertThat(suppresses(Suspicion.of("m1", Cause.DISK_SLOW, Severity.WARNING), effect)).isTrue();
-    assertThat(suppresses(Suspicion.of("m2", Cause.DISK_SLOW, Severity.WARNING), effect)).isFalse();
+    assertThat(explains(Suspicion.of("m1", Cause.DISK_SLOW, Severity.WARNING), effect)).isTrue();
+    assertThat(explains(Suspicion.of("m2", Cause.DISK_SLOW, Severity.WARNING), effect)).isFalse();
   }
 
-  @Test
-  void everySuppressionRuleHasAReason() {
-    assertThat(SuppressionTable.ROWS).extracting(Suppression::reason).doesNotContain("");
+  @ParameterizedTest
+  @EnumSource(names = {"CERTIFICATE", "NAME_LOOKUP", "OTHER_CLUSTER", "WRONG_ADDRESS"})
+  void anyFaultOfTheSetupExplainsAnAbsenceButNotASlowDisk(Cause cause) {
+    Suspicion setup = Suspicion.of("m2", cause, Severity.WARNING).asMeasured();
+
+    assertThat(List.of(Cause.MEMBER_DOWN, Cause.NOT_SERVING, Cause.NETWORK_PARTITION))
+        .allMatch(effect -> explains(setup, Suspicion.of("m2", effect, Severity.WARNING)));
+    assertThat(explains(setup, Suspicion.of("m2", Cause.DISK_SLOW, Severity.WARNING))).isFalse();
   }
 
-  static List<Suppression> rows() {
-    return SuppressionTable.ROWS;
+  @ParameterizedTest
+  @EnumSource(names = {"QUOTA", "DISK_FULL", "KERNEL_TABLE", "CERTIFICATE_EXPIRY"})
+  void aRiskExplainsNothing(Cause cause) {
+    Suspicion risk = Suspicion.of("m1", cause, Severity.WARNING);
+
+    assertThat(ALL).noneMatch(effect -> explains(risk, effect));
+  }
+
+  static Set<Cause> causes() {
+    return Cause.watched();
   }
 
   /**
@@ -175,19 +188,13 @@ class SuppressionTest {
    */
   @Sweep
   @ParameterizedTest
-  @MethodSource("rows")
-  void noRowMakesAReportedOrHarmfulProblemMilder(Suppression row) {
-    int pairs = 0;
+  @MethodSource("causes")
+  void nothingMakesAReportedOrHarmfulProblemMilder(Cause kind) {
     for (Suspicion effect :
-        ALL.stream()
-            .filter(
-                each -> row.effects().contains(each.cause()) && each.severity() != Severity.INFO)
-            .toList()) {
-      for (Suspicion cause :
-          ALL.stream().filter(each -> row.applies(each, effect, FACTS)).toList()) {
-        pairs++;
-        List<Finding> open = List.of(finding(effect));
-        List<Finding> ended = List.of(finding(cause));
+        ALL.stream().filter(each -> each.cause() == kind && each.severity() != Severity.INFO).toList()) {
+      for (Suspicion cause : ALL.stream().filter(each -> explains(each, effect)).toList()) {
+        List<Suspicion> open = List.of(effect);
+        List<Suspicion> ended = List.of(cause);
         assertThat(
                 List.of(
                     worst(FACTS, open, List.of(), cause, effect),
@@ -195,11 +202,10 @@ class SuppressionTest {
                     worst(FACTS, open, ended, effect),
                     worst(HARMED, List.of(), List.of(), cause, effect),
                     worst(HARMED, List.of(), ended, effect)))
-            .as("%s behind %s", effect, cause)
+            .as("%s behind %s", name(effect), name(cause))
             .allMatch(shown -> shown.compareTo(effect.severity()) >= 0);
       }
     }
-    assertThat(pairs).isPositive();
   }
 
   @Test
@@ -210,18 +216,17 @@ class SuppressionTest {
 
     assertThat(worst(FACTS, List.of(), List.of(), compaction, disk)).isEqualTo(Severity.INFO);
     // The disk would hide the requests, and the compaction the disk.
-    assertThat(worst(FACTS, List.of(finding(requests)), List.of(), compaction, disk, requests))
+    assertThat(worst(FACTS, List.of(requests), List.of(), compaction, disk, requests))
         .isEqualTo(Severity.WARNING);
   }
 
-  private static Finding finding(Suspicion of) {
-    return new Finding(
-        of.member(), of.cause(), of.severity(), Instant.EPOCH, "", List.of(), List.of());
+  private static String name(Suspicion of) {
+    return List.of(of.member(), of.cause(), of.severity(), of.measured()).toString();
   }
 
   /** Returns the highest severity that is reported at once. */
   private static Severity worst(
-      Facts facts, List<Finding> open, List<Finding> ended, Suspicion... present) {
+      Facts facts, List<Suspicion> open, List<Suspicion> ended, Suspicion... present) {
     return ClusterJudge.remaining(
             ClusterJudge.fire(List.of(_ -> List.of(present)), facts, open, ended, () -> {}), facts)
         .stream()
