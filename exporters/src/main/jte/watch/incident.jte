@@ -7,7 +7,7 @@
 !{var incident = card.incident();}
 <article class="opened ${card.look().style()}">
   <h3>
-    <span>${card.label()} of ${Formats.utc(incident.time().from())} <span class="muted">(${card.state()})</span></span>
+    <span>${card.label()} of ${Formats.utc(incident.time().from())} <span class="muted">(${card.id()}, ${card.state()})</span></span>
     <a href="?#week">Close</a>
   </h3>
   @if(card.cut())

@@ -109,7 +109,7 @@ class LayersTest {
         "export.text.watch",
         "cli.watch",
         "cli.sidecar"),
-    EXPLAIN("core.explain", "logs", "export.text.explain", "cli.explain"),
+    EXPLAIN("core.incident", "logs", "export.text.explain", "cli.explain"),
     RISK(
         "core.risk",
         "logs.risk",
@@ -189,14 +189,14 @@ class LayersTest {
               "check runs a short watch or a short disk test, and summarizes the result"),
           new Allowed(
               Feature.CHECK,
-              List.of("core.explain", "logs.local", "export.text.explain"),
+              List.of("core.incident", "logs.local", "export.text.explain"),
               "check gives the counters and the local log to the rules of explain"),
           new Allowed(
               Feature.CHECK,
               List.of("logs.scrub", "watch.history"),
               "a bundle has the log and the history, in a form that explain can read"),
           new Allowed(
-              Feature.WATCH, List.of("core.explain"), "a watch and its alerts show the incidents"),
+              Feature.WATCH, List.of("core.incident"), "a watch and its alerts show the incidents"),
           new Allowed(
               Feature.CHECK, List.of("core.risk", "export.text.risk"), "check shows the ranking"),
           new Allowed(
@@ -225,7 +225,7 @@ class LayersTest {
               "can-stop runs a short watch and reads the history, or asks the sidecars"),
           new Allowed(
               Feature.CANSTOP,
-              List.of("core.check", "core.explain", "export.text.watch.HistoryText"),
+              List.of("core.check", "core.incident", "export.text.watch.HistoryText"),
               "can-stop uses the earlier incidents of check"),
           new Allowed(Feature.DEFRAG, List.of("cli.node"), "defrag asks the sidecar as check does"),
           new Allowed(
@@ -670,7 +670,7 @@ class LayersTest {
         // These open what the user named, what only root can write, or their own files.
         .and()
         .haveNameNotMatching(
-            ".*\\.(EvidenceReader|TraceReader|Recording|KnownNodes|FileOpener|LogSource\\$Pods|Holds|BundleOutput|LocalEndpoint|HistoryWriter|ProtectionFile|TraceWriter)")
+            ".*\\.(SourceFiles|TraceReader|Recording|KnownNodes|FileOpener|LogSource\\$Pods|Holds|BundleOutput|LocalEndpoint|HistoryWriter|ProtectionFile|TraceWriter)")
         // These have checks of their own.
         .and()
         .haveNameNotMatching(".*\\.(EtcdFinder\\$OwnerFiles|StoredMembers)")
@@ -691,7 +691,8 @@ class LayersTest {
   void theBlameNamesNoCause() {
     noClasses()
         .that()
-        .haveNameMatching(".*\\.core\\..*\\.(Blame|Disruptions?|Fault|Sign|Causality|Effects|Layer)(\\$.*)?")
+        .haveNameMatching(
+            ".*\\.core\\..*\\.(Blame|Disruptions?|Fault|Sign|Causality|Effects|Layer)(\\$.*)?")
         .should()
         .accessFieldWhere(JavaAccess.Predicates.targetOwner(JavaClass.Predicates.type(Cause.class)))
         .check(CLASSES);

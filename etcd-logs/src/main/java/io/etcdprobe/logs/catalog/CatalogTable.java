@@ -2,9 +2,9 @@ package io.etcdprobe.logs.catalog;
 
 import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
-import io.etcdprobe.core.explain.event.EventType;
-import io.etcdprobe.core.explain.event.KnownError;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.incident.event.EventType;
+import io.etcdprobe.core.incident.event.KnownError;
 import io.etcdprobe.logs.catalog.ErrorEntry.Writer;
 import io.etcdprobe.logs.catalog.LogMessage.Foreign;
 import java.util.ArrayList;

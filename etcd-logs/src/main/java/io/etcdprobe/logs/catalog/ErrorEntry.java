@@ -1,6 +1,6 @@
 package io.etcdprobe.logs.catalog;
 
-import io.etcdprobe.core.explain.event.KnownError;
+import io.etcdprobe.core.incident.event.KnownError;
 import java.util.List;
 import java.util.regex.Pattern;
 

@@ -2,8 +2,8 @@ package io.etcdprobe.logs.catalog;
 
 import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
-import io.etcdprobe.core.explain.event.KnownError;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.incident.event.KnownError;
 import io.etcdprobe.core.kernel.KernelMessage.Kind;
 import io.etcdprobe.watch.kernel.KernelTable;
 import java.util.List;

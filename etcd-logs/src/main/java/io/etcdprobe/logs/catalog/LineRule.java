@@ -1,6 +1,6 @@
 package io.etcdprobe.logs.catalog;
 
-import io.etcdprobe.core.explain.event.EventType;
+import io.etcdprobe.core.incident.event.EventType;
 import org.jspecify.annotations.Nullable;
 
 /**

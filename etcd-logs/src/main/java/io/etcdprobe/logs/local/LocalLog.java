@@ -1,10 +1,10 @@
 package io.etcdprobe.logs.local;
 
 import io.etcdprobe.core.common.timing.ElectionTiming;
-import io.etcdprobe.core.explain.Explanation;
-import io.etcdprobe.core.explain.MemberLog;
-import io.etcdprobe.core.explain.evidence.MemberCoverage;
-import io.etcdprobe.core.explain.evidence.SourceFacts;
+import io.etcdprobe.core.incident.Explanation;
+import io.etcdprobe.core.incident.MemberLog;
+import io.etcdprobe.core.incident.evidence.MemberCoverage;
+import io.etcdprobe.core.incident.evidence.SourceFacts;
 import io.etcdprobe.core.watch.pod.PodState;
 import io.etcdprobe.logs.log.EvidenceReader;
 import io.etcdprobe.logs.log.UnsupportedInputException;

@@ -1,13 +1,13 @@
 package io.etcdprobe.logs.log;
 
-import io.etcdprobe.core.explain.event.Event;
-import io.etcdprobe.core.explain.event.Event.Origin;
-import io.etcdprobe.core.explain.event.EventStore;
-import io.etcdprobe.core.explain.event.EventType;
-import io.etcdprobe.core.explain.event.LineOrder;
-import io.etcdprobe.core.explain.event.TimeRange;
-import io.etcdprobe.core.explain.evidence.ClientLogError;
-import io.etcdprobe.core.explain.evidence.MemberCoverage;
+import io.etcdprobe.core.incident.event.Event;
+import io.etcdprobe.core.incident.event.Event.Origin;
+import io.etcdprobe.core.incident.event.EventStore;
+import io.etcdprobe.core.incident.event.EventType;
+import io.etcdprobe.core.incident.event.LineOrder;
+import io.etcdprobe.core.incident.event.TimeRange;
+import io.etcdprobe.core.incident.evidence.ClientLogError;
+import io.etcdprobe.core.incident.evidence.MemberCoverage;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;

@@ -1,8 +1,8 @@
 package io.etcdprobe.logs.log;
 
-import io.etcdprobe.core.explain.event.EventType;
-import io.etcdprobe.core.explain.event.LineOrder;
-import io.etcdprobe.core.explain.evidence.ClientLogError;
+import io.etcdprobe.core.incident.event.EventType;
+import io.etcdprobe.core.incident.event.LineOrder;
+import io.etcdprobe.core.incident.evidence.ClientLogError;
 import io.etcdprobe.logs.log.LogRecord.Origin;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

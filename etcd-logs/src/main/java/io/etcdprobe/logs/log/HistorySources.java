@@ -2,9 +2,9 @@ package io.etcdprobe.logs.log;
 
 import io.etcdprobe.core.common.json.StoredJson;
 import io.etcdprobe.core.common.json.StoredJson.UnreadableException;
-import io.etcdprobe.core.explain.HistoryCoverage;
-import io.etcdprobe.core.explain.event.TimeRange;
-import io.etcdprobe.core.explain.evidence.SourceFacts;
+import io.etcdprobe.core.incident.HistoryCoverage;
+import io.etcdprobe.core.incident.event.TimeRange;
+import io.etcdprobe.core.incident.evidence.SourceFacts;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.HistoryInterval;
 import io.etcdprobe.core.watch.history.HistoryRecord;

@@ -1,6 +1,6 @@
 package io.etcdprobe.logs.log;
 
-import io.etcdprobe.core.explain.event.EventType;
+import io.etcdprobe.core.incident.event.EventType;
 import io.etcdprobe.logs.catalog.ErrorEntry.Writer;
 import io.etcdprobe.logs.catalog.KernelErrors;
 import io.etcdprobe.logs.catalog.MessageCatalog;

@@ -1,7 +1,7 @@
 package io.etcdprobe.logs.log;
 
-import io.etcdprobe.core.explain.evidence.MemberDirectory;
-import io.etcdprobe.core.explain.evidence.PeerNames;
+import io.etcdprobe.core.incident.evidence.MemberDirectory;
+import io.etcdprobe.core.incident.evidence.PeerNames;
 import io.etcdprobe.logs.log.MemberLogs.Log;
 import java.util.ArrayList;
 import java.util.Collections;

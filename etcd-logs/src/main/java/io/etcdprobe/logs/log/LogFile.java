@@ -1,6 +1,6 @@
 package io.etcdprobe.logs.log;
 
-import io.etcdprobe.core.explain.event.TimeRange;
+import io.etcdprobe.core.incident.event.TimeRange;
 import org.jspecify.annotations.Nullable;
 
 /**

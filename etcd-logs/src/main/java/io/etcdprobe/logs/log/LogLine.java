@@ -1,9 +1,9 @@
 package io.etcdprobe.logs.log;
 
 import io.etcdprobe.core.attribution.keys.SlowRequestGroup;
-import io.etcdprobe.core.explain.event.Event.Origin;
-import io.etcdprobe.core.explain.event.EventType;
-import io.etcdprobe.core.explain.event.KnownError;
+import io.etcdprobe.core.incident.event.Event.Origin;
+import io.etcdprobe.core.incident.event.EventType;
+import io.etcdprobe.core.incident.event.KnownError;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

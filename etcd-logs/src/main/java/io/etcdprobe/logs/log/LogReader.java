@@ -1,11 +1,11 @@
 package io.etcdprobe.logs.log;
 
 import io.etcdprobe.core.common.text.Plural;
-import io.etcdprobe.core.explain.event.EventStore;
-import io.etcdprobe.core.explain.event.TimeRange;
-import io.etcdprobe.core.explain.evidence.ClientCounter;
-import io.etcdprobe.core.explain.evidence.PeerNames;
-import io.etcdprobe.core.explain.evidence.SourceFacts;
+import io.etcdprobe.core.incident.event.EventStore;
+import io.etcdprobe.core.incident.event.TimeRange;
+import io.etcdprobe.core.incident.evidence.ClientCounter;
+import io.etcdprobe.core.incident.evidence.PeerNames;
+import io.etcdprobe.core.incident.evidence.SourceFacts;
 import io.etcdprobe.logs.catalog.LineRule.Reader;
 import io.etcdprobe.logs.catalog.LogMessage;
 import io.etcdprobe.logs.catalog.SplitLines;

@@ -1,8 +1,8 @@
 package io.etcdprobe.logs.log;
 
-import io.etcdprobe.core.explain.event.EventStore;
-import io.etcdprobe.core.explain.evidence.MemberCoverage;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.incident.event.EventStore;
+import io.etcdprobe.core.incident.evidence.MemberCoverage;
 import io.etcdprobe.logs.catalog.LineRule;
 import io.etcdprobe.logs.catalog.LogMessage;
 import java.util.HashMap;

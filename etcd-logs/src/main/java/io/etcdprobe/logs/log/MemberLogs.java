@@ -1,11 +1,11 @@
 package io.etcdprobe.logs.log;
 
-import io.etcdprobe.core.explain.event.LineOrder;
-import io.etcdprobe.core.explain.evidence.MemberCoverage;
-import io.etcdprobe.core.explain.evidence.MemberDirectory;
-import io.etcdprobe.core.explain.evidence.PeerNames;
-import io.etcdprobe.core.explain.evidence.SourceFacts;
-import io.etcdprobe.core.explain.evidence.SourceSummary;
+import io.etcdprobe.core.incident.event.LineOrder;
+import io.etcdprobe.core.incident.evidence.MemberCoverage;
+import io.etcdprobe.core.incident.evidence.MemberDirectory;
+import io.etcdprobe.core.incident.evidence.PeerNames;
+import io.etcdprobe.core.incident.evidence.SourceFacts;
+import io.etcdprobe.core.incident.evidence.SourceSummary;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;

@@ -1,12 +1,12 @@
 package io.etcdprobe.logs.log;
 
-import io.etcdprobe.core.explain.event.ErrorSign;
-import io.etcdprobe.core.explain.event.EventType;
-import io.etcdprobe.core.explain.event.KnownError;
-import io.etcdprobe.core.explain.evidence.ClientCounter;
-import io.etcdprobe.core.explain.evidence.ClientRequests;
-import io.etcdprobe.core.explain.evidence.PeerNames;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.incident.event.ErrorSign;
+import io.etcdprobe.core.incident.event.EventType;
+import io.etcdprobe.core.incident.event.KnownError;
+import io.etcdprobe.core.incident.evidence.ClientCounter;
+import io.etcdprobe.core.incident.evidence.ClientRequests;
+import io.etcdprobe.core.incident.evidence.PeerNames;
 import io.etcdprobe.logs.catalog.LineRule;
 import io.etcdprobe.logs.catalog.LogMessage;
 import io.etcdprobe.logs.catalog.MessageCatalog;

@@ -1,8 +1,8 @@
 package io.etcdprobe.logs.log;
 
-import io.etcdprobe.core.explain.event.ScrapeEvents;
-import io.etcdprobe.core.explain.evidence.SourceFacts;
-import io.etcdprobe.core.explain.evidence.SourceFacts.Kind;
+import io.etcdprobe.core.incident.event.ScrapeEvents;
+import io.etcdprobe.core.incident.evidence.SourceFacts;
+import io.etcdprobe.core.incident.evidence.SourceFacts.Kind;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.logs.metrics.MetricsDump;
 import io.etcdprobe.logs.metrics.PrometheusHistory;

@@ -1,11 +1,11 @@
 package io.etcdprobe.logs.log;
 
-import io.etcdprobe.core.explain.event.EventType;
-import io.etcdprobe.core.explain.event.KnownError;
-import io.etcdprobe.core.explain.event.TimeRange;
-import io.etcdprobe.core.explain.evidence.CountedWarning;
-import io.etcdprobe.core.explain.evidence.LoggedError;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.incident.event.EventType;
+import io.etcdprobe.core.incident.event.KnownError;
+import io.etcdprobe.core.incident.event.TimeRange;
+import io.etcdprobe.core.incident.evidence.CountedWarning;
+import io.etcdprobe.core.incident.evidence.LoggedError;
 import io.etcdprobe.logs.catalog.LineRule;
 import io.etcdprobe.logs.catalog.LogMessage;
 import io.etcdprobe.logs.catalog.LogMessage.Foreign;

@@ -1,7 +1,7 @@
 package io.etcdprobe.logs.log;
 
-import io.etcdprobe.core.explain.event.EventType;
-import io.etcdprobe.core.explain.evidence.PeerNames;
+import io.etcdprobe.core.incident.event.EventType;
+import io.etcdprobe.core.incident.evidence.PeerNames;
 
 /** Converts one of Raft's log lines about elections to events. */
 final class RaftEvents {

@@ -1,11 +1,11 @@
 package io.etcdprobe.logs.log;
 
 import io.etcdprobe.core.common.timing.ElectionTiming;
-import io.etcdprobe.core.explain.event.EventStore;
-import io.etcdprobe.core.explain.event.ScrapeEvents;
-import io.etcdprobe.core.explain.event.TimeRange;
-import io.etcdprobe.core.explain.evidence.ProcessTotals;
-import io.etcdprobe.core.explain.evidence.SourceSummary;
+import io.etcdprobe.core.incident.event.EventStore;
+import io.etcdprobe.core.incident.event.ScrapeEvents;
+import io.etcdprobe.core.incident.event.TimeRange;
+import io.etcdprobe.core.incident.evidence.ProcessTotals;
+import io.etcdprobe.core.incident.evidence.SourceSummary;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.logs.metrics.SavedPage;
 import io.etcdprobe.logs.metrics.ScrapedTarget;

@@ -1,7 +1,7 @@
 package io.etcdprobe.logs.log;
 
-import io.etcdprobe.core.explain.event.EventType;
-import io.etcdprobe.core.explain.event.LineOrder;
+import io.etcdprobe.core.incident.event.EventType;
+import io.etcdprobe.core.incident.event.LineOrder;
 import io.etcdprobe.logs.catalog.ErrorEntry.Writer;
 import io.etcdprobe.logs.catalog.LogMessage;
 import io.etcdprobe.logs.catalog.MessageCatalog;

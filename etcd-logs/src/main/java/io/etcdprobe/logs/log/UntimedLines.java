@@ -2,7 +2,7 @@ package io.etcdprobe.logs.log;
 
 import static io.etcdprobe.logs.log.LineDecoder.ZAP;
 
-import io.etcdprobe.core.explain.event.LineOrder;
+import io.etcdprobe.core.incident.event.LineOrder;
 import io.etcdprobe.logs.catalog.ErrorEntry.Writer;
 import io.etcdprobe.logs.catalog.LogMessage;
 import io.etcdprobe.logs.catalog.MessageCatalog;

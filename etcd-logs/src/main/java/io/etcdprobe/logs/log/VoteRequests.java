@@ -1,8 +1,8 @@
 package io.etcdprobe.logs.log;
 
-import io.etcdprobe.core.explain.event.Event;
-import io.etcdprobe.core.explain.event.EventStore;
-import io.etcdprobe.core.explain.event.EventType;
+import io.etcdprobe.core.incident.event.Event;
+import io.etcdprobe.core.incident.event.EventStore;
+import io.etcdprobe.core.incident.event.EventType;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

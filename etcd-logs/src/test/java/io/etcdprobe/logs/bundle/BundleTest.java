@@ -3,7 +3,7 @@ package io.etcdprobe.logs.bundle;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.core.explain.Explanation;
+import io.etcdprobe.core.incident.Explanation;
 import io.etcdprobe.logs.log.EvidenceReader;
 import io.etcdprobe.testing.Sweep;
 import io.etcdprobe.watch.compress.Archives;

@@ -7,11 +7,12 @@ import io.etcdprobe.core.check.PastReport;
 import io.etcdprobe.core.check.Retrospect;
 import io.etcdprobe.core.common.limit.Status;
 import io.etcdprobe.core.common.timing.ElectionTiming;
-import io.etcdprobe.core.explain.Incident;
-import io.etcdprobe.core.explain.LookbackPeriod;
-import io.etcdprobe.core.explain.MemberLog;
-import io.etcdprobe.core.explain.evidence.ProcessTotals;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.incident.Culprit;
+import io.etcdprobe.core.incident.Incident;
+import io.etcdprobe.core.incident.LookbackPeriod;
+import io.etcdprobe.core.incident.MemberLog;
+import io.etcdprobe.core.incident.evidence.ProcessTotals;
 import io.etcdprobe.core.member.EtcdMetric;
 import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.timeline.Restart;
@@ -378,7 +379,7 @@ class LocalLogTest {
                 error.formatted("listen tcp 127.0.0.1:2380: bind: address already in use"))
             + line(Duration.ofSeconds(20), "fatal", error.formatted("no space left on device"));
 
-    Incident.Culprit culprit = read(file(log)).incidents().getLast().culprit().orElseThrow();
+    Culprit culprit = read(file(log)).incidents().getLast().culprit().orElseThrow();
 
     assertThat(culprit.cause()).isEqualTo(Cause.DISK_FULL);
     assertThat(culprit.evidence()).noneMatch(event -> event.quote().contains("already in use"));
@@ -390,7 +391,7 @@ class LocalLogTest {
             Inputs.LIVE, new LogSource.Pods(directory, "kube-system"), "", Map.of(), null, false)
         .readLastProcess(ZoneOffset.UTC, Duration.ofMinutes(1))
         .exit()
-        .map(Incident.Culprit::cause);
+        .map(Culprit::cause);
   }
 
   @Test
@@ -455,7 +456,7 @@ class LocalLogTest {
         line(ago, "warn", mismatch.formatted("25d6c83b370ba460"))
             + line(ago, "warn", mismatch.formatted("84f6e37d896118ce"));
 
-    assertThat(read(file(log)).obstacle(NOW.minusSeconds(60)).map(Incident.Culprit::cause))
+    assertThat(read(file(log)).obstacle(NOW.minusSeconds(60)).map(Culprit::cause))
         .isEqualTo(current ? Optional.of(Cause.OTHER_CLUSTER) : Optional.empty());
   }
 }

@@ -1,9 +1,9 @@
 package io.etcdprobe.logs.log;
 
-import io.etcdprobe.core.explain.Explanation;
-import io.etcdprobe.core.explain.Incident;
-import io.etcdprobe.core.explain.Incident.Culprit;
-import io.etcdprobe.core.explain.evidence.ProcessTotals;
+import io.etcdprobe.core.incident.Culprit;
+import io.etcdprobe.core.incident.Explanation;
+import io.etcdprobe.core.incident.Incident;
+import io.etcdprobe.core.incident.evidence.ProcessTotals;
 import io.etcdprobe.core.timeline.Harm;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

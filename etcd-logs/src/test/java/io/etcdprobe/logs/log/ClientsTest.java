@@ -2,8 +2,8 @@ package io.etcdprobe.logs.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.core.explain.Incident;
-import io.etcdprobe.core.explain.evidence.ClientRequests;
+import io.etcdprobe.core.incident.Incident;
+import io.etcdprobe.core.incident.evidence.ClientRequests;
 import org.junit.jupiter.api.Test;
 
 /** Tests finding the clients of slow requests from etcd's {@code request stats} lines. */

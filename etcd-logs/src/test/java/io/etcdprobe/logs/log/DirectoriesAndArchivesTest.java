@@ -2,9 +2,9 @@ package io.etcdprobe.logs.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.core.explain.Explanation;
-import io.etcdprobe.core.explain.evidence.MemberCoverage;
-import io.etcdprobe.core.explain.evidence.SourceFacts;
+import io.etcdprobe.core.incident.Explanation;
+import io.etcdprobe.core.incident.evidence.MemberCoverage;
+import io.etcdprobe.core.incident.evidence.SourceFacts;
 import io.etcdprobe.watch.compress.TestData;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

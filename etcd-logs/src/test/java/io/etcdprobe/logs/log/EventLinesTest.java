@@ -3,10 +3,11 @@ package io.etcdprobe.logs.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.json.Json;
-import io.etcdprobe.core.explain.Explanation;
-import io.etcdprobe.core.explain.Incident;
-import io.etcdprobe.core.explain.evidence.SourceFacts;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.incident.Culprit;
+import io.etcdprobe.core.incident.Explanation;
+import io.etcdprobe.core.incident.Incident;
+import io.etcdprobe.core.incident.evidence.SourceFacts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -175,8 +176,8 @@ class EventLinesTest {
   private static void assertPause(Explanation explanation) {
     assertThat(explanation.incidents()).hasSize(1);
     assertThat(explanation.incidents().getFirst().culprit().orElseThrow())
-        .returns("m1", Incident.Culprit::member)
-        .returns(Cause.CPU_STARVED, Incident.Culprit::cause);
+        .returns("m1", Culprit::member)
+        .returns(Cause.CPU_STARVED, Culprit::cause);
   }
 
   private static List<String> events() throws IOException {

@@ -2,8 +2,8 @@ package io.etcdprobe.logs.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.core.explain.Explanation;
-import io.etcdprobe.core.explain.evidence.CountedWarning;
+import io.etcdprobe.core.incident.Explanation;
+import io.etcdprobe.core.incident.evidence.CountedWarning;
 import io.etcdprobe.logs.catalog.MessageCatalog;
 import io.etcdprobe.logs.scrub.LogScrubber;
 import io.etcdprobe.testing.Sweeps;

@@ -3,7 +3,7 @@ package io.etcdprobe.logs.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.limit.Status;
-import io.etcdprobe.core.explain.Explanation;
+import io.etcdprobe.core.incident.Explanation;
 import io.etcdprobe.core.timeline.Harm;
 import java.io.IOException;
 import java.nio.file.Files;

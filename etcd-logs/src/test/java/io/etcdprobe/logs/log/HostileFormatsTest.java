@@ -2,10 +2,10 @@ package io.etcdprobe.logs.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.core.explain.Explanation;
-import io.etcdprobe.core.explain.Incident;
-import io.etcdprobe.core.explain.event.Event;
-import io.etcdprobe.core.explain.evidence.MemberCoverage;
+import io.etcdprobe.core.incident.Explanation;
+import io.etcdprobe.core.incident.Incident;
+import io.etcdprobe.core.incident.event.Event;
+import io.etcdprobe.core.incident.evidence.MemberCoverage;
 import io.etcdprobe.testing.Sweep;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

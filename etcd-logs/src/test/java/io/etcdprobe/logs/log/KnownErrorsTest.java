@@ -3,10 +3,10 @@ package io.etcdprobe.logs.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.text.Step;
-import io.etcdprobe.core.explain.Incident;
-import io.etcdprobe.core.explain.event.Event;
-import io.etcdprobe.core.explain.event.KnownError;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.incident.Culprit;
+import io.etcdprobe.core.incident.event.Event;
+import io.etcdprobe.core.incident.event.KnownError;
 import io.etcdprobe.core.kernel.KernelMessage;
 import io.etcdprobe.logs.catalog.ErrorEntry;
 import io.etcdprobe.logs.catalog.MessageCatalog;
@@ -72,7 +72,7 @@ class KnownErrorsTest {
             .as(line)
             .singleElement()
             .satisfies(incident -> {
-              Incident.Culprit culprit = incident.culprit().orElseThrow();
+              Culprit culprit = incident.culprit().orElseThrow();
               assertThat(culprit.cause()).isEqualTo(error.cause());
               assertThat(culprit.advice()).isEqualTo(error.advice(culprit.member(), example));
               assertThat(culprit.evidence())
@@ -233,7 +233,7 @@ class KnownErrorsTest {
           .as(prefix)
           .singleElement()
           .satisfies(incident -> {
-            Incident.Culprit culprit = incident.culprit().orElseThrow();
+            Culprit culprit = incident.culprit().orElseThrow();
             assertThat(culprit.cause()).isEqualTo(Cause.DISK_ERROR);
             assertThat(culprit.evidence().getFirst().error()).isPresent();
           });
@@ -245,7 +245,7 @@ class KnownErrorsTest {
     String stall = "Dec  1 06:%s m1 etcd[812]: sync duration of 2.5s, expected less than 1s\n";
     String log = stall.formatted("29:58") + DISK_ERROR.formatted("m1") + stall.formatted("30:03");
 
-    Incident.Culprit culprit = Answer.explained(log).incidents().getFirst().culprit().orElseThrow();
+    Culprit culprit = Answer.explained(log).incidents().getFirst().culprit().orElseThrow();
 
     assertThat(culprit.cause()).isEqualTo(Cause.DISK_STALL);
     assertThat(culprit.evidence())

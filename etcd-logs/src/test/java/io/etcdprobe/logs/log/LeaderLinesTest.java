@@ -2,8 +2,8 @@ package io.etcdprobe.logs.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.incident.Incident;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

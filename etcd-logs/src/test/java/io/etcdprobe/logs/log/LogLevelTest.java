@@ -2,7 +2,7 @@ package io.etcdprobe.logs.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.core.explain.Explanation;
+import io.etcdprobe.core.incident.Explanation;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -2,10 +2,10 @@ package io.etcdprobe.logs.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.core.explain.Explanation;
-import io.etcdprobe.core.explain.Explanation.Conclusion;
-import io.etcdprobe.core.explain.event.EventType;
-import io.etcdprobe.core.explain.evidence.MemberCoverage;
+import io.etcdprobe.core.incident.Explanation;
+import io.etcdprobe.core.incident.Explanation.Conclusion;
+import io.etcdprobe.core.incident.event.EventType;
+import io.etcdprobe.core.incident.evidence.MemberCoverage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

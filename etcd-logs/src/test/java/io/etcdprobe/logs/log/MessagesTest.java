@@ -3,12 +3,12 @@ package io.etcdprobe.logs.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.limit.Status;
-import io.etcdprobe.core.explain.Explanation;
-import io.etcdprobe.core.explain.Incident;
-import io.etcdprobe.core.explain.Suspect;
-import io.etcdprobe.core.explain.evidence.CountedWarning;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Headline;
+import io.etcdprobe.core.incident.Explanation;
+import io.etcdprobe.core.incident.Incident;
+import io.etcdprobe.core.incident.Suspect;
+import io.etcdprobe.core.incident.evidence.CountedWarning;
 import io.etcdprobe.logs.catalog.LogMessage;
 import io.etcdprobe.logs.catalog.LogMessage.Kind;
 import io.etcdprobe.logs.catalog.MessageCatalog;

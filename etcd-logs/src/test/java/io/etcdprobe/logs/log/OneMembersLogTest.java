@@ -2,11 +2,12 @@ package io.etcdprobe.logs.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.core.explain.Incident;
-import io.etcdprobe.core.explain.MemberLog;
-import io.etcdprobe.core.explain.Suspect;
-import io.etcdprobe.core.explain.event.Event;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.incident.Culprit;
+import io.etcdprobe.core.incident.Incident;
+import io.etcdprobe.core.incident.MemberLog;
+import io.etcdprobe.core.incident.Suspect;
+import io.etcdprobe.core.incident.event.Event;
 import io.etcdprobe.core.timeline.Harm;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -77,7 +78,7 @@ class OneMembersLogTest {
     String text = Files.readString(LOGS.resolve("exit-after-election.log"));
 
     assertThat(new MemberLog("m2", Answer.explained(text), null, "").exit())
-        .map(Incident.Culprit::cause)
+        .map(Culprit::cause)
         .contains(Cause.DISK_FULL);
   }
 

@@ -2,10 +2,10 @@ package io.etcdprobe.logs.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.core.explain.Explanation;
-import io.etcdprobe.core.explain.Explanation.Conclusion;
-import io.etcdprobe.core.explain.Incident;
-import io.etcdprobe.core.explain.ShortDelays;
+import io.etcdprobe.core.incident.Explanation;
+import io.etcdprobe.core.incident.Explanation.Conclusion;
+import io.etcdprobe.core.incident.Incident;
+import io.etcdprobe.core.incident.ShortDelays;
 import io.etcdprobe.core.timeline.Harm;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

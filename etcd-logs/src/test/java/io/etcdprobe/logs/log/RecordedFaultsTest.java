@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.etcdprobe.core.common.limit.Status;
-import io.etcdprobe.core.explain.Explanation;
-import io.etcdprobe.core.explain.Incident;
-import io.etcdprobe.core.explain.Suspect;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.incident.Explanation;
+import io.etcdprobe.core.incident.Incident;
+import io.etcdprobe.core.incident.Suspect;
 import io.etcdprobe.core.timeline.Harm;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -3,11 +3,11 @@ package io.etcdprobe.logs.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.common.limit.Status;
-import io.etcdprobe.core.explain.Explanation;
-import io.etcdprobe.core.explain.Incident;
-import io.etcdprobe.core.explain.Suspect;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.incident.Explanation;
+import io.etcdprobe.core.incident.Incident;
+import io.etcdprobe.core.incident.Suspect;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -3,7 +3,7 @@ package io.etcdprobe.logs.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.etcdprobe.core.explain.Explanation;
+import io.etcdprobe.core.incident.Explanation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,11 +3,11 @@ package io.etcdprobe.logs.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
-import io.etcdprobe.core.explain.Explanation;
-import io.etcdprobe.core.explain.event.Event;
-import io.etcdprobe.core.explain.event.EventType;
-import io.etcdprobe.core.explain.evidence.MemberCoverage;
-import io.etcdprobe.core.explain.evidence.SourceFacts;
+import io.etcdprobe.core.incident.Explanation;
+import io.etcdprobe.core.incident.event.Event;
+import io.etcdprobe.core.incident.event.EventType;
+import io.etcdprobe.core.incident.evidence.MemberCoverage;
+import io.etcdprobe.core.incident.evidence.SourceFacts;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;

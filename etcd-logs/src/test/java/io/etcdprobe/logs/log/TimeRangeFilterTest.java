@@ -2,11 +2,11 @@ package io.etcdprobe.logs.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.core.explain.Explanation;
-import io.etcdprobe.core.explain.Explanation.Conclusion;
-import io.etcdprobe.core.explain.Incident.Culprit;
-import io.etcdprobe.core.explain.evidence.MemberCoverage;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.incident.Culprit;
+import io.etcdprobe.core.incident.Explanation;
+import io.etcdprobe.core.incident.Explanation.Conclusion;
+import io.etcdprobe.core.incident.evidence.MemberCoverage;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

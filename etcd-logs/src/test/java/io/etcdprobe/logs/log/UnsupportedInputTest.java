@@ -3,8 +3,8 @@ package io.etcdprobe.logs.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.etcdprobe.core.explain.Explanation;
-import io.etcdprobe.core.explain.Explanation.Conclusion;
+import io.etcdprobe.core.incident.Explanation;
+import io.etcdprobe.core.incident.Explanation.Conclusion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package io.etcdprobe.logs.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.incident.Incident;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,13 +2,13 @@ package io.etcdprobe.logs.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.core.explain.Confidence;
-import io.etcdprobe.core.explain.Explanation;
-import io.etcdprobe.core.explain.Explanation.Conclusion;
-import io.etcdprobe.core.explain.Incident;
-import io.etcdprobe.core.explain.Incident.Culprit;
-import io.etcdprobe.core.explain.Suspect;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.incident.Confidence;
+import io.etcdprobe.core.incident.Culprit;
+import io.etcdprobe.core.incident.Explanation;
+import io.etcdprobe.core.incident.Explanation.Conclusion;
+import io.etcdprobe.core.incident.Incident;
+import io.etcdprobe.core.incident.Suspect;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

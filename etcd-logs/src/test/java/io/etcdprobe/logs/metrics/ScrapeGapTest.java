@@ -2,11 +2,11 @@ package io.etcdprobe.logs.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.core.explain.Explanation;
-import io.etcdprobe.core.explain.Explanation.Conclusion;
-import io.etcdprobe.core.explain.Incident.Culprit;
-import io.etcdprobe.core.explain.event.EventType;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.incident.Culprit;
+import io.etcdprobe.core.incident.Explanation;
+import io.etcdprobe.core.incident.Explanation.Conclusion;
+import io.etcdprobe.core.incident.event.EventType;
 import io.etcdprobe.logs.metrics.ScrapedCluster.Series;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -2,7 +2,7 @@ package io.etcdprobe.logs.metrics;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.etcdprobe.core.explain.Explanation;
+import io.etcdprobe.core.incident.Explanation;
 import io.etcdprobe.logs.log.EvidenceReader;
 import io.etcdprobe.logs.metrics.ScrapedCluster.Series;
 import io.etcdprobe.watch.client.parse.SourceException;

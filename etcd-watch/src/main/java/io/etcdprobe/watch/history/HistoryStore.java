@@ -1,10 +1,10 @@
 package io.etcdprobe.watch.history;
 
 import io.etcdprobe.core.common.latency.LatencyText;
-import io.etcdprobe.core.explain.Assessment;
-import io.etcdprobe.core.explain.LiveAssessment;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.incident.Assessment;
+import io.etcdprobe.core.incident.LiveAssessment;
 import io.etcdprobe.core.risk.RunningRanking;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.HistoryInterval;

@@ -7,8 +7,8 @@ import io.etcdprobe.core.common.installation.ControlPlane;
 import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.installation.Shell;
 import io.etcdprobe.core.common.limit.Ranked;
-import io.etcdprobe.core.explain.Incident;
-import io.etcdprobe.core.explain.MemberLog;
+import io.etcdprobe.core.incident.Culprit;
+import io.etcdprobe.core.incident.MemberLog;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.pod.NodeState;
@@ -468,7 +468,7 @@ public final class PodCluster implements Workload {
                 new PodReadings.LoggedExit(
                     found.cause(),
                     found.evidence().getFirst().text(),
-                    new Incident.Culprit(
+                    new Culprit(
                             pod.name(),
                             found.cause(),
                             found.confidence(),

@@ -3,7 +3,7 @@ package io.etcdprobe.watch.kubernetes;
 import com.fasterxml.jackson.core.type.TypeReference;
 import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.installation.Shell;
-import io.etcdprobe.core.explain.RemoteSidecars;
+import io.etcdprobe.core.incident.RemoteSidecars;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.pod.PodReadings;
 import io.etcdprobe.watch.discovery.LogSource;

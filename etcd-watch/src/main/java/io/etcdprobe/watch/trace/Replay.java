@@ -1,10 +1,10 @@
 package io.etcdprobe.watch.trace;
 
 import io.etcdprobe.core.availability.ClusterAvailability;
-import io.etcdprobe.core.explain.Assessment;
-import io.etcdprobe.core.explain.LiveAssessment;
 import io.etcdprobe.core.finding.SafeSteps;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.incident.Assessment;
+import io.etcdprobe.core.incident.LiveAssessment;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.HistoryRecorder;

@@ -4,8 +4,9 @@ import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.text.Plural;
 import io.etcdprobe.core.common.text.WordList;
-import io.etcdprobe.core.explain.Assessment;
-import io.etcdprobe.core.explain.Incident;
+import io.etcdprobe.core.finding.IncidentId;
+import io.etcdprobe.core.incident.Assessment;
+import io.etcdprobe.core.incident.Incident;
 import io.etcdprobe.core.risk.HistorySlots;
 import io.etcdprobe.core.risk.RiskPolicy;
 import io.etcdprobe.core.risk.RiskReport;
@@ -19,7 +20,6 @@ import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -74,12 +74,11 @@ public final class Week {
             .reversed();
   }
 
-  /** Names an incident after its start, with a number if another began in the same second. */
+  /** Adds a number to the ID if its member had another problem in the same minute. */
   private static String id(Incident incident, Map<String, Integer> taken) {
-    String start =
-        incident.time().from().truncatedTo(ChronoUnit.SECONDS).toString().replaceAll("[-:]", "");
-    int number = taken.merge(start, 1, Integer::sum);
-    return number == 1 ? start : start + "_" + number;
+    String id = IncidentId.of(incident.time().from(), incident.member());
+    int number = taken.merge(id, 1, Integer::sum);
+    return number == 1 ? id : id + "_" + number;
   }
 
   private static @Nullable Path trace(Incident incident, Map<String, Path> traces) {

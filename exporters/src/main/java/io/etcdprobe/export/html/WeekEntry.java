@@ -2,14 +2,14 @@ package io.etcdprobe.export.html;
 
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.limit.Status;
-import io.etcdprobe.core.explain.Incident;
-import io.etcdprobe.core.explain.event.EventType;
-import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.finding.ProcessExit;
 import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.incident.Incident;
+import io.etcdprobe.core.incident.event.EventType;
+import io.etcdprobe.core.incident.event.TimeRange;
 import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.core.watch.history.RecordedFinding;
 import io.etcdprobe.export.text.StepText;

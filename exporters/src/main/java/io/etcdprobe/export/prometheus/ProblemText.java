@@ -70,6 +70,7 @@ record ProblemText(Problem problem, boolean writesFail) {
         lead().map(each -> List.of(each.member(), each.cause())),
         lead().map(Finding::impact).map(Impact::effect).filter(Impact.Effect::countsMembers),
         margin(),
+        Optional.ofNullable(problem.incident()),
         recovery(Installation.UNKNOWN));
   }
 
@@ -154,10 +155,11 @@ record ProblemText(Problem problem, boolean writesFail) {
                     + CulpritText.detail(each)
                     + ".")
             .orElse("The cause is not known yet.");
-    return "As of %s: %s"
+    return "As of %s: %s%s"
         .formatted(
             ValueText.time(problem.report().time()),
-            OneLine.cut(effect + " " + measured, IMPACT_LENGTH));
+            OneLine.cut(effect + " " + measured, IMPACT_LENGTH),
+            problem.incident() == null ? "" : " Incident " + problem.incident() + ".");
   }
 
   private Finding withPresentImpact(Finding finding) {

@@ -1,11 +1,11 @@
 package io.etcdprobe.export.report;
 
 import io.etcdprobe.core.common.latency.LatencyText;
-import io.etcdprobe.core.explain.Explanation;
-import io.etcdprobe.core.explain.Incident;
-import io.etcdprobe.core.explain.Incident.Culprit;
-import io.etcdprobe.core.explain.Suspect;
-import io.etcdprobe.core.explain.event.Event;
+import io.etcdprobe.core.incident.Culprit;
+import io.etcdprobe.core.incident.Explanation;
+import io.etcdprobe.core.incident.Incident;
+import io.etcdprobe.core.incident.Suspect;
+import io.etcdprobe.core.incident.event.Event;
 import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.export.text.explain.ImpactText;
 import io.etcdprobe.export.text.explain.IncidentSummary;

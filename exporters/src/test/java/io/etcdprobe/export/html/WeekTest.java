@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.check.PastReport;
 import io.etcdprobe.core.check.Retrospect;
-import io.etcdprobe.core.explain.Incident;
-import io.etcdprobe.core.explain.LookbackPeriod;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.LoadSource;
 import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.incident.Incident;
+import io.etcdprobe.core.incident.LookbackPeriod;
 import io.etcdprobe.core.timeline.MemberPeriod;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.history.HistoryInterval;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.etcdprobe.core.explain.Explanation;
+import io.etcdprobe.core.incident.Explanation;
 import io.etcdprobe.export.Explanations;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

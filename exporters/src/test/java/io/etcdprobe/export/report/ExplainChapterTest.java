@@ -2,13 +2,13 @@ package io.etcdprobe.export.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.core.explain.Confidence;
-import io.etcdprobe.core.explain.Explanation;
-import io.etcdprobe.core.explain.HistoryCoverage;
-import io.etcdprobe.core.explain.Incident;
-import io.etcdprobe.core.explain.Suspect;
-import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.incident.Confidence;
+import io.etcdprobe.core.incident.Explanation;
+import io.etcdprobe.core.incident.HistoryCoverage;
+import io.etcdprobe.core.incident.Incident;
+import io.etcdprobe.core.incident.Suspect;
+import io.etcdprobe.core.incident.event.TimeRange;
 import io.etcdprobe.export.Explanations;
 import io.etcdprobe.testing.RecordBuilder;
 import java.util.List;

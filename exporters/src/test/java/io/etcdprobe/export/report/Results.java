@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.etcdprobe.core.disk.DiskReport;
-import io.etcdprobe.core.explain.Explanation;
+import io.etcdprobe.core.incident.Explanation;
 import io.etcdprobe.core.preflight.PreflightReport;
 import io.etcdprobe.export.json.DocumentType;
 import io.etcdprobe.export.json.ResultObject;

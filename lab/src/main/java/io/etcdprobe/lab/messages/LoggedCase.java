@@ -2,12 +2,12 @@ package io.etcdprobe.lab.messages;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.etcdprobe.core.common.limit.Status;
-import io.etcdprobe.core.explain.Explanation;
-import io.etcdprobe.core.explain.Incident;
-import io.etcdprobe.core.explain.Suspect;
-import io.etcdprobe.core.explain.event.TimeRange;
-import io.etcdprobe.core.explain.evidence.MemberCoverage;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.incident.Explanation;
+import io.etcdprobe.core.incident.Incident;
+import io.etcdprobe.core.incident.Suspect;
+import io.etcdprobe.core.incident.event.TimeRange;
+import io.etcdprobe.core.incident.evidence.MemberCoverage;
 import io.etcdprobe.lab.campaign.Case;
 import io.etcdprobe.lab.campaign.Observation;
 import io.etcdprobe.lab.campaign.Observation.Injected;

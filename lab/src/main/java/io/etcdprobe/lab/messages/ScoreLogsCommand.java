@@ -1,7 +1,7 @@
 package io.etcdprobe.lab.messages;
 
-import io.etcdprobe.core.explain.Explanation;
-import io.etcdprobe.core.explain.MissingInput;
+import io.etcdprobe.core.incident.Explanation;
+import io.etcdprobe.core.incident.MissingInput;
 import io.etcdprobe.lab.messages.LoggedCase.Result;
 import io.etcdprobe.lab.report.Table;
 import java.io.IOException;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.check.PastReport;
 import io.etcdprobe.core.check.Retrospect;
-import io.etcdprobe.core.explain.Assessment;
-import io.etcdprobe.core.explain.Incident;
-import io.etcdprobe.core.explain.LookbackPeriod;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.incident.Assessment;
+import io.etcdprobe.core.incident.Incident;
+import io.etcdprobe.core.incident.LookbackPeriod;
 import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.watch.trace.Replay;

@@ -1,10 +1,10 @@
 package io.etcdprobe.lab.trace;
 
 import io.etcdprobe.core.common.limit.Status;
-import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.OngoingIncident;
+import io.etcdprobe.core.incident.Incident;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;

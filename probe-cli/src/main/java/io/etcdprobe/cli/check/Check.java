@@ -2,7 +2,6 @@ package io.etcdprobe.cli.check;
 
 import io.etcdprobe.cli.common.Environment;
 import io.etcdprobe.cli.common.Interrupt;
-import io.etcdprobe.cli.common.NodeLooks;
 import io.etcdprobe.cli.common.StopSignals;
 import io.etcdprobe.cli.common.UsageException;
 import io.etcdprobe.cli.common.Version;
@@ -14,11 +13,8 @@ import io.etcdprobe.cli.settings.StoppedMember;
 import io.etcdprobe.cli.settings.Target;
 import io.etcdprobe.cli.watch.ClusterArguments;
 import io.etcdprobe.core.check.CheckReport;
-import io.etcdprobe.core.check.KernelQuestion;
-import io.etcdprobe.core.check.PastReport;
 import io.etcdprobe.core.check.Retrospect;
 import io.etcdprobe.core.check.Supervision;
-import io.etcdprobe.core.check.Topic;
 import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.limit.Status;
@@ -26,36 +22,29 @@ import io.etcdprobe.core.common.storage.LayerFault;
 import io.etcdprobe.core.common.text.HostCommand;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.timing.ElectionTiming;
-import io.etcdprobe.core.explain.LookbackPeriod;
-import io.etcdprobe.core.explain.MemberLog;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.ProcessExit;
-import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
-import io.etcdprobe.core.look.CertificateFault;
-import io.etcdprobe.core.look.Denial;
+import io.etcdprobe.core.incident.LookbackPeriod;
+import io.etcdprobe.core.incident.MemberLog;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.pod.PodFindings;
 import io.etcdprobe.core.watch.pod.PodReadings;
 import io.etcdprobe.core.watch.sidecar.SidecarSummary;
 import io.etcdprobe.core.watch.sidecar.SidecarVerdict;
 import io.etcdprobe.export.text.check.ClusterChecklist;
-import io.etcdprobe.export.text.check.KernelText;
 import io.etcdprobe.export.text.check.PodText;
 import io.etcdprobe.export.text.check.SummaryChecklist;
-import io.etcdprobe.export.text.check.SupervisionText;
 import io.etcdprobe.fsync.ProbeException;
 import io.etcdprobe.watch.client.access.ClientUrl;
 import io.etcdprobe.watch.client.grpc.StoredKeys;
 import io.etcdprobe.watch.client.http.SidecarHttp;
 import io.etcdprobe.watch.discovery.LocalEtcd;
 import io.etcdprobe.watch.discovery.LocalMachine;
-import io.etcdprobe.watch.discovery.LogSource;
 import io.etcdprobe.watch.engine.ClusterProbe;
 import io.etcdprobe.watch.engine.KeyCount;
 import io.etcdprobe.watch.engine.NodeEvidence;
-import io.etcdprobe.watch.kernel.KernelLines;
 import io.etcdprobe.watch.kubernetes.Pods;
 import io.etcdprobe.watch.live.loop.MemberSources;
 import io.etcdprobe.watch.trace.Input;
@@ -70,7 +59,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Gives the result of {@code check} for one {@link Target}. */
@@ -122,9 +110,6 @@ final class Check {
   /** Why this node's sidecar did not give the result; empty if it did, or if there is none. */
   private String remark = "";
 
-  /** What to look for in the kernel's log if this node's member is down, or else null. */
-  private @Nullable KernelQuestion exit;
-
   /** The latest report of this node's sidecar that was received, or null. */
   private @Nullable NodeReport received;
 
@@ -158,106 +143,27 @@ final class Check {
     if (request.localOnly() || request.monitors()) {
       target.requireNodeMember();
     }
-    CheckReport report =
-        switch (target) {
-          case Target.Sidecar sidecar -> ask(sidecar);
-          case Target.InPods pods -> inPods(pods);
-          case Target.None _ -> withoutEtcd(target);
-          case Target.Stopped stopped when !stopped.endpointsChosen() ->
-              besideStopped(stopped, nodeSidecar);
-          case Target.Running member -> onNode(member, nodeSidecar);
-          case Target.Remote remote -> remote(remote, nodeSidecar);
-          case Target.Stopped stopped -> atStopped(stopped, nodeSidecar);
-        };
-    return target instanceof Target.Sidecar
-        ? report
-        : withLooks(withKernelLog(fit(report, target), target), target);
+    return switch (target) {
+      case Target.Sidecar sidecar -> ask(sidecar);
+      case Target.InPods pods -> complete(inPods(pods), target);
+      case Target.None _ -> withoutEtcd(target);
+      case Target.Stopped stopped when !stopped.endpointsChosen() ->
+          besideStopped(stopped, nodeSidecar);
+      case Target.Running member -> onNode(member, nodeSidecar);
+      case Target.Remote remote -> remote(remote, nodeSidecar);
+      case Target.Stopped stopped -> atStopped(stopped, nodeSidecar);
+    };
   }
 
-  /** Does the steps that only look, if this node has a member. */
-  private CheckReport withLooks(CheckReport report, Target target) throws InterruptedException {
-    if (request.monitors() || report.next().isEmpty() || (target.local() == null && exit == null)) {
-      return report;
-    }
-    Installation installation = installation(target);
-    List<String> errors =
-        report.items().stream()
-            .filter(each -> each.topic() == Topic.LOG)
-            .map(each -> each.text())
-            .toList();
-    String rejected = overlookedCertificate(report).orElse(null);
-    return report.withNext(
-        Step.concat(
-            rejected == null ? List.of() : certificateSteps(rejected, report, target),
-            new NodeLooks(machine, installation, target.local(), errors, report.watch())
-                .resolve(report.next())));
+  /** Fits the steps, and adds what this node's kernel and its looks show, if it has a member. */
+  private CheckReport complete(CheckReport report, Target target) throws InterruptedException {
+    return request.monitors() || target.local() == null
+        ? fit(report, target)
+        : ownNode(target).explain(report);
   }
 
-  /**
-   * Returns the fixes for this node's certificates. Otherwise, it leads to the rejected member if a
-   * broken link is the only problem, because an earlier rejection must not delay more urgent steps.
-   */
-  private List<Step> certificateSteps(String rejected, CheckReport report, Target target)
-      throws InterruptedException {
-    Installation installation = installation(target);
-    List<CertificateFault> faults = machine.certificateFaults(installation, target.local());
-    if (faults != null && !CertificateFault.fixes(faults).isEmpty()) {
-      return CertificateFault.fixes(faults);
-    }
-    WatchReport watch = report.watch();
-    boolean onlyLink =
-        watch != null
-            && watch.findings().stream()
-                .filter(each -> each.severity() != Severity.INFO)
-                .map(Finding::cause)
-                .toList()
-                .equals(List.of(Cause.PEER_LINK_DOWN));
-    return !onlyLink || rejected.equals(Finding.CLUSTER) || rejected.equals(installation.member())
-        ? List.of()
-        : installation.fit(
-            List.of(
-                Step.check(
-                    "First see why " + Step.name(rejected) + "'s certificate was rejected",
-                    rejected)));
-  }
-
-  /** Returns whose certificate the log has rejected, if the steps are for something else. */
-  private static Optional<String> overlookedCertificate(CheckReport report) {
-    PastReport past = report.earlier();
-    WatchReport watch = report.watch();
-    if (past == null
-        || report.next().stream().anyMatch(CertificateFault::concern)
-        || (watch != null
-            && watch.findings().stream().anyMatch(each -> each.cause() == Cause.CERTIFICATE))) {
-      return Optional.empty();
-    }
-    return Stream.concat(past.ongoing().stream(), past.warnings().stream())
-        .filter(each -> each.cause() == Cause.CERTIFICATE)
-        .map(each -> each.member())
-        .findFirst();
-  }
-
-  /** Reads the kernel's log if this node has a member, and the result has a problem. */
-  private CheckReport withKernelLog(CheckReport report, Target target) {
-    LocalEtcd local = target.local();
-    if (request.monitors() || report.status() == Status.OK || (local == null && exit == null)) {
-      return report;
-    }
-    Installation installation = installation(target);
-    String member = installation.member();
-    KernelQuestion question = exit != null ? exit : KernelQuestion.of(report, member).orElse(null);
-    KernelLines lines =
-        question == null
-            ? null
-            : machine.kernelLog(
-                question.from(),
-                report.watch(),
-                local == null ? null : local.dataDirectory(),
-                installation);
-    return question == null || lines == null
-        ? report
-        : new KernelText(report, question, installation.log())
-            .with(lines.around(member, question.from(), question.to()));
+  private OwnNode ownNode(Target target) {
+    return new OwnNode(environment, installation(target), target.local(), request);
   }
 
   /**
@@ -423,9 +329,9 @@ final class Check {
               ? from(known, target, past)
               : watch(target, place(target), past, sidecar, target);
       if (Objects.requireNonNull(report.watch()).respondingCount() > 0 || !hasExited(target)) {
-        return report.status() == Status.OK || request.monitors()
-            ? report
-            : running(report, target);
+        return request.monitors() || report.status() == Status.OK
+            ? complete(report, target)
+            : ownNode(target).explain(report, target.local());
       }
     } catch (ProbeException unreachable) {
       if (!hasExited(target)) {
@@ -433,29 +339,6 @@ final class Check {
       }
     }
     return besideStopped(new Target.Stopped(target.settings(), target.local()), sidecar);
-  }
-
-  /** Adds what this node knows about its member's process, which may be one of many starts. */
-  private CheckReport running(CheckReport present, Target.Running target)
-      throws InterruptedException {
-    Supervision node = supervision(target, target.local());
-    Installation installation = installation(target);
-    CheckReport report =
-        new SupervisionText(present, node, installation)
-            .running(present.time().minus(request.recent(present.time())));
-    WatchReport own = Objects.requireNonNull(report.watch()).of(installation.member());
-    if (own.respondingCount() > 0
-        || own.findings().stream().anyMatch(each -> each.cause() == Cause.DISK_STALL)) {
-      return report;
-    }
-    LogSource log = supervisedLog(target).orElseGet(() -> machine.logOfStarts(target.local()));
-    if (log == null) {
-      return report;
-    }
-    MemberLog starts = PastCheck.starts(environment, log);
-    SupervisionText text = new SupervisionText(report, node, installation);
-    CheckReport looping = text.withRestartLoop(starts, false, machine.throttling(target.local()));
-    return looping.equals(report) ? text.notServing(starts) : looping;
   }
 
   /** Returns the report of this node's sidecar, or null if it has no current one on the target. */
@@ -554,7 +437,7 @@ final class Check {
     // If other endpoints fail too, the reason may be a wrong option, which the error must name.
     return target.local().ofNode() && target.settings().endpoints().size() == 1
         ? besideStopped(target, sidecar)
-        : watch(target, place(target), past(target));
+        : complete(watch(target, place(target), past(target)), target);
   }
 
   private CheckReport besideStopped(Target.Stopped target, NodeSidecar sidecar)
@@ -573,31 +456,26 @@ final class Check {
       // The member came back during the check, so the problem is now one of the past.
       WatchReport all = probe.latest();
       CheckReport back = new ClusterChecklist(all).report(tool(), " (restarted on this node)");
-      return past == null
-          ? back
-          : past.lookBack(back, all, Retrospect.totals(all, probe.pastMetrics()), "", true);
+      return complete(
+          past == null
+              ? back
+              : past.lookBack(back, all, Retrospect.totals(all, probe.pastMetrics()), "", true),
+          target);
     }
+    OwnNode node = ownNode(target);
+    OwnNode.Down why = request.monitors() ? null : node.readStopped(target.local().log());
     if (past != null && present.status() != Status.UNKNOWN) {
       present = past.lookBack(present, "");
     }
-    LogSource log = supervisedLog(target).orElse(target.local().log());
-
-    if (request.monitors()) {
-      return present;
+    if (why == null) {
+      return fit(present, target);
     }
-    Supervision node = supervision(target, null);
-    MemberLog last = PastCheck.log(environment, log, request.bundle());
-    CheckReport down =
-        new SupervisionText(down(present, node, last, target), node, installation(target))
-            .withRestartLoop(
-                PastCheck.starts(environment, log),
-                node.knowsExit(last) || last.exit().isPresent() || node.blocked() != null,
-                null);
+    CheckReport down = node.explain(present, why);
     Step stray =
         Step.of("A process named etcd outside of etcd's unit was not trusted.")
             .then(Step.run("To see it", HostCommand.ETCD_PROCESSES));
     return installation(target).traits().contains(Installation.Trait.STRAY_PROCESS)
-        ? down.withNext(Step.concat(down.next(), List.of(stray)))
+        ? down.withNext(Step.concat(down.next(), installation(target).fit(List.of(stray))))
         : down;
   }
 
@@ -669,22 +547,21 @@ final class Check {
     // A member in an unusual directory is found only while it runs, but its sidecar knows of it.
     CheckReport recorded =
         MachineCheck.recorded(history.start().await(environment.now()).history(), tool());
-    return recorded != null
-        ? recorded
-        : withPlugin(
-            new MachineCheck(environment)
-                .run(request.duration(), cluster.timing().or(ElectionTiming.DEFAULT)));
+    return fit(
+        recorded != null
+            ? recorded
+            : withPlugin(
+                new MachineCheck(environment)
+                    .run(request.duration(), cluster.timing().or(ElectionTiming.DEFAULT))),
+        target);
   }
 
   /** Returns the result for an installed etcd that fails before it has stored anything. */
   private Optional<CheckReport> neverStarted(Target target) throws InterruptedException {
-    LogSource installed = supervisedLog(target).orElse(machine.installedLog());
-    MemberLog log =
-        installed == null
-            ? new MemberLog("", null, "not found", "")
-            : PastCheck.log(environment, installed, request.bundle());
+    OwnNode.Down why = ownNode(target).readInstalled();
+    MemberLog log = why.last();
     Instant recent = environment.now().minus(LookbackPeriod.DEFAULT.recent());
-    Supervision node = supervision(target, null);
+    Supervision node = why.supervision();
     Supervision.Unit unit = node.unit();
     LayerFault fault = node.blocked();
     // A file system that has shut down hides etcd's data, however long ago etcd failed.
@@ -692,7 +569,7 @@ final class Check {
         fault != null && fault.kind().ofFileSystem() && (unit != null || log.time().isPresent());
     if (hidden || log.failedSince(recent) || (unit != null && unit.failedSince(recent))) {
       CheckReport present = MachineCheck.neverStarted(tool(), environment.now(), fault != null);
-      return Optional.of(down(present, node, log, target));
+      return Optional.of(ownNode(target).explain(present, why));
     }
     return Optional.empty();
   }
@@ -703,10 +580,10 @@ final class Check {
     // In a sidecar's pod, the member is on this node although its process is not visible.
     NodeReport known = ask(sidecar, target);
     if (known != null) {
-      return from(known, target, past(target));
+      return complete(from(known, target, past(target)), target);
     }
     try {
-      return watch(target, place(target), past(target), sidecar, target);
+      return complete(watch(target, place(target), past(target), sidecar, target), target);
     } catch (ProbeException unreachable) {
       ClientUrl first = ClientUrl.of(target.settings().endpoints().getFirst());
       if (request.monitors()
@@ -718,7 +595,7 @@ final class Check {
       // In a sidecar's pod, only the sidecar still knows the other members.
       NodeReport last = sidecar.asked() ? null : ask(NodeSidecar.ask(history, environment), target);
       if (last != null && last.has(Cause.MEMBER_DOWN)) {
-        return from(last, target, past(target));
+        return complete(from(last, target, past(target)), target);
       }
       if (!target.endpointFromShell()) {
         throw unreachable;
@@ -766,32 +643,6 @@ final class Check {
               : target.installation(environment);
     }
     return withoutEngine;
-  }
-
-  /** Returns the log of the unit or container in which etcd ran last. */
-  private Optional<LogSource> supervisedLog(Target target) {
-    Installation installation = installation(target);
-    return switch (installation.kind()) {
-      case SYSTEMD -> Optional.of(new LogSource.Journal("-u " + installation.service().text()));
-      case DOCKER -> Optional.of(new LogSource.Docker(installation.service().text()));
-      default -> Optional.empty();
-    };
-  }
-
-  private Supervision supervision(Target target, @Nullable LocalEtcd process) {
-    LocalEtcd local = target.local();
-    return machine.supervision(
-        installation(target), process, local == null ? null : local.dataDirectory());
-  }
-
-  private CheckReport down(CheckReport present, Supervision node, MemberLog log, Target target)
-      throws InterruptedException {
-    exit = KernelQuestion.ofExit(present.time(), node, log);
-    Installation installation = installation(target);
-    CheckReport down = new SupervisionText(present.with(node, log), node, installation).down(log);
-    String error = log.deniedAccess().orElse(null);
-    Denial denial = error == null ? null : machine.denial(installation, error);
-    return denial == null ? down : down.withNext(denial.resolve(down.next()));
   }
 
   private static String place(Target target) throws UsageException {

@@ -1,10 +1,10 @@
 package io.etcdprobe.cli.explain;
 
 import io.etcdprobe.core.common.installation.Installation;
-import io.etcdprobe.core.explain.Explanation;
-import io.etcdprobe.core.explain.Incident;
-import io.etcdprobe.core.explain.event.LineOrder;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.incident.Explanation;
+import io.etcdprobe.core.incident.Incident;
+import io.etcdprobe.core.incident.event.LineOrder;
 import io.etcdprobe.core.kernel.KernelLog;
 import io.etcdprobe.core.kernel.KernelMessage;
 import io.etcdprobe.logs.catalog.KernelErrors;

@@ -2,10 +2,10 @@ package io.etcdprobe.cli.node;
 
 import io.etcdprobe.cli.common.Version;
 import io.etcdprobe.core.check.Retrospect;
-import io.etcdprobe.core.explain.evidence.ProcessTotals;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.incident.evidence.ProcessTotals;
 import io.etcdprobe.core.member.MetricsReading;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.core.watch.window.WatchReadings;

@@ -7,7 +7,7 @@ import io.etcdprobe.core.common.installation.Shell;
 import io.etcdprobe.core.common.text.Argument.Trusted;
 import io.etcdprobe.core.common.text.OneLine;
 import io.etcdprobe.core.common.text.Step;
-import io.etcdprobe.core.explain.MemberLog;
+import io.etcdprobe.core.incident.MemberLog;
 import io.etcdprobe.core.watch.pod.PodReadings;
 import io.etcdprobe.logs.local.LocalLog;
 import io.etcdprobe.watch.discovery.LogSource;

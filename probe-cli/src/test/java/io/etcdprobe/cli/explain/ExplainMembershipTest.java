@@ -2,7 +2,7 @@ package io.etcdprobe.cli.explain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.core.explain.Explanation;
+import io.etcdprobe.core.incident.Explanation;
 import io.etcdprobe.export.text.Style;
 import io.etcdprobe.export.text.explain.ExplainText;
 import io.etcdprobe.logs.log.EvidenceReader;

@@ -2,7 +2,7 @@ package io.etcdprobe.cli.explain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.core.explain.Explanation;
+import io.etcdprobe.core.incident.Explanation;
 import io.etcdprobe.logs.log.EvidenceReader;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;

@@ -1,9 +1,9 @@
 package io.etcdprobe.core.alert;
 
 import io.etcdprobe.core.alert.Problem.Kind;
-import io.etcdprobe.core.explain.Assessment;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.incident.Assessment;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

@@ -3,6 +3,7 @@ package io.etcdprobe.core.alert;
 import io.etcdprobe.core.common.json.Keyed;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.incident.Incident;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -15,9 +16,24 @@ import org.jspecify.annotations.Nullable;
  * @param episodes how often it has happened in that time
  * @param report the report with only the incident's findings, its cause first
  * @param loss what the timeline shows of it; null if only findings show it
+ * @param incident the ID of its incident; null if it belongs to no single one
  */
 public record Problem(
-    Id id, Duration length, int episodes, WatchReport report, @Nullable Loss loss) {
+    Id id,
+    Duration length,
+    int episodes,
+    WatchReport report,
+    @Nullable Loss loss,
+    @Nullable String incident) {
+
+  /** Creates a problem that belongs to no single incident. */
+  public Problem(Id id, Duration length, int episodes, WatchReport report, @Nullable Loss loss) {
+    this(id, length, episodes, report, loss, null);
+  }
+
+  Problem in(Incident whole) {
+    return new Problem(id, length, episodes, report, loss, whole.id());
+  }
 
   /** The kinds of problem. The kind selects the alert. */
   public enum Kind implements Keyed {

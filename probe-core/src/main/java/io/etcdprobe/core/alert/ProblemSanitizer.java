@@ -51,7 +51,8 @@ public final class ProblemSanitizer {
         problem.length(),
         problem.episodes(),
         report.withFindings(report.findings().stream().map(ProblemSanitizer::limit).toList()),
-        problem.loss());
+        problem.loss(),
+        problem.incident());
   }
 
   private static Finding limit(Finding finding) {

@@ -1,7 +1,7 @@
 package io.etcdprobe.core.alert;
 
-import io.etcdprobe.core.explain.Assessment;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.incident.Assessment;
 import io.etcdprobe.core.member.ReadResult;
 import io.etcdprobe.core.watch.fact.RequestWait;
 import io.etcdprobe.core.watch.judge.Evaluation;

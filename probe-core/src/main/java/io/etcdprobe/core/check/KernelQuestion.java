@@ -1,12 +1,12 @@
 package io.etcdprobe.core.check;
 
 import io.etcdprobe.core.common.limit.Status;
-import io.etcdprobe.core.explain.Incident;
-import io.etcdprobe.core.explain.MemberLog;
-import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.WatchReport;
+import io.etcdprobe.core.incident.Culprit;
+import io.etcdprobe.core.incident.MemberLog;
+import io.etcdprobe.core.incident.event.TimeRange;
 import io.etcdprobe.core.kernel.KernelLog;
 import io.etcdprobe.core.kernel.KernelMessage;
 import java.time.Duration;
@@ -38,7 +38,7 @@ public record KernelQuestion(
     Supervision.Unit unit = node.unit();
     Supervision.Exit exit = unit == null ? null : unit.exit();
     Instant end = exit != null ? exit.time() : log.time().map(TimeRange::to).orElse(now);
-    Cause logged = log.exit().map(Incident.Culprit::cause).orElse(Cause.MEMBER_DOWN);
+    Cause logged = log.exit().map(Culprit::cause).orElse(Cause.MEMBER_DOWN);
     boolean blocked = node.blocked() != null;
     return new KernelQuestion(
         end,

@@ -5,9 +5,9 @@ import io.etcdprobe.core.common.stall.WaitDetail;
 import io.etcdprobe.core.common.stall.WaitReason;
 import io.etcdprobe.core.common.storage.LayerFault;
 import io.etcdprobe.core.common.text.Argument.Trusted;
-import io.etcdprobe.core.explain.Incident;
-import io.etcdprobe.core.explain.MemberLog;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.incident.Culprit;
+import io.etcdprobe.core.incident.MemberLog;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +31,7 @@ public record Supervision(@Nullable Unit unit, List<Hit> limits, @Nullable Layer
     if (unit == null || unit.state == State.RUNNING) {
       return false;
     }
-    Cause logged = log.exit().map(Incident.Culprit::cause).orElse(null);
+    Cause logged = log.exit().map(Culprit::cause).orElse(null);
     Exit exit = unit.exit;
     boolean byItself =
         exit == null

@@ -3,9 +3,9 @@ package io.etcdprobe.core.timeline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.etcdprobe.core.explain.evidence.CountedPeriods;
-import io.etcdprobe.core.explain.evidence.LoggedPeriods;
-import io.etcdprobe.core.explain.evidence.ProcessTotals;
+import io.etcdprobe.core.incident.evidence.CountedPeriods;
+import io.etcdprobe.core.incident.evidence.LoggedPeriods;
+import io.etcdprobe.core.incident.evidence.ProcessTotals;
 import io.etcdprobe.core.timeline.TrueCluster.Loss;
 import io.etcdprobe.core.timeline.TrueCluster.Step;
 import java.time.Duration;

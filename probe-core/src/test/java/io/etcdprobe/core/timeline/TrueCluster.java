@@ -1,9 +1,9 @@
 package io.etcdprobe.core.timeline;
 
-import io.etcdprobe.core.explain.event.Event;
-import io.etcdprobe.core.explain.event.EventType;
-import io.etcdprobe.core.explain.evidence.MemberCoverage;
-import io.etcdprobe.core.explain.evidence.ProcessTotals;
+import io.etcdprobe.core.incident.event.Event;
+import io.etcdprobe.core.incident.event.EventType;
+import io.etcdprobe.core.incident.evidence.MemberCoverage;
+import io.etcdprobe.core.incident.evidence.ProcessTotals;
 import io.etcdprobe.core.timeline.MemberPeriod.State;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -28,6 +28,7 @@ import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.finding.MachineReading;
 import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.MemberReport;
+import io.etcdprobe.core.finding.Nature;
 import io.etcdprobe.core.finding.Severity;
 import io.etcdprobe.core.finding.WatchReport;
 import io.etcdprobe.core.member.ApiServer;
@@ -93,7 +94,27 @@ public record ClusterChecklist(WatchReport watch, String machine) {
         .withLead(
             lead.isPresent() ? headline.title() : withoutProblem(headline, items),
             lead.map(each -> FindingImpactText.of(each, watch)).orElse(""),
-            lead.map(Finding::advice).orElseGet(this::nextWithoutProblem));
+            lead.map(this::next).orElseGet(this::nextWithoutProblem));
+  }
+
+  /** Returns the steps for the leading problem, and then for another member's own fault. */
+  private List<Step> next(Finding lead) {
+    return watch.trouble().stream()
+        .filter(each -> isFault(lead) && isFault(each))
+        .filter(each -> !each.member().equals(lead.member()) && each.cause() != lead.cause())
+        .filter(each -> !lead.advice().containsAll(each.advice()))
+        .findFirst()
+        .map(each ->
+            Step.concat(
+                List.of(Step.of("Then see to " + Step.name(each.member()) + ".")), each.advice()))
+        .map(second -> Step.concat(lead.advice(), second))
+        .orElse(lead.advice());
+  }
+
+  private static boolean isFault(Finding finding) {
+    return !finding.member().equals(Finding.CLUSTER)
+        && !finding.cause().ofCluster()
+        && !Nature.of(finding.cause()).symptom();
   }
 
   /**

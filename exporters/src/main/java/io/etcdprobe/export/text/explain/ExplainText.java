@@ -4,12 +4,12 @@ import static io.etcdprobe.export.text.explain.ScreenLayout.row;
 
 import io.etcdprobe.core.common.latency.LatencyText;
 import io.etcdprobe.core.common.text.Step;
-import io.etcdprobe.core.explain.Explanation;
-import io.etcdprobe.core.explain.Incident;
-import io.etcdprobe.core.explain.ShortDelays;
-import io.etcdprobe.core.explain.event.TimeRange;
-import io.etcdprobe.core.explain.evidence.CountedWarning;
-import io.etcdprobe.core.explain.evidence.ProcessTotals;
+import io.etcdprobe.core.incident.Explanation;
+import io.etcdprobe.core.incident.Incident;
+import io.etcdprobe.core.incident.ShortDelays;
+import io.etcdprobe.core.incident.event.TimeRange;
+import io.etcdprobe.core.incident.evidence.CountedWarning;
+import io.etcdprobe.core.incident.evidence.ProcessTotals;
 import io.etcdprobe.core.kernel.KernelLog;
 import io.etcdprobe.export.text.Page;
 import io.etcdprobe.export.text.Quantity;

@@ -1,12 +1,13 @@
 package io.etcdprobe.export.text.explain;
 
 import io.etcdprobe.core.common.text.WordList;
-import io.etcdprobe.core.explain.Explanation;
-import io.etcdprobe.core.explain.Incident;
-import io.etcdprobe.core.explain.event.Event;
-import io.etcdprobe.core.explain.event.EventType;
-import io.etcdprobe.core.explain.evidence.UnreadMember;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.incident.Culprit;
+import io.etcdprobe.core.incident.Explanation;
+import io.etcdprobe.core.incident.Incident;
+import io.etcdprobe.core.incident.event.Event;
+import io.etcdprobe.core.incident.event.EventType;
+import io.etcdprobe.core.incident.evidence.UnreadMember;
 import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.core.watch.history.RecordedFinding;
 import io.etcdprobe.export.text.FindingImpactText;
@@ -33,7 +34,7 @@ public record ImpactText(Explanation explanation, Incident incident) {
         .filter(finding -> sentences.isEmpty() && finding.impact() != null)
         .ifPresent(
             finding -> sentences.add("Reported at the time: " + FindingImpactText.of(finding)));
-    Cause cause = incident.culprit().map(Incident.Culprit::cause).orElse(null);
+    Cause cause = incident.culprit().map(Culprit::cause).orElse(null);
     if (cause == Cause.RECREATED) {
       sentences.add("The new cluster has none of the earlier keys.");
     } else if (cause == Cause.DOWN_TOGETHER) {

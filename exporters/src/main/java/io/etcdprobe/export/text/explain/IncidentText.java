@@ -7,19 +7,20 @@ import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.common.text.Where;
 import io.etcdprobe.core.common.text.Where.Role;
 import io.etcdprobe.core.common.text.WordList;
-import io.etcdprobe.core.explain.Explanation;
-import io.etcdprobe.core.explain.Incident;
-import io.etcdprobe.core.explain.Incident.Culprit;
-import io.etcdprobe.core.explain.MissingInput;
-import io.etcdprobe.core.explain.MissingInput.Kind;
-import io.etcdprobe.core.explain.Suspect;
-import io.etcdprobe.core.explain.event.Event;
-import io.etcdprobe.core.explain.event.EventText;
-import io.etcdprobe.core.explain.event.TimeRange;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Headline;
 import io.etcdprobe.core.finding.QuorumSteps;
+import io.etcdprobe.core.incident.Culprit;
+import io.etcdprobe.core.incident.Explanation;
+import io.etcdprobe.core.incident.Incident;
+import io.etcdprobe.core.incident.MissingInput;
+import io.etcdprobe.core.incident.MissingInput.Kind;
+import io.etcdprobe.core.incident.RuledOut;
+import io.etcdprobe.core.incident.Suspect;
+import io.etcdprobe.core.incident.event.Event;
+import io.etcdprobe.core.incident.event.EventText;
+import io.etcdprobe.core.incident.event.TimeRange;
 import io.etcdprobe.core.kernel.KernelLog;
 import io.etcdprobe.core.kernel.KernelMessage;
 import io.etcdprobe.core.timeline.Harm;
@@ -124,6 +125,7 @@ record IncidentText(
   void addRows() {
     layout.required(
         Priority.VERDICT, times.zoned(incident.timeWithStalls()) + length(), 2, 2, row("when"));
+    Optional.ofNullable(incident.id()).ifPresent(id -> optional(Priority.CONTEXT, "incident", id));
     Culprit culprit = incident.culprit().orElse(null);
     List<Suspect> others =
         incident.suspects().stream().filter(each -> culprit == null || !culprit.is(each)).toList();
@@ -153,6 +155,7 @@ record IncidentText(
           signs.isEmpty()
               ? IncidentSummary.events(Event.joined(incident.events()), EVIDENCE)
               : signs.stream().distinct().toList());
+      RuledOut.of(incident, explanation).ifPresent(this::ruledOut);
     }
     if (!explanation.unseen().isEmpty()) {
       optional(Priority.CONTEXT, "client", StepText.line(explanation.unseen()));
@@ -167,6 +170,17 @@ record IncidentText(
         .limit(layout.verbose() ? Long.MAX_VALUE : 1)
         .forEach(client -> optional(Priority.DETAIL, "client", client.text()));
     incident.experience().ifPresent(usual -> optional(Priority.DETAIL, "hint", usual));
+  }
+
+  private void ruledOut(RuledOut absent) {
+    optional(
+        Priority.CONTEXT,
+        "ruled out",
+        "%s in the %s of %s"
+            .formatted(
+                WordList.of(absent.signs().stream().map(each -> "no " + each).toList()),
+                absent.members().size() == 1 ? "log" : "logs",
+                WordList.of(absent.members().stream().map(layout::name).toList())));
   }
 
   /** Returns what only a sidecar's history knows about the length, or else "". */

@@ -2,7 +2,7 @@ package io.etcdprobe.export.text.explain;
 
 import io.etcdprobe.core.common.text.Where;
 import io.etcdprobe.core.common.text.WordList;
-import io.etcdprobe.core.explain.MissingInput;
+import io.etcdprobe.core.incident.MissingInput;
 import java.util.ArrayList;
 import java.util.List;
 

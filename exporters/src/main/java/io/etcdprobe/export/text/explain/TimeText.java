@@ -1,9 +1,9 @@
 package io.etcdprobe.export.text.explain;
 
-import io.etcdprobe.core.explain.event.Event;
-import io.etcdprobe.core.explain.event.EventType;
-import io.etcdprobe.core.explain.event.LineOrder;
-import io.etcdprobe.core.explain.event.TimeRange;
+import io.etcdprobe.core.incident.event.Event;
+import io.etcdprobe.core.incident.event.EventType;
+import io.etcdprobe.core.incident.event.LineOrder;
+import io.etcdprobe.core.incident.event.TimeRange;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;

@@ -1,13 +1,13 @@
 package io.etcdprobe.export.text.explain;
 
 import io.etcdprobe.core.common.latency.LatencyText;
-import io.etcdprobe.core.explain.Explanation;
-import io.etcdprobe.core.explain.Incident;
-import io.etcdprobe.core.explain.event.Event;
-import io.etcdprobe.core.explain.event.EventText;
-import io.etcdprobe.core.explain.evidence.MemberCoverage;
-import io.etcdprobe.core.explain.evidence.SourceFacts;
-import io.etcdprobe.core.explain.evidence.UnreadMember;
+import io.etcdprobe.core.incident.Explanation;
+import io.etcdprobe.core.incident.Incident;
+import io.etcdprobe.core.incident.event.Event;
+import io.etcdprobe.core.incident.event.EventText;
+import io.etcdprobe.core.incident.evidence.MemberCoverage;
+import io.etcdprobe.core.incident.evidence.SourceFacts;
+import io.etcdprobe.core.incident.evidence.UnreadMember;
 import io.etcdprobe.export.text.CulpritText;
 import io.etcdprobe.export.text.Page;
 import io.etcdprobe.export.text.Quantity;

@@ -92,7 +92,9 @@ public final class WhyText {
   private static String outcome(Evaluation.Fired fired, Evaluation evaluation) {
     Evaluation.Explained explained = fired.explained();
     if (explained != null) {
-      return "an effect of " + (explained.recent() ? "the recent finding " : "") + name(explained.by());
+      return "an effect of "
+          + (explained.recent() ? "the recent finding " : "")
+          + name(explained.by());
     }
     Suspicion suspicion = fired.suspicion();
     return evaluation.findings().stream()

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.check.CheckReport;
 import io.etcdprobe.core.check.KernelQuestion;
+import io.etcdprobe.core.check.NodeFacts;
+import io.etcdprobe.core.check.NodeVerdict;
+import io.etcdprobe.core.check.Supervision;
+import io.etcdprobe.core.common.installation.Installation;
 import io.etcdprobe.core.common.json.Tool;
 import io.etcdprobe.core.common.text.Step;
 import io.etcdprobe.core.finding.Cause;
@@ -44,8 +48,17 @@ class NodeStepsTest {
 
   private static CheckReport afterKill(Finding... findings) {
     CheckReport report = new ClusterChecklist(watch(findings)).report(Tool.version("1"), "");
-    return new KernelText(report, KernelQuestion.of(report, "m1").orElseThrow(), List.of())
-        .with(new KernelLog("m1", List.of(KILL), null));
+    NodeFacts facts =
+        new NodeFacts(
+            Installation.UNKNOWN,
+            report.time(),
+            new Supervision(null, List.of(), null),
+            null,
+            null,
+            null,
+            KernelQuestion.of(report, "m1").orElseThrow(),
+            new KernelLog("m1", List.of(KILL), null));
+    return new NodeText(report, facts, NodeVerdict.of(report, facts)).report();
   }
 
   @Test

@@ -2,15 +2,15 @@ package io.etcdprobe.export.text.explain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.core.explain.Confidence;
-import io.etcdprobe.core.explain.Explanation;
-import io.etcdprobe.core.explain.HistoryCoverage;
-import io.etcdprobe.core.explain.Incident;
-import io.etcdprobe.core.explain.ShortDelays;
-import io.etcdprobe.core.explain.Suspect;
-import io.etcdprobe.core.explain.event.TimeRange;
-import io.etcdprobe.core.explain.evidence.SourceFacts;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.incident.Confidence;
+import io.etcdprobe.core.incident.Explanation;
+import io.etcdprobe.core.incident.HistoryCoverage;
+import io.etcdprobe.core.incident.Incident;
+import io.etcdprobe.core.incident.ShortDelays;
+import io.etcdprobe.core.incident.Suspect;
+import io.etcdprobe.core.incident.event.TimeRange;
+import io.etcdprobe.core.incident.evidence.SourceFacts;
 import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.export.Explanations;
 import io.etcdprobe.export.Golden;

@@ -1,10 +1,10 @@
 package io.etcdprobe.lab.night.score;
 
 import io.etcdprobe.core.common.json.Json;
-import io.etcdprobe.core.explain.Assessment;
-import io.etcdprobe.core.explain.Incident;
-import io.etcdprobe.core.explain.Suspect;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.incident.Assessment;
+import io.etcdprobe.core.incident.Incident;
+import io.etcdprobe.core.incident.Suspect;
 import io.etcdprobe.core.watch.history.History;
 import io.etcdprobe.lab.night.Entry;
 import java.time.Instant;

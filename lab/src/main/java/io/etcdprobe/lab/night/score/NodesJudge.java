@@ -1,7 +1,7 @@
 package io.etcdprobe.lab.night.score;
 
-import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.finding.Cause;
+import io.etcdprobe.core.incident.Incident;
 import io.etcdprobe.lab.campaign.Answer;
 import io.etcdprobe.lab.night.Entry;
 import java.time.Duration;

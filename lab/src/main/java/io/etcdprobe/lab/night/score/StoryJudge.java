@@ -1,8 +1,9 @@
 package io.etcdprobe.lab.night.score;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.etcdprobe.core.explain.Incident;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.incident.Culprit;
+import io.etcdprobe.core.incident.Incident;
 import io.etcdprobe.core.timeline.Harm;
 import io.etcdprobe.lab.campaign.Answer;
 import io.etcdprobe.lab.night.Entry;
@@ -109,7 +110,7 @@ final class StoryJudge {
         "page",
         IncidentJudge.blame(night, incident).span(),
         harm == null ? "none" : harm.kind().key(),
-        incident.culprit().map(Incident.Culprit::member).orElse(Finding.CLUSTER));
+        incident.culprit().map(Culprit::member).orElse(Finding.CLUSTER));
   }
 
   /** Returns the warnings with a time in a command's last answer. */

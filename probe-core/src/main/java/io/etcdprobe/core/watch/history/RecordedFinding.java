@@ -319,7 +319,9 @@ public record RecordedFinding(Finding finding, Instant from, Instant to) {
   public Nature nature() {
     // A silent host shows no reason, and connections that back off are what a cut has left.
     boolean symptom = hostSilent() || Measure.BACKOFF_SECONDS.isIn(finding.evidence());
-    return background() ? Nature.RISK : symptom ? Nature.SLOWNESS : Nature.whileRunning(finding.cause());
+    return background()
+        ? Nature.RISK
+        : symptom ? Nature.SLOWNESS : Nature.whileRunning(finding.cause());
   }
 
   /** Returns whether this is steal or CPU pressure, which can go on beside anything else. */

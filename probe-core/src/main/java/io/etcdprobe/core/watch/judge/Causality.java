@@ -1,22 +1,22 @@
 package io.etcdprobe.core.watch.judge;
 
-import java.util.Comparator;
 import io.etcdprobe.core.common.limit.Ranked;
-import java.util.stream.Stream;
-import io.etcdprobe.core.watch.window.MemberWindow;
-import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.Nature;
 import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.rule.Suspicion;
+import io.etcdprobe.core.watch.window.MemberWindow;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Says whether one problem can be the reason for another at the same moment (decision 0105). It
- * knows a cause only by its {@link Nature}. The reason must be in an earlier {@link Layer}, be large
- * enough, and reach the other problem's member.
+ * knows a cause only by its {@link Nature}. The reason must be in an earlier {@link Layer}, be
+ * large enough, and reach the other problem's member.
  */
 final class Causality {
 
@@ -36,7 +36,8 @@ final class Causality {
     if (cause.member().equals(effect.member()) && alike(cause, effect)) {
       return cause.cause() != effect.cause() && DESCRIBES_BETTER.compare(cause, effect) > 0;
     }
-    return seenThrough(cause, effect, facts) || (precedes(cause, effect) && reaches(cause, effect, facts));
+    return seenThrough(cause, effect, facts)
+        || (precedes(cause, effect) && reaches(cause, effect, facts));
   }
 
   /**
@@ -68,11 +69,14 @@ final class Causality {
         || (nature(one) == nature(other) && (nature(one) == Nature.DISK || layer == Layer.REFUSAL));
   }
 
-  /** A note excuses a warning only if it is planned work, or the warning is about a few requests. */
+  /**
+   * A note excuses a warning only if it is planned work, or the warning is about a few requests.
+   */
   private static boolean largeEnough(Suspicion cause, Suspicion effect) {
     return switch (effect.severity()) {
       // Load causes a little pressure itself.
-      case INFO -> cause.severity() != Severity.INFO || planned(cause) || nature(effect) != Nature.LOAD;
+      case INFO ->
+          cause.severity() != Severity.INFO || planned(cause) || nature(effect) != Nature.LOAD;
       case WARNING ->
           cause.severity() != Severity.INFO
               || planned(cause)
@@ -142,7 +146,9 @@ final class Causality {
     long waited = Evidence.timed(evidence) ? Evidence.waitNanos(evidence) : Long.MAX_VALUE;
     return (nature(link).ofPath() || nature(link) == Nature.SPARE_LINK)
         && Layer.of(link).leadsTo(Layer.of(effect))
-        && (ofCluster(link) || link.member().equals(effect.member()) || isLocal(link.member(), facts))
+        && (ofCluster(link)
+            || link.member().equals(effect.member())
+            || isLocal(link.member(), facts))
         && !effect.measured()
         && (nature(effect).symptom() || nature(effect) == Nature.EXIT)
         // The member itself counts late heartbeats, so no link explains them.

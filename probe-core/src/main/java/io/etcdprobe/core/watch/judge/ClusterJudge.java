@@ -1,9 +1,9 @@
 package io.etcdprobe.core.watch.judge;
 
-import io.etcdprobe.core.finding.Nature;
 import io.etcdprobe.core.finding.Cause;
 import io.etcdprobe.core.finding.Evidence;
 import io.etcdprobe.core.finding.Finding;
+import io.etcdprobe.core.finding.Nature;
 import io.etcdprobe.core.watch.Thresholds;
 import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.watch.judge.Evaluation.Fired;
@@ -18,7 +18,8 @@ import java.util.Set;
 
 /**
  * Turns the data that the probe has read from one cluster into findings. It derives the {@link
- * Facts} and runs the diagnosis rules. It drops the {@link Effects} of other problems. It then tracks the remaining problems over time.
+ * Facts} and runs the diagnosis rules. It drops the {@link Effects} of other problems. It then
+ * tracks the remaining problems over time.
  *
  * <p>This class is used both for a live watch and for the replay of a recording. It is not
  * thread-safe.
@@ -156,13 +157,18 @@ public final class ClusterJudge {
   }
 
   /**
-   * Runs all diagnosis rules and collects the problems that they suspect. A problem is marked if another problem explains it.
+   * Runs all diagnosis rules and collects the problems that they suspect. A problem is marked if
+   * another problem explains it.
    *
    * @param open the findings that are being reported
    * @param ended the findings that have ended recently
    */
   static List<Fired> fire(
-      List<Rule> rules, Facts facts, List<Suspicion> open, List<Suspicion> ended, Runnable between) {
+      List<Rule> rules,
+      Facts facts,
+      List<Suspicion> open,
+      List<Suspicion> ended,
+      Runnable between) {
     List<Fired> fired = new ArrayList<>();
     for (Rule rule : rules) {
       between.run();

@@ -1,10 +1,10 @@
 package io.etcdprobe.core.watch.judge;
 
-import io.etcdprobe.core.watch.fact.HarmedRequests;
-import io.etcdprobe.core.watch.fact.Facts;
 import io.etcdprobe.core.finding.Finding;
 import io.etcdprobe.core.finding.Measure;
 import io.etcdprobe.core.finding.Severity;
+import io.etcdprobe.core.watch.fact.Facts;
+import io.etcdprobe.core.watch.fact.HarmedRequests;
 import io.etcdprobe.core.watch.judge.Evaluation.Explained;
 import io.etcdprobe.core.watch.rule.Suspicion;
 import java.util.Comparator;
@@ -16,9 +16,9 @@ import java.util.stream.Stream;
  * Finds the suspicions of one evaluation that are only effects of others, so that nothing milder
  * ends something worse.
  *
- * <p>A warning that is already reported, or whose member's requests are being harmed, gives way only
- * to a finding that takes over its severity. So a note such as a compaction, or a cause that has
- * ended, excuses only what is new and harmless.
+ * <p>A warning that is already reported, or whose member's requests are being harmed, gives way
+ * only to a finding that takes over its severity. So a note such as a compaction, or a cause that
+ * has ended, excuses only what is new and harmless.
  *
  * @param present what the rules suspect now
  * @param open what is being reported
@@ -44,7 +44,8 @@ record Effects(List<Suspicion> present, List<Suspicion> open, List<Suspicion> en
     List<Suspicion> longer = Stream.concat(path.stream(), Stream.of(effect)).toList();
     return Stream.concat(
             present.stream()
-                .filter(cause -> !longer.contains(cause) && Causality.explains(cause, effect, facts))
+                .filter(
+                    cause -> !longer.contains(cause) && Causality.explains(cause, effect, facts))
                 .map(cause -> new Explained(cause, false)),
             Stream.concat(ended.stream(), open.stream())
                 .filter(cause -> Causality.explainsAfterward(cause, effect, facts))
@@ -64,7 +65,9 @@ record Effects(List<Suspicion> present, List<Suspicion> open, List<Suspicion> en
         .anyMatch(member -> HarmedRequests.justNow(member, facts));
   }
 
-  /** Returns whether a cause, or what explains it in turn, is reported as severely as the effect. */
+  /**
+   * Returns whether a cause, or what explains it in turn, is reported as severely as the effect.
+   */
   private boolean takesOver(Explained match, Suspicion effect, List<Suspicion> path) {
     Suspicion cause = match.by();
     if (match.recent()) {

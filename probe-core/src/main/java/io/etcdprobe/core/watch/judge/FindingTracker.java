@@ -139,7 +139,10 @@ public final class FindingTracker {
   }
 
   private static List<Suspicion> problems(Map<Key, State> states) {
-    return states.values().stream().filter(each -> each.reported).map(each -> each.suspicion).toList();
+    return states.values().stream()
+        .filter(each -> each.reported)
+        .map(each -> each.suspicion)
+        .toList();
   }
 
   /**

@@ -2,8 +2,8 @@ package io.etcdprobe.core.watch.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.etcdprobe.core.explain.Assessment;
-import io.etcdprobe.core.explain.Incident;
+import io.etcdprobe.core.incident.Assessment;
+import io.etcdprobe.core.incident.Incident;
 import io.etcdprobe.core.member.ReadError;
 import io.etcdprobe.core.timeline.Availability;
 import io.etcdprobe.core.timeline.MemberPeriod;

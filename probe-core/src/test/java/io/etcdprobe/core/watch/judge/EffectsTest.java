@@ -1,6 +1,5 @@
 package io.etcdprobe.core.watch.judge;
 
-import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcdprobe.core.finding.Cause;
@@ -17,6 +16,7 @@ import io.etcdprobe.testing.Sweep;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -78,8 +78,8 @@ class EffectsTest {
   }
 
   /**
-   * A suspected problem is hidden when another problem explains it. If two problems
-   * hid each other, both would disappear. An unhealthy cluster would then be reported as healthy.
+   * A suspected problem is hidden when another problem explains it. If two problems hid each other,
+   * both would disappear. An unhealthy cluster would then be reported as healthy.
    */
   @Test
   void twoSuspectedProblemsNeverHideEachOther() {
@@ -191,7 +191,9 @@ class EffectsTest {
   @MethodSource("causes")
   void nothingMakesAReportedOrHarmfulProblemMilder(Cause kind) {
     for (Suspicion effect :
-        ALL.stream().filter(each -> each.cause() == kind && each.severity() != Severity.INFO).toList()) {
+        ALL.stream()
+            .filter(each -> each.cause() == kind && each.severity() != Severity.INFO)
+            .toList()) {
       for (Suspicion cause : ALL.stream().filter(each -> explains(each, effect)).toList()) {
         List<Suspicion> open = List.of(effect);
         List<Suspicion> ended = List.of(cause);

@@ -1,5 +1,0 @@
-/** Events from logs and metrics, and a store that keeps a limited number of them. */
-@NullMarked
-package io.etcdprobe.core.explain.event;
-
-import org.jspecify.annotations.NullMarked;

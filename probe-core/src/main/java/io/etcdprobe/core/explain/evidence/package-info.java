@@ -1,8 +1,0 @@
-/**
- * Describes the logs and metrics that {@code explain} read. This includes which members and times
- * they cover, their counter totals, and the errors in them.
- */
-@NullMarked
-package io.etcdprobe.core.explain.evidence;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Groups events into claims and ranks the causes of each claim. The entry point is {@link
- * io.etcdprobe.core.explain.scoring.IncidentFinder}.
- */
-@NullMarked
-package io.etcdprobe.core.explain.scoring;
-
-import org.jspecify.annotations.NullMarked;
