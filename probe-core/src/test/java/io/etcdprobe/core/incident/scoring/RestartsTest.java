@@ -25,14 +25,14 @@ class RestartsTest {
    * Adds the log events of all members for one restart. The member is stopped by a signal and then
    * started again.
    */
-  private void restart(String member, double stop, double start) {
-    story.then(stop, member, EventType.STOPPED).within(stop, start, member, EventType.STARTED);
-    for (String peer : MEMBERS) {
-      if (!peer.equals(member)) {
+  private void restart(String stopped, double stop, double start) {
+    story.then(stop, stopped, EventType.STOPPED).within(stop, start, stopped, EventType.STARTED);
+    for (String witness : MEMBERS) {
+      if (!witness.equals(stopped)) {
         story
-            .quoted(stop, peer, EventType.CONNECTION_CLOSED, member, "EOF")
-            .then(stop, peer, EventType.PEER_INACTIVE, member)
-            .then(start, peer, EventType.PEER_ACTIVE, member);
+            .quoted(stop, witness, EventType.CONNECTION_CLOSED, stopped, "EOF")
+            .then(stop, witness, EventType.PEER_INACTIVE, stopped)
+            .then(start, witness, EventType.PEER_ACTIVE, stopped);
       }
     }
   }
