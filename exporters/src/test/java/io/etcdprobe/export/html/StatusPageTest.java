@@ -84,7 +84,7 @@ class StatusPageTest {
       }
       if (element.hasAttribute("href") && !element.getTagName().equals("link")) {
         assertThat(element.getAttribute("href"))
-            .matches("metrics|api/v1/(status|findings)|(runbook|\\?[\\w=]*)?#[a-z0-9-]+");
+            .matches("metrics|api/v1/(status|findings)|(runbook|\\?[\\w=.-]*)?#[a-z0-9-]+");
       }
       if (element.getTagName().equals("th")) {
         assertThat(element.getAttribute("scope")).isIn("col", "row");

@@ -71,6 +71,18 @@ class NodeStepsTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"m3, MEMBER_DOWN, true", "m3, REQUESTS_FAIL, false", "m2, MEMBER_DOWN, false"})
+  void givesStepsForASecondFaultButNotForAnEffect(String member, Cause cause, boolean second) {
+    WatchReport both =
+        watch(finding("m2", Cause.DISK_STALL, LIFT), finding(member, cause, READ_LOG));
+
+    List<Step> next = new ClusterChecklist(both).report(Tool.version("1"), "").next();
+
+    assertThat(next).startsWith(LIFT);
+    assertThat(next.contains(READ_LOG)).isEqualTo(second);
+  }
+
+  @ParameterizedTest
   @CsvSource({"m3, MEMBER_DOWN", "m1, CERTIFICATE", "m1, NOT_SERVING"})
   void quotesNoKillBesideAProblemThatItCannotExplain(String member, Cause cause) {
     assertThat(afterKill(finding(member, cause)).items())
