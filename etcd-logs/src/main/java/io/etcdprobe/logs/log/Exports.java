@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Recognizes files that have etcd's log, but not as one log line per line. Reading only a part of
- * such a file could hide an incident, so the user is told how to convert it.
+ * such a file could hide an incident, so it is read as an export, or the user is told.
  */
 final class Exports {
 
@@ -57,16 +57,47 @@ final class Exports {
   /** A line of this length may be a list of entries. Most single entries are much shorter. */
   private static final int LONG_LINE = 2048;
 
-  /** The jq arguments that print the messages in JSON of any shape. */
-  private static final String ALL_MESSAGES =
-      "-rc 'def f: select(.msg? // .message?) // (.[]? | f) // select(strings | test(\"\\\\s\"));"
-          + " f'";
+  /** A spreadsheet may put a title or the name of the separator above the header. */
+  private static final int LINES_ABOVE_HEADER = 3;
+
+  /**
+   * The form of an export.
+   *
+   * @param separator the separator of a CSV file
+   * @param header the number of lines above its header
+   */
+  record Form(boolean csv, char separator, int header) {}
 
   private Exports() {}
 
+  /** Returns the form of a log store's export, from its start, or null for any other file. */
+  static @Nullable Form form(String head) {
+    List<String> lines = head.lines().limit(LINES_ABOVE_HEADER + 1).toList();
+    for (int i = 0; i < lines.size() && !LOG.matcher(lines.get(i)).find(); i++) {
+      String line = lines.get(i);
+      List<String> columns = List.of(line.replace("\"", "").split(" *[,;\t] *", -1));
+      if (columns.stream().allMatch(each -> each.isEmpty() || COLUMN.matcher(each).matches())
+          && columns.stream().map(JsonWrapper::key).anyMatch(JsonWrapper.MESSAGE::contains)
+          && (head.contains("etcd") || hasUnreadEntries(head, 0) || LOG.matcher(head).find())) {
+        return new Form(true, line.contains("\t") ? '\t' : line.contains(";") ? ';' : ',', i);
+      }
+    }
+    boolean document = DOCUMENT.matcher(head).lookingAt();
+    String json = document ? head : head.startsWith("{") ? lines.getFirst() : "";
+    Matcher log = LOG.matcher(json);
+    Matcher message = MESSAGE.matcher(json);
+    int first = log.find() ? log.start() : message.find() ? message.start() : -1;
+    // The output of "kubectl cluster-info dump" starts with JSON, and has plain logs after it.
+    boolean export =
+        first >= 0
+            && !json.substring(0, first).contains("\"NodeList\"")
+            && (document || RECORDS.matcher(json).region(0, first).find());
+    return export ? new Form(false, ',', 0) : null;
+  }
+
   /**
    * Returns whether a line has entries of etcd's log that were not read. This finds the exports
-   * that {@link #advice(String)} does not recognize by their start.
+   * that {@link #form} does not recognize by their start.
    *
    * @param read the number of records that were read from the line
    */
@@ -90,56 +121,6 @@ final class Exports {
         && (TIME.matcher(line).find()
             || (!PROSE.matcher(line).region(0, message.start()).find()
                 && TIME.matcher(head).find()));
-  }
-
-  /**
-   * Returns what to do with a file that has {@linkplain #hasUnreadEntries unread entries} in a
-   * line.
-   */
-  static String adviceForLine(long number) {
-    return "has etcd messages in an unsupported form (line "
-        + number
-        + "). Export them as JSON, and extract them with: "
-        + command("jq " + ALL_MESSAGES);
-  }
-
-  private static String command(String filter) {
-    return "zcat -f FILE | " + filter + " > FILE.log";
-  }
-
-  /**
-   * Returns what to do with a JSON or CSV export of a log store, or null for any other file.
-   *
-   * @param head the start of the file
-   */
-  static @Nullable String advice(String head) {
-    String first = head.lines().findFirst().orElse("");
-    List<String> columns = List.of(first.replace("\"", "").split("[,;\t]", -1));
-    if (columns.stream().allMatch(COLUMN.asMatchPredicate())
-        && columns.stream().map(JsonWrapper::key).anyMatch(JsonWrapper.MESSAGE::contains)
-        && (head.contains("etcd") || hasUnreadEntries(head, 0) || LOG.matcher(head).find())) {
-      String separator = first.contains("\t") ? "\\t" : first.contains(";") ? ";" : ",";
-      return "is a CSV export, which is not supported. Convert it with: "
-          + command(
-              "python3 -c 'import csv,json,sys;[print(json.dumps(r)) for r in"
-                  + " csv.DictReader(sys.stdin,delimiter=\""
-                  + separator
-                  + "\")]'");
-    }
-    boolean document = DOCUMENT.matcher(head).lookingAt();
-    String json = document ? head : first.startsWith("{") ? first : "";
-    Matcher log = LOG.matcher(json);
-    // The output of "kubectl cluster-info dump" starts with JSON, and has plain logs after it.
-    if (!log.find() || json.substring(0, log.start()).contains("\"NodeList\"")) {
-      return null;
-    }
-    boolean records = RECORDS.matcher(json).region(0, log.start()).find();
-    String filter =
-        json.stripLeading().startsWith("[") ? "-c '.[]'" : records ? ALL_MESSAGES : "-c .";
-    return document || records
-        ? "is a JSON export, which is not supported. Extract its messages with: "
-            + command("jq " + filter)
-        : null;
   }
 
   /** Returns whether the start of a file has log lines that were wrapped, joined or cut off. */

@@ -34,7 +34,7 @@ enum FileType {
       Pattern.compile(
           "\\s*[\\[{].*\"(metric\"\\s*:\\s*\\{\\s*\"__name__\"\\s*:\\s*\"etcd_|resultType\"\\s*:\\s*\"matrix)");
   private static final Pattern SAMPLE =
-      Pattern.compile("[a-zA-Z_:][\\w:]*(\\{[^\\n]*\\})? [-+0-9.eENaIinf]+( [0-9.]+)?( # .*)?");
+      Pattern.compile("\\s*[a-zA-Z_:][\\w:]*(\\{[^\\n]*\\})? [-+0-9.eENaIinf]+( [0-9.]+)?( # .*)?");
 
   /**
    * Matches the start of the JSON output of {@code disk}, {@code preflight} and other etcd-probe

@@ -146,6 +146,7 @@ public final class LogReader {
     private long understood;
     private long omitted;
     private long firstUnread;
+    private long firstUntimed;
     private boolean timeless;
     private boolean ofProbe;
 
@@ -172,10 +173,15 @@ public final class LogReader {
     /**
      * Reads the log to its end and leaves the stream open.
      *
+     * @param export the form of the file if it is an export of a log store; otherwise null
      * @throws IOException if the stream fails. Events from earlier lines are kept.
      */
-    void read(InputStream in) throws IOException {
-      splitter.read(in, this::line, this::skip);
+    void read(InputStream in, Exports.@Nullable Form export) throws IOException {
+      if (export == null) {
+        splitter.read(in, this::line, this::skip);
+      } else {
+        new ExportedLines(this::line).read(in, export);
+      }
       streams.endFile();
       understood += (foreign.end() ? 1 : 0) + starts.end();
       if (etcdFormatLines == 0
@@ -233,10 +239,15 @@ public final class LogReader {
 
     /** Describes the entries of etcd that could not be read, or returns null if there are none. */
     @Nullable String unread() {
+      if (firstUntimed > 0) {
+        return "has lines of etcd whose time cannot be read (line %d). For a journal, use journalctl -o short-iso"
+            .formatted(firstUntimed);
+      }
       if (firstUnread > 0) {
         return starts.bare()
             ? "has lines without their times. Export the journal again without -o cat"
-            : Exports.adviceForLine(firstUnread);
+            : "has etcd messages in a form that cannot be read (line %d). Pass the original log, or export it as CSV or JSON"
+                .formatted(firstUnread);
       }
       return omitted == 0
           ? null
@@ -283,7 +294,8 @@ public final class LogReader {
       return errors.onlyFailedChecks();
     }
 
-    private void line(String line) {
+    private void line(String raw) {
+      String line = PlainLine.of(raw);
       number++;
       if (splits.isRest(line)) {
         return;
@@ -303,11 +315,28 @@ public final class LogReader {
                   : 0;
         }
       }
+      if (firstUntimed == 0 && lacksTime(line, records)) {
+        firstUntimed = number;
+      }
       if (firstUnread == 0
           && hasUnread(line, read)
           && records.stream().noneMatch(LogRecord::mayQuoteEntries)) {
         firstUnread = number;
       }
+    }
+
+    /** Returns whether a line has etcd's tag or is in a member's log, and its time was not read. */
+    private boolean lacksTime(String line, List<LogRecord> records) {
+      if (records.isEmpty() || streams.program() == Program.OTHER) {
+        return false;
+      }
+      LogRecord record = records.getFirst();
+      return switch (record.format()) {
+        case OTHER ->
+            record.message().equals(line) && SyslogHeader.hasUnreadableTime(line, file.times());
+        case PROBE -> false;
+        default -> record.time() == null && (fromMember || record.isRecognized());
+      };
     }
 
     private void skip(String rest) {

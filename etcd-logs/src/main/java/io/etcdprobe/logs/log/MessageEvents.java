@@ -263,7 +263,9 @@ final class MessageEvents {
     if (!(took >= TRACED_SECONDS)) {
       return;
     }
-    boolean read = own.message().endsWith("] range");
+    // Before etcd 3.7, the operation ends the message.
+    String operation = own.lastWord("] ") + own.field("operation");
+    boolean read = operation.equals("range");
     // With a high --warning-apply-duration, the trace is all that a slow read leaves.
     if (read && took >= HARMFUL_SECONDS && !line.writer().warnsOfRequests(line.at())) {
       line.took(EventType.SLOW_REQUEST, "", took);
@@ -274,7 +276,7 @@ final class MessageEvents {
       }
       return;
     }
-    boolean loop = own.message().endsWith("] linearizableReadLoop");
+    boolean loop = operation.equals("linearizableReadLoop");
     double raft = own.step(loop ? "'read index received" : "'process raft request");
     if (raft > took / 2) {
       line.took(EventType.RAFT_WAIT, "", took);

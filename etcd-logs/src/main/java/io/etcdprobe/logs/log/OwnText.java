@@ -179,7 +179,7 @@ final class OwnText {
   /** Returns whether the line's request is a login. Its type stands before any key. */
   boolean isLogin() {
     String request = isZap() ? record.field("request") : record.message();
-    int login = request.indexOf("authenticate:<");
+    int login = Math.max(request.indexOf("authenticate:<"), request.indexOf("authenticate:{"));
     return login >= 0 && request.lastIndexOf("key:", login) < 0;
   }
 

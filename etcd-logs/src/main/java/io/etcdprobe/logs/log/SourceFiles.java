@@ -346,16 +346,13 @@ final class SourceFiles {
   private SourceFacts log(InputStream in, String head, String name, String path) {
     // The etcd data is still complete if only a manifest or another program's log is damaged.
     boolean needed = LogName.of(path).program() != Program.OTHER;
-    String export = needed ? Exports.advice(head) : null;
-    if (export != null) {
-      return refuse(name, export);
-    }
+    Exports.Form export = needed ? Exports.form(head) : null;
     EventLines saved = histories.eventLines();
     LogReader.Reading log = logs.start(head, name, path, saved);
     String problem = null;
     try {
-      log.read(in);
-      if ((log.understood() > 0 || !isNested()) && log.hasBrokenLines()) {
+      log.read(in, export);
+      if (export == null && (log.understood() > 0 || !isNested()) && log.hasBrokenLines()) {
         problem = "has lines that are wrapped or cut off. Pass the original log";
       }
     } catch (IOException cut) {

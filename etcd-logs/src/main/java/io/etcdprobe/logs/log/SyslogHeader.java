@@ -17,6 +17,12 @@ final class SyslogHeader {
   /** Matches the name of etcd itself. Some distributions named the binary etcd2. */
   private static final Pattern ETCD = Pattern.compile("(?:^| )etcd\\d?[\\[:]");
 
+  /** Matches a time of day, or the seconds since the boot. */
+  private static final Pattern CLOCK = Pattern.compile("\\d:\\d\\d:\\d|\\d\\.\\d{6}");
+
+  /** The longest time and host name before a tag. */
+  private static final int LONGEST_START = 120;
+
   private SyslogHeader() {}
 
   /**
@@ -57,6 +63,15 @@ final class SyslogHeader {
     // package name in etcd 3.4 logs. The package name comes directly after the time or the host.
     return !line.startsWith("etcdserver: ", at)
         || (at > 1 && (Character.isDigit(line.charAt(at - 2)) || line.charAt(at - 2) == 'Z'));
+  }
+
+  /** Returns whether a line has etcd's tag after something that is not a time that we can read. */
+  static boolean hasUnreadableTime(String line, TimestampParser times) {
+    int tag = line.indexOf(" etcd[", 0, Math.min(line.length(), LONGEST_START));
+    return tag > 0
+        && line.startsWith("]: ", TimestampParser.skipDigits(line, tag + " etcd[".length()))
+        && CLOCK.matcher(line).region(0, tag).find()
+        && times.first(line.substring(0, tag)) == null;
   }
 
   /** Returns whether the header is from etcd itself rather than a program with etcd in its name. */

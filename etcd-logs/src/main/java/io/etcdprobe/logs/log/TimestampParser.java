@@ -6,6 +6,9 @@ import java.time.YearMonth;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +35,37 @@ final class TimestampParser {
 
   private static final List<String> MONTHS =
       List.of("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec");
+
+  /** Matches the name of a zone, or the offset that stands for a zone without one. */
+  private static final Pattern ZONE =
+      Pattern.compile(" ([A-Z]{3,4}|([+-][01]\\d(?:[0-4][05])?))(?![\\w.-])");
+
+  /** The names with one meaning. CST, CDT, IST, BST and PST have several. */
+  private static final Map<String, String> ZONES =
+      Map.ofEntries(
+          Map.entry("UTC", "Z"),
+          Map.entry("GMT", "Z"),
+          Map.entry("WET", "Z"),
+          Map.entry("WEST", "+01"),
+          Map.entry("CET", "+01"),
+          Map.entry("CEST", "+02"),
+          Map.entry("EET", "+02"),
+          Map.entry("EEST", "+03"),
+          Map.entry("MSK", "+03"),
+          Map.entry("SAST", "+02"),
+          Map.entry("HKT", "+08"),
+          Map.entry("JST", "+09"),
+          Map.entry("KST", "+09"),
+          Map.entry("AWST", "+08"),
+          Map.entry("AEST", "+10"),
+          Map.entry("AEDT", "+11"),
+          Map.entry("NZST", "+12"),
+          Map.entry("NZDT", "+13"),
+          Map.entry("EST", "-05"),
+          Map.entry("EDT", "-04"),
+          Map.entry("MST", "-07"),
+          Map.entry("MDT", "-06"),
+          Map.entry("PDT", "-07"));
 
   private final ZoneId zone;
 
@@ -145,8 +179,13 @@ final class TimestampParser {
 
   /** Parses a zone. {@code journalctl -o short-full} writes its name. */
   private static @Nullable ZoneOffset offset(String text, int at) {
-    if (text.startsWith("Z", at) || text.startsWith(" UTC", at)) {
+    if (text.startsWith("Z", at)) {
       return ZoneOffset.UTC;
+    }
+    if (text.startsWith(" ", at)) {
+      Matcher name = ZONE.matcher(text).region(at, text.length());
+      String offset = name.lookingAt() ? ZONES.getOrDefault(name.group(1), name.group(2)) : null;
+      return offset == null ? null : ZoneOffset.of(offset);
     }
     if (!text.startsWith("+", at) && !text.startsWith("-", at)) {
       return null;

@@ -60,7 +60,8 @@ public final class SavedPage {
     LineReader lines = new LineReader(in);
     while (lines.next()) {
       try {
-        if (!line(new String(lines.bytes(), 0, lines.length(), StandardCharsets.UTF_8))) {
+        if (!line(
+            new String(lines.bytes(), 0, lines.length(), StandardCharsets.UTF_8).stripLeading())) {
           return false;
         }
       } catch (MalformedException malformed) {

@@ -91,7 +91,7 @@ public final class LogScrubber {
    * Matches a step of a trace. Its fields stand between its name and its duration, and are dropped.
    */
   private static final Pattern STEP =
-      Pattern.compile("(trace\\[\\d+] '[a-z -]+' ).*(\\(duration: [\\w.µ]+\\))");
+      Pattern.compile("((?:trace\\[\\d+] )?'[a-z -]+' ).*(\\(duration: [\\w.µ]+\\))");
 
   private static final Pattern SCRIPT = Pattern.compile("etcd [\\d:.]+ +[A-Z]+ *==> ");
   private static final Pattern COLOR = Pattern.compile("\u001b\\[[0-9;]*m");

@@ -17,12 +17,12 @@ final class RequestScrubber {
 
   private static final Pattern TOKEN =
       Pattern.compile(
-          "\\bkey:\"(?<key>%1$s)\"?(?: range_end:\"(?<end>%1$s)\"?)?".formatted(QUOTED)
+          "\\bkey:\"(?<key>%1$s)\"?(?: ++range_end:\"(?<end>%1$s)\"?)?".formatted(QUOTED)
               // etcd prints the name and token of a login without quotes.
-              + "|(?<login>\\b(?:authenticate|auth_\\w+):<).*"
-              + "|(?<field>\\w++):(?:\"%s\"?|(?<open>[<\\[])|(?<value>[^\\s<>\\]]*))"
+              + "|(?<login>\\b(?:authenticate|auth_\\w+):[<{]).*"
+              + "|(?<field>\\w++):(?:\"%s\"?|(?<open>[<{\\[])|(?<value>[^\\s<>{}\\]]*))"
                   .formatted(QUOTED)
-              + "|(?<close>[>\\]])");
+              + "|(?<close>[>}\\]])");
 
   private static final Pattern PLAIN = Pattern.compile("-?\\d+|true|false|[A-Z]+");
 

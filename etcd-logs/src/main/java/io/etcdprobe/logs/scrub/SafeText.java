@@ -16,8 +16,8 @@ public final class SafeText {
   private static final Pattern SAFE =
       Pattern.compile(
           // The parts of a log line.
-          "level|ts|logger|caller|msg|error|errors|output|reason|stacktrace|prefix|method|signal"
-              + "|status|suffix|traffic|response type|round-tripper-name|alarm|from|to|start|end"
+          "level|ts|logger|caller|msg|error|errors|output|reason|stacktrace|prefix|method|signal|status|suffix|traffic|response"
+              + " type|round-tripper-name|alarm|from|to|start|end|operation"
               // Members and their addresses.
               + "|name|initial-cluster(-state)?|local-member-attributes|(remote-peer-)?server-name|dns-names|remote"
               + "|host|url|endpoint|(.*-)?(urls|addr|address|addresses)"

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests exports of log stores and series of metrics, which get advice and never an OK. */
+/** Tests unknown exports of log stores and series of metrics, which get advice and never an OK. */
 class UnsupportedInputTest {
 
   private static final Path LOGS = Path.of("src/test/resources/io/etcdprobe/logs/log");
@@ -32,19 +32,10 @@ class UnsupportedInputTest {
 
   @ParameterizedTest
   @CsvSource({
-    "azure-log-analytics.csv, csv.DictReader",
-    "cloudwatch-insights.csv, csv.DictReader",
-    "kibana.csv, csv.DictReader",
-    "log-analytics.tsv, delimiter=\"\\t\"",
-    "jq-pretty.json, jq -c . >",
-    "stackdriver-jsonPayload.json, jq -c '.[]' >",
-    "loki-query-api.json, jq -rc",
-    "otlp-attributes.json, jq -rc",
-    "gcloud.yaml, jq -rc",
-    "splunk.xml, jq -rc",
-    "only-messages.json, jq -rc",
-    "only-messages.xml, jq -rc",
-    "zap-columns.csv, csv.DictReader",
+    "otlp-attributes.json, cannot be read",
+    "gcloud.yaml, cannot be read",
+    "splunk.xml, cannot be read",
+    "only-messages.xml, cannot be read",
     "prometheus-query_range.json, --prometheus URL",
     "tsdb-dump.txt, --prometheus URL"
   })
@@ -96,7 +87,7 @@ class UnsupportedInputTest {
     Explanation explanation = Answer.explained(healthy + export);
 
     assertThat(explanation.status()).isNotEqualTo(Conclusion.QUIET);
-    assertThat(explanation.sources().getFirst().problem()).contains("jq ");
+    assertThat(explanation.sources().getFirst().problem()).contains("cannot be read");
   }
 
   @Test

@@ -112,7 +112,8 @@ public final class ConnectionReader implements AutoCloseable {
             socket.tcpInfo(TcpInfo.DATA_SEGMENTS_SENT),
             socket.tcpInfo(TcpInfo.TOTAL_RETRANSMITS),
             socket.tcpInfo(TcpInfo.DUPLICATES),
-            MILLI * socket.tcpInfo(TcpInfo.LAST_ACK_RECEIVED)),
+            MILLI * socket.tcpInfo(TcpInfo.LAST_ACK_RECEIVED),
+            dropped(socket)),
         new Path(
             MICRO * socket.tcpInfo(TcpInfo.ROUND_TRIP),
             minRoundTrip(socket.tcpInfo(TcpInfo.LEAST_ROUND_TRIP)),
@@ -124,6 +125,18 @@ public final class ConnectionReader implements AutoCloseable {
             MILLI * socket.tcpInfo(TcpInfo.LAST_DATA_RECEIVED),
             socket.tcpInfo(TcpInfo.DATA_SEGMENTS_RECEIVED),
             socket.tcpInfo(TcpInfo.OUT_OF_ORDER)));
+  }
+
+  /**
+   * Linux counts a segment as sent before the firewall and the queue see it (tcp_output.c). If they
+   * drop it, it is sent again as new, so it is neither delivered, in flight nor retransmitted.
+   */
+  private static long dropped(Socket socket) {
+    long delivered = socket.tcpInfo(TcpInfo.DELIVERED);
+    long inFlight = socket.tcpInfo(TcpInfo.UNACKED) - socket.tcpInfo(TcpInfo.SACKED);
+    long first =
+        socket.tcpInfo(TcpInfo.DATA_SEGMENTS_SENT) - socket.tcpInfo(TcpInfo.TOTAL_RETRANSMITS);
+    return delivered == 0 ? 0 : first - inFlight - delivered;
   }
 
   /**

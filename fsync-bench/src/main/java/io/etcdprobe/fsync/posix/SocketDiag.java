@@ -148,6 +148,8 @@ public final class SocketDiag implements AutoCloseable {
     SEND_MSS(16, 4),
     /** Number of unacknowledged segments, either in flight or lost. */
     UNACKED(24, 4),
+    /** How many of them the remote host has acknowledged out of order (SACK). */
+    SACKED(28, 4),
     /** Time since data was last received, in milliseconds. */
     LAST_DATA_RECEIVED(52, 4),
     /** Time since an acknowledgment was last received, in milliseconds. */
@@ -166,6 +168,8 @@ public final class SocketDiag implements AutoCloseable {
     DATA_SEGMENTS_RECEIVED(152, 4),
     /** Number of data segments sent. */
     DATA_SEGMENTS_SENT(156, 4),
+    /** Number of segments that the remote host has acknowledged. Requires Linux 4.18 or later. */
+    DELIVERED(192, 4),
     /**
      * Number of segments that the remote host reported as duplicates (DSACK). Requires Linux 4.19
      * or later.

@@ -54,9 +54,14 @@ record SecretFile(String what, Path path, String text, FileOpener opener) {
     }
   }
 
-  /** Returns the content decoded as UTF-8. */
+  /** Returns the content decoded as UTF-8, or as its byte order mark says. */
   String utf8() {
-    return new String(text.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
+    // Windows editors begin a file with a byte order mark, which is no part of a password.
+    boolean wide = text.startsWith("\u00ff\u00fe") || text.startsWith("\u00fe\u00ff");
+    return new String(
+            text.getBytes(StandardCharsets.ISO_8859_1),
+            wide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8)
+        .replaceFirst("^\uFEFF", "");
   }
 
   /** Creates an exception that names this file and the problem. */

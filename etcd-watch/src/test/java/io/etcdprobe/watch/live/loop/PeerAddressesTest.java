@@ -37,7 +37,7 @@ class PeerAddressesTest {
         remote,
         remotePort,
         state,
-        new TcpConnection.Sending(0, 0, 0, 0, 0, 0, 0),
+        new TcpConnection.Sending(0, 0, 0, 0, 0, 0, 0, 0),
         new TcpConnection.Path(1, 1, 200_000_000, 1448, 1500),
         new TcpConnection.Receiving(1, 0, 0, 0));
   }

@@ -45,7 +45,7 @@ class PeerCountersTest {
         "10.0.0.2",
         port,
         TcpConnection.State.OPEN,
-        new TcpConnection.Sending(100, 1, 0, sent, resent, duplicates, 0),
+        new TcpConnection.Sending(100, 1, 0, sent, resent, duplicates, 0, 0),
         new TcpConnection.Path(port * MS, MS, 200_000_000, 1448, 1500 - port),
         new TcpConnection.Receiving(10, silent, 0, 0));
   }

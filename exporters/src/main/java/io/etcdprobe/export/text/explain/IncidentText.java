@@ -20,6 +20,7 @@ import io.etcdprobe.core.incident.RuledOut;
 import io.etcdprobe.core.incident.Suspect;
 import io.etcdprobe.core.incident.event.Event;
 import io.etcdprobe.core.incident.event.EventText;
+import io.etcdprobe.core.incident.event.LineOrder;
 import io.etcdprobe.core.incident.event.TimeRange;
 import io.etcdprobe.core.kernel.KernelLog;
 import io.etcdprobe.core.kernel.KernelMessage;
@@ -124,7 +125,11 @@ record IncidentText(
 
   void addRows() {
     layout.required(
-        Priority.VERDICT, times.zoned(incident.timeWithStalls()) + length(), 2, 2, row("when"));
+        Priority.VERDICT,
+        times.zoned(incident.timeWithStalls()) + assumedZone() + length(),
+        3,
+        2,
+        row("when"));
     Optional.ofNullable(incident.id()).ifPresent(id -> optional(Priority.CONTEXT, "incident", id));
     Culprit culprit = incident.culprit().orElse(null);
     List<Suspect> others =
@@ -170,6 +175,12 @@ record IncidentText(
         .limit(layout.verbose() ? Long.MAX_VALUE : 1)
         .forEach(client -> optional(Priority.DETAIL, "client", client.text()));
     incident.experience().ifPresent(usual -> optional(Priority.DETAIL, "hint", usual));
+  }
+
+  private String assumedZone() {
+    return explanation.zoneAssumed() && !LineOrder.is(incident.time().toNanos())
+        ? " (time zone assumed)"
+        : "";
   }
 
   private void ruledOut(RuledOut absent) {

@@ -44,7 +44,7 @@ public record TimeText(ZoneId zone) {
   String span(TimeRange range) {
     long from = range.fromNanos();
     long to = range.toNanos();
-    if (LineOrder.is(from)) {
+    if (LineOrder.is(from) || LineOrder.is(to)) {
       return "time unknown";
     }
     if (day(from).equals(day(to))) {
@@ -56,7 +56,9 @@ public record TimeText(ZoneId zone) {
 
   /** Formats a range followed by the time zone. */
   String zoned(TimeRange range) {
-    return LineOrder.is(range.fromNanos()) ? "unknown" : span(range) + " " + zone;
+    return LineOrder.is(range.fromNanos()) || LineOrder.is(range.toNanos())
+        ? "unknown"
+        : span(range) + " " + zone;
   }
 
   /**

@@ -26,7 +26,8 @@ public final class SlowRequest {
 
   /** Matches a field with a string, a number or a nested message. */
   private static final Pattern FIELD =
-      Pattern.compile("\\b(?:request_)?(\\w++):(?:\"((?:[^\"\\\\]++|\\\\.)++)\"|(\\d{1,12})\\b|<)");
+      Pattern.compile(
+          "\\b(?:request_)?(\\w++):(?:\"((?:[^\"\\\\]++|\\\\.)++)\"|(\\d{1,12})\\b|[<{])");
 
   private SlowRequest() {}
 
@@ -85,7 +86,7 @@ public final class SlowRequest {
     int last = end.length() - 1;
     String prefix = end.substring(0, last) + (char) (end.charAt(last) - 1);
     if (!key.startsWith(prefix)) {
-      return end.equals("\\000")
+      return end.equals("\\000") || end.equals("\\x00")
           ? "all keys from " + KeyName.of(key)
           : KeyName.of(key) + " and others";
     }

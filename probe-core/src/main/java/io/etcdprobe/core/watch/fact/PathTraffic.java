@@ -23,13 +23,15 @@ import org.jspecify.annotations.Nullable;
  * @param roundTrips the round trips of the last 5s in nanoseconds, oldest first
  * @param spikes the round trips that took a retransmission timeout longer than usual, by how many
  *     seconds ago they were
+ * @param droppedHere how many of the outgoing losses never left this node
  */
 public record PathTraffic(
     Loss outgoing,
     Loss incoming,
     Loss acknowledgments,
     List<Long> roundTrips,
-    Map<Long, Long> spikes) {
+    Map<Long, Long> spikes,
+    long droppedHere) {
   /** A connection is stuck after this many retransmission timeouts in a row. */
   static final int STUCK = 3;
 
@@ -92,7 +94,7 @@ public record PathTraffic(
     Tally outgoing = new Tally();
     Tally incoming = new Tally();
     Tally acknowledgments = new Tally();
-
+    long droppedHere = 0;
     Map<Long, Long> spikes = new HashMap<>();
     for (int i = 1; i < samples.size(); i++) {
       PeerPath.Sample before = samples.get(i - 1);
@@ -109,7 +111,11 @@ public record PathTraffic(
         if (from.timeouts() < STUCK
             && (to.timeouts() == 0 || acknowledged(to) > acknowledged(from))) {
           long sent = to.sentSegments() - from.sentSegments();
-          outgoing.add(sent, to.lostSegments() - from.lostSegments(), age);
+          long unsent = Math.max(0, to.droppedSegments() - from.droppedSegments());
+          // If all were dropped, the link was down.
+          long dropped = unsent < sent ? unsent : 0;
+          droppedHere += dropped;
+          outgoing.add(sent, to.lostSegments() - from.lostSegments() + dropped, age);
           acknowledgments.add(sent, to.duplicateSegments() - from.duplicateSegments(), age);
         }
         long received = tcp.receiving().segments() - then.receiving().segments();
@@ -131,7 +137,7 @@ public record PathTraffic(
       }
     }
     return new PathTraffic(
-        outgoing.loss(), incoming.loss(), acknowledgments.loss(), roundTrips, spikes);
+        outgoing.loss(), incoming.loss(), acknowledgments.loss(), roundTrips, spikes, droppedHere);
   }
 
   /**

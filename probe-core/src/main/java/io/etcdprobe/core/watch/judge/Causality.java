@@ -133,7 +133,9 @@ final class Causality {
       return false;
     }
     return switch (to) {
-      case ROUND_TRIP, LAG, BACKLOG -> !effect.measured() && from != Layer.BACKLOG;
+      // A member that lags may be why the cluster cannot write.
+      case LAG -> !effect.measured() && from != Layer.OUTAGE;
+      case ROUND_TRIP, BACKLOG -> !effect.measured() && from != Layer.BACKLOG;
       case CUT -> from == Layer.OUTAGE || nature(cause) == Nature.LINK;
       case UNREADY -> from == Layer.OUTAGE;
       default -> false;

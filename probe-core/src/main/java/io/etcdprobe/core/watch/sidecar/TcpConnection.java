@@ -46,6 +46,8 @@ public record TcpConnection(
    * @param duplicateSegments the number of segments that the other host reported as received twice
    *     (DSACK, RFC 2883); 0 before Linux 4.19
    * @param acknowledgedAgoNanos the time since the last acknowledgment, in nanoseconds
+   * @param droppedSegments a count that grows when this node drops a segment, as its firewall can.
+   *     Only its growth has a meaning; 0 before Linux 4.18
    */
   public record Sending(
       long queuedBytes,
@@ -54,7 +56,8 @@ public record TcpConnection(
       long sentSegments,
       long resentSegments,
       long duplicateSegments,
-      long acknowledgedAgoNanos) {
+      long acknowledgedAgoNanos,
+      long droppedSegments) {
 
     /**
      * Returns how many retransmissions were needed because a segment was lost. Other

@@ -49,7 +49,7 @@ class EffectsTest {
             "10.0.0.2",
             2380,
             TcpConnection.State.DIALLING,
-            new TcpConnection.Sending(0, 1, 1, 0, 1, 0, 0),
+            new TcpConnection.Sending(0, 1, 1, 0, 1, 0, 0, 0),
             new TcpConnection.Path(0, 0, 0, 0, 0),
             new TcpConnection.Receiving(0, 0, 0, 0));
     return member.peers(

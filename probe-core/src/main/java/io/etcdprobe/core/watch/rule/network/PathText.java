@@ -99,12 +99,23 @@ record PathText(KernelLink link, Blame blame, String from, String to) {
   private Suspicion lossy() {
     PathTraffic.Loss loss = link.state().loss();
     String text = "%1$s of %2$s packets from %3$s to %4$s were lost";
-    if (link.state().losesAcknowledgments()) {
+    boolean here =
+        loss.equals(path().traffic().outgoing())
+            && 2 * path().traffic().droppedHere() > loss.lost();
+    if (here) {
+      text += ", most of them before they left %3$s";
+    } else if (link.state().losesAcknowledgments()) {
       text = "at least %1$s of %2$s packets between %3$s and %4$s were lost";
     } else if (!loss.equals(path().traffic().outgoing())) {
       text = "at least %1$s of %2$s packets from %4$s to %3$s were lost";
     }
-    return suspicion(Cause.NETWORK_LOSS)
+    Step own =
+        Step.of(
+            "Look for a firewall rule or a traffic shaper on %s that drops outgoing packets."
+                .formatted(Step.name(from)));
+    return (here
+            ? Suspicion.of(from, Cause.NETWORK_LOSS, Severity.WARNING).advice(own).asMeasured()
+            : suspicion(Cause.NETWORK_LOSS))
         .text(text.formatted(loss.lost(), loss.sent(), from, link.ends().getLast()) + others())
         .evidence("peer_lost_segments", loss.lost(), SOCKETS)
         .evidence("peer_segments", loss.sent(), SOCKETS)

@@ -61,6 +61,7 @@ class KernelLinkTest {
     private long sent;
     private long resent;
     private long duplicates;
+    private long dropped;
     private long acknowledgedAgo = 20 * MS;
     private long receivedAgo = 30 * MS;
     private long received = 1000;
@@ -105,7 +106,8 @@ class KernelLinkTest {
               "10.0.0." + peer.charAt(1),
               dialled ? 2380 : port,
               state,
-              new Sending(queued, unacked, timeouts, sent, resent, duplicates, acknowledgedAgo),
+              new Sending(
+                  queued, unacked, timeouts, sent, resent, duplicates, acknowledgedAgo, dropped),
               new Path(roundTrip, least, 200_000_000, 1448, 1500),
               new Receiving(received, receivedAgo, sent, outOfOrder)));
     }
@@ -183,6 +185,23 @@ class KernelLinkTest {
 
   private List<Suspicion> found() {
     return judge(window());
+  }
+
+  @Test
+  void blamesItsOwnNodeForPacketsThatNeverLeftIt() {
+    seconds(
+        20,
+        Wire::healthy,
+        wire -> {
+          wire.healthy();
+          wire.messages.dropped += 2;
+        });
+
+    assertThat(found())
+        .singleElement()
+        .matches(each -> each.member().equals("m1") && each.cause() == Cause.NETWORK_LOSS)
+        .matches(each ->
+            each.severity() == Severity.WARNING && each.text().contains("before they left m1"));
   }
 
   @Test
