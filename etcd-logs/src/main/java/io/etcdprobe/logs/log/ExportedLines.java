@@ -26,7 +26,6 @@ final class ExportedLines {
 
   private final ObjectMapper json = new ObjectMapper();
   private final Consumer<String> handler;
-  private long written;
 
   ExportedLines(Consumer<String> handler) {
     this.handler = handler;
@@ -45,11 +44,7 @@ final class ExportedLines {
         rows(parser, form.header());
       }
       while (parser.nextToken() != null) {
-        long before = written;
-        JsonNode rest = withoutLists(parser);
-        if (written == before) {
-          entries(rest, json.createObjectNode());
-        }
+        entries(withoutLists(parser), json.createObjectNode());
       }
     } catch (JsonProcessingException damaged) {
       String where =
@@ -112,9 +107,8 @@ final class ExportedLines {
   private void entries(JsonNode value, ObjectNode labels) {
     if (value.isTextual() && value.asText().contains(" ")) {
       write(labels.deepCopy().put("log", value.asText()));
-    } else if (value.isObject()
-        && !JsonWrapper.of(value.toString()).message().isEmpty()
-        && !hasList(value)) {
+    } else if (value.isObject() && !hasList(value)) {
+      // One that has no entry is passed on too, so that its lines count as unread.
       write(value);
     } else if (value.isContainerNode()) {
       ObjectNode more =
@@ -133,7 +127,6 @@ final class ExportedLines {
   }
 
   private void write(JsonNode entry) {
-    written++;
     handler.accept(entry.toString());
   }
 }

@@ -112,6 +112,7 @@ class SavedFormsTest {
         "log-analytics.tsv",
         "zap-columns.csv",
         "jq-pretty.json",
+        "only-messages.json",
         "stackdriver-jsonPayload.json",
         "loki-query-api.json"
       })

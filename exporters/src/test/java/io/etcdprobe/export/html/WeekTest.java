@@ -34,7 +34,7 @@ class WeekTest {
   private static final Instant NOW = WatchReports.NOW;
   private static final Instant EARLIER = Instant.parse("2026-01-02T01:00:00Z");
   private static final Finding STALL = Weeks.stall("m1", Severity.CRITICAL, 25);
-  private static final String OPEN = "incident=20260102T010000Z";
+  private static final String OPEN = "incident=20260102-0100-m1";
 
   @Test
   void showsLastIncidentAndRiskInTheBannerOfAHealthyCluster() {

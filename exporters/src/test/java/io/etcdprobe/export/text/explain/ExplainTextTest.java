@@ -169,9 +169,10 @@ class ExplainTextTest {
   void showsRoutineNotesOnlyWhenVerbose() {
     assertThat(text(Explanations.hostile(), PLAIN))
         .contains("cannot be read completely", "(and 1 more")
-        .doesNotContain("time zone");
+        .contains("(time zone assumed)")
+        .doesNotContain("--timezone");
     assertThat(text(Explanations.hostile(), new Style(false, true, 80, true)))
-        .contains("time zone");
+        .contains("--timezone");
   }
 
   @Test

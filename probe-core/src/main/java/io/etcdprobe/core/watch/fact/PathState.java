@@ -155,6 +155,14 @@ public record PathState(PeerPath path, Fault fault) {
     return all.stream();
   }
 
+  /** Returns whether the link loses packets, and most of them never left this node. */
+  public boolean losesHere() {
+    PathTraffic traffic = path.traffic();
+    return (fault == Fault.LOSES || fault == Fault.LOSES_FEW)
+        && loss().equals(traffic.outgoing())
+        && 2 * traffic.droppedHere() > traffic.outgoing().lost();
+  }
+
   /** Returns whether lost acknowledgments hide in which direction the packets are lost. */
   public boolean losesAcknowledgments() {
     return path.traffic().acknowledgments().share() > USUAL_DUPLICATES;

@@ -136,7 +136,7 @@ record KernelLink(MemberWindow local, PathState state, Facts facts) implements L
   @Override
   public boolean locates(String member) {
     return member.equals(local.name())
-        && (isolated() || device().filter(OwnInterface::wentDown).isPresent());
+        && (isolated() || state.losesHere() || device().filter(OwnInterface::wentDown).isPresent());
   }
 
   private boolean isolated() {

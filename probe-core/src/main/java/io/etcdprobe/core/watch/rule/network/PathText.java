@@ -65,6 +65,12 @@ record PathText(KernelLink link, Blame blame, String from, String to) {
    */
   private List<Step> steps() {
     String peer = Step.name(link.ends().getLast());
+    if (link.state().losesHere()) {
+      return List.of(
+          Step.of(
+              "Look for a firewall rule or a traffic shaper on %s that drops outgoing packets."
+                  .formatted(Step.name(from))));
+    }
     if (blame.member().equals(Finding.CLUSTER)) {
       return List.of(Step.of("Check the switches and routers that all members share."));
     }
@@ -99,23 +105,14 @@ record PathText(KernelLink link, Blame blame, String from, String to) {
   private Suspicion lossy() {
     PathTraffic.Loss loss = link.state().loss();
     String text = "%1$s of %2$s packets from %3$s to %4$s were lost";
-    boolean here =
-        loss.equals(path().traffic().outgoing())
-            && 2 * path().traffic().droppedHere() > loss.lost();
-    if (here) {
+    if (link.state().losesHere()) {
       text += ", most of them before they left %3$s";
     } else if (link.state().losesAcknowledgments()) {
       text = "at least %1$s of %2$s packets between %3$s and %4$s were lost";
     } else if (!loss.equals(path().traffic().outgoing())) {
       text = "at least %1$s of %2$s packets from %4$s to %3$s were lost";
     }
-    Step own =
-        Step.of(
-            "Look for a firewall rule or a traffic shaper on %s that drops outgoing packets."
-                .formatted(Step.name(from)));
-    return (here
-            ? Suspicion.of(from, Cause.NETWORK_LOSS, Severity.WARNING).advice(own).asMeasured()
-            : suspicion(Cause.NETWORK_LOSS))
+    return suspicion(Cause.NETWORK_LOSS)
         .text(text.formatted(loss.lost(), loss.sent(), from, link.ends().getLast()) + others())
         .evidence("peer_lost_segments", loss.lost(), SOCKETS)
         .evidence("peer_segments", loss.sent(), SOCKETS)
