@@ -370,7 +370,7 @@ final class SourceFiles {
     String lost = log.unread();
     if (problem == null && lost != null && log.understood() == 0) {
       // A file without a complete line may just be cut off.
-      return head.contains("\n") ? refuse(name, lost) : missed(name, lost);
+      return export != null || head.contains("\n") ? refuse(name, lost) : missed(name, lost);
     }
     incomplete |= lost != null || (needed && problem != null);
     if (log.hasUnexplainedError()) {
