@@ -73,7 +73,9 @@ public final class SplitLines {
     if (line.startsWith("{\"log\":\"")) {
       return DOCKER_PARTIAL.matcher(line).find();
     }
+    // A longer line shows that nothing has cut it at that length.
     return !line.endsWith("}")
+        && line.length() <= JOURNAL_LINE_BYTES + PREFIX_LENGTH
         && line.getBytes(StandardCharsets.UTF_8).length >= JOURNAL_LINE_BYTES;
   }
 }

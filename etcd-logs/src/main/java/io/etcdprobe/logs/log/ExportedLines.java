@@ -110,6 +110,11 @@ final class ExportedLines {
     } else if (value.isObject() && !hasList(value)) {
       // One that has no entry is passed on too, so that its lines count as unread.
       write(value);
+    } else if (value.path(0).has("field")) {
+      // CloudWatch Insights lists the fields of one entry.
+      ObjectNode entry = json.createObjectNode();
+      value.forEach(each -> entry.set(each.path("field").asText(), each.get("value")));
+      write(entry);
     } else if (value.isContainerNode()) {
       ObjectNode more =
           value.get("stream") instanceof ObjectNode stream ? stream : labels.deepCopy();

@@ -78,7 +78,10 @@ final class Exports {
       List<String> columns = List.of(line.replace("\"", "").split(" *[,;\t] *", -1));
       if (columns.stream().allMatch(each -> each.isEmpty() || COLUMN.matcher(each).matches())
           && columns.stream().map(JsonWrapper::key).anyMatch(JsonWrapper.MESSAGE::contains)
-          && (head.contains("etcd") || hasUnreadEntries(head, 0) || LOG.matcher(head).find())) {
+          && (head.contains("etcd")
+              || hasUnreadEntries(head, 0)
+              || LOG.matcher(head).find()
+              || MESSAGE.matcher(head).find())) {
         return new Form(true, line.contains("\t") ? '\t' : line.contains(";") ? ';' : ',', i);
       }
     }

@@ -6,6 +6,9 @@ import com.fasterxml.jackson.core.JsonToken;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.LocalDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -23,12 +26,30 @@ final class JsonWrapper {
       List.of("log", "message", "line", "logentry", "raw", "content", "textpayload", "body", "msg");
 
   private static final List<String> TIME =
-      List.of("sourcerealtimetimestamp", "realtimetimestamp", "timestamp", "time", "timegenerated");
+      List.of(
+          "sourcerealtimetimestamp",
+          "realtimetimestamp",
+          "timestamp",
+          "time",
+          "timegenerated",
+          "date");
   private static final List<String> POD = List.of("podname", "pod");
   private static final List<String> HOST =
-      List.of("hostname", "nodename", "computer", "host", "node", "instance");
+      List.of(
+          "hostname",
+          "nodename",
+          "computer",
+          "host",
+          "node",
+          "instance",
+          "logstreamname",
+          "logstream");
   private static final List<String> CONTAINER = List.of("containername");
   private static final Pattern PORT = Pattern.compile(":\\d+$");
+  private static final DateTimeFormatter KIBANA =
+      DateTimeFormatter.ofPattern("MMM d, uuuu @ HH:mm:ss.SSS", Locale.US);
+  private static final DateTimeFormatter ISO =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS", Locale.ROOT);
   private static final JsonFactory JSON = new JsonFactory();
 
   private final Map<String, String> fields = new LinkedHashMap<>();
@@ -90,7 +111,12 @@ final class JsonWrapper {
 
   /** Returns when the line was written, or an empty string if no field says so. */
   String time() {
-    return first(TIME);
+    String time = first(TIME);
+    try {
+      return time.contains(" @ ") ? LocalDateTime.parse(time, KIBANA).format(ISO) : time;
+    } catch (DateTimeParseException unknown) {
+      return "";
+    }
   }
 
   /** Returns the pod, or else the host and container. It is empty if no field names them. */

@@ -106,11 +106,20 @@ final class LineDecoder {
 
   private LogRecord unwrap(String line, JsonWrapper wrapper, String member) {
     LogRecord record = etcd(line, member);
-    if (record == null && !line.startsWith("{") && !hasClientHeader(line) && wrapper.namesEtcd()) {
+    if (record == null
+        && !line.startsWith("{")
+        && !hasClientHeader(line)
+        && (wrapper.namesEtcd() || isOnlyEtcds(line))) {
       // etcd 3.4 sends only the message to journald. The unit also has lines of systemd.
       record = journal(wrapper.time() + " etcd: " + line, member, !line.startsWith("etcd.service"));
     }
     return record == null ? LogRecord.of(Format.OTHER, member, line) : record;
+  }
+
+  /** Returns whether no other program writes a message. */
+  static boolean isOnlyEtcds(String message) {
+    LogMessage known = MessageCatalog.find(message);
+    return known != null && known.onlyEtcd();
   }
 
   /**

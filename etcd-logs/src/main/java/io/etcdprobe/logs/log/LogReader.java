@@ -49,6 +49,7 @@ public final class LogReader {
   private final ClientCounter clients = new ClientCounter();
   private final VoteRequests votes = new VoteRequests();
   private final ControlPlaneLines controlPlane;
+  private long lines;
 
   /**
    * Creates a reader for a time range. Lines outside the range are used only to identify members.
@@ -109,6 +110,11 @@ public final class LogReader {
     return votes.clockDifference();
   }
 
+  /** Returns how many lines all files have had so far. */
+  long lines() {
+    return lines;
+  }
+
   /** Returns the peer names and addresses that the members logged. */
   PeerNames peers() {
     return peers;
@@ -147,6 +153,7 @@ public final class LogReader {
     private long omitted;
     private long firstUnread;
     private long firstUntimed;
+    private boolean table;
     private boolean timeless;
     private boolean ofProbe;
 
@@ -180,6 +187,7 @@ public final class LogReader {
       if (export == null) {
         splitter.read(in, this::line, this::skip);
       } else {
+        table = export.csv();
         new ExportedLines(this::line).read(in, export);
       }
       streams.endFile();
@@ -243,6 +251,10 @@ public final class LogReader {
         return "has lines of etcd whose time cannot be read (line %d). For a journal, use journalctl -o short-iso"
             .formatted(firstUntimed);
       }
+      if (firstUnread > 0 && table) {
+        return "has no time that can be read in row %d. Export it again with ISO 8601 times, and do not save it in a spreadsheet"
+            .formatted(firstUnread);
+      }
       if (firstUnread > 0) {
         return starts.bare()
             ? "has lines without their times. Export the journal again without -o cat"
@@ -297,7 +309,8 @@ public final class LogReader {
     private void line(String raw) {
       String line = PlainLine.of(raw);
       number++;
-      if (splits.isRest(line)) {
+      lines++;
+      if (splits.isRest(raw)) {
         return;
       }
       int read = 0;

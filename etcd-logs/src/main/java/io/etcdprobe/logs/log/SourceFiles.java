@@ -43,6 +43,16 @@ final class SourceFiles {
   /** Limits the nesting depth, because an archive may contain itself. */
   private static final int MAX_ARCHIVE_DEPTH = 4;
 
+  /** The ratios apply only beyond these sizes. A log that repeats one line reaches about 100. */
+  private static final long FREE_BYTES = 2L << 30;
+
+  private static final long FREE_LINES = 2_000_000;
+  private static final long MAX_RATIO = 300;
+  private static final long MAX_LINES_PER_BYTE = 10;
+
+  private long packedBytes;
+  private long unpackedBytes;
+
   private final LongConsumer progress;
   private final List<SourceFacts> sources;
 
@@ -277,10 +287,27 @@ final class SourceFiles {
     }
   }
 
+  /** Limits all levels of archives together, because each level multiplies the ratio. */
+  private InputStream limited(InputStream unpacked, String name) {
+    return new ProxyInputStream(unpacked) {
+      @Override
+      protected void afterRead(int count) {
+        unpackedBytes += Math.max(0, count);
+        if ((unpackedBytes > FREE_BYTES && unpackedBytes / MAX_RATIO > packedBytes)
+            || (logs.lines() > FREE_LINES && logs.lines() / MAX_LINES_PER_BYTE > packedBytes)) {
+          throw new UnsupportedInputException(
+              "%s expands to more than %d bytes or %d lines for each byte of input, which no log does. Unpack it, and pass only etcd's logs."
+                  .formatted(name, MAX_RATIO, MAX_LINES_PER_BYTE));
+        }
+      }
+    };
+  }
+
   private InputStream counted(InputStream raw) {
     return new ProxyInputStream(raw) {
       @Override
       protected void afterRead(int count) {
+        packedBytes += Math.max(0, count);
         progress.accept(Math.max(0, count));
       }
     };
@@ -351,7 +378,7 @@ final class SourceFiles {
     LogReader.Reading log = logs.start(head, name, path, saved);
     String problem = null;
     try {
-      log.read(in, export);
+      log.read(limited(in, name), export);
       if (export == null && (log.understood() > 0 || !isNested()) && log.hasBrokenLines()) {
         problem = "has lines that are wrapped or cut off. Pass the original log";
       }

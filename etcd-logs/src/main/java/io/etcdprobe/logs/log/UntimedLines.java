@@ -146,7 +146,7 @@ final class UntimedLines {
       return place + " etcd: " + words;
     }
     boolean ofEtcd =
-        onlyEtcdWrites(text)
+        LineDecoder.isOnlyEtcds(text)
             || (MessageCatalog.identifiesEtcd(text) && OWN_WORDS.matcher(text).find());
     return ofEtcd ? place + " etcd: " + text : "";
   }
@@ -184,17 +184,12 @@ final class UntimedLines {
     if (caller.find()) {
       return zap("warn", at, caller.group(1)) + rest;
     }
-    return onlyEtcdWrites(rest.substring(MESSAGE.length()))
+    return LineDecoder.isOnlyEtcds(rest.substring(MESSAGE.length()))
         ? zap("warn", at, "etcdserver") + rest
         : "";
   }
 
   private static String zap(String level, String time, String directory) {
     return ZAP + level + "\"," + TIME + time + ",\"caller\":\"" + directory + "/\",";
-  }
-
-  private static boolean onlyEtcdWrites(String message) {
-    LogMessage known = MessageCatalog.find(message);
-    return known != null && known.onlyEtcd();
   }
 }

@@ -115,7 +115,7 @@ class ForeignTextTest {
                 + zap("warn", "'invalid auth token','token':'a")
                 + "\nTIME stderr F TEXT",
             "TIME m1 etcd[812]: invalid auth token: "
-                + "a".repeat(50_000)
+                + "a".repeat(48 * 1024 - "invalid auth token: ".length())
                 + "\nTIME m1 etcd[812]: TEXT",
             zap("info", "'example'")
                 + "\n"

@@ -1,6 +1,7 @@
 package io.etcdprobe.logs.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.etcdprobe.core.common.json.Json;
 import io.etcdprobe.core.incident.Explanation;
@@ -8,6 +9,7 @@ import io.etcdprobe.watch.compress.Archives;
 import io.etcdprobe.watch.compress.Decompression;
 import java.io.BufferedInputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -21,6 +23,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -92,6 +95,24 @@ class SavedFormsTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {60_000, 270_000, 600_000})
+  void readsTheLineAfterAVeryLongOne(int length) {
+    assertThat(Answer.of("x".repeat(length) + "\n" + ZAP_STALL)).isEqualTo(Answer.of(ZAP_STALL));
+  }
+
+  @Test
+  void refusesWhatUnpacksToFarMoreLinesThanALogHas(@TempDir Path directory) throws IOException {
+    Path bomb = directory.resolve("etcd.log.gz");
+    try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(bomb))) {
+      out.write("\n".repeat(3_000_000).getBytes(StandardCharsets.UTF_8));
+    }
+
+    assertThatThrownBy(() -> Answer.of(List.of(bomb)))
+        .isInstanceOf(UnsupportedInputException.class)
+        .hasMessageContaining("10 lines for each byte");
+  }
+
   @Test
   void readsWhatPowerShellHasAppended(@TempDir Path directory) throws IOException {
     Path log = Files.copy(LOGS.resolve("one-log/healthy.log"), directory.resolve("m1.log"));
@@ -130,6 +151,26 @@ class SavedFormsTest {
     String table = start + '"' + ZAP_STALL.replace("\"", "\"\"") + "\"\r\n";
 
     assertThat(Answer.of(table)).isEqualTo(Answer.of(ZAP_STALL));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "@timestamp,host.name,message\n\"Dec 1, 2026 @ 15:11:15.027\",m7,\"%s\"\n",
+        "Date,Host,Content\n2026-12-01T15:11:15Z,m7,\"%s\"\n",
+        "{\"events\": [{\"logStreamName\": \"m7\", \"timestamp\": 1796137875000, \"message\":"
+            + " \"%s\"}]}",
+        "{\"results\": [[{\"field\": \"@timestamp\", \"value\": \"2026-12-01 15:11:15.000\"},"
+            + " {\"field\": \"@logStream\", \"value\": \"m7\"}, {\"field\": \"@message\","
+            + " \"value\": \"%s\"}]]}"
+      })
+  void takesTheTimeAndTheMemberOfAJournalsMessageFromTheExport(String form) {
+    Explanation read =
+        Answer.explained(form.replace("%s", "sync duration of 3s, expected less than 1s"));
+
+    assertThat(Answer.text(read)).contains("m7: disk-stall");
+    assertThat(read.incidents().getFirst().time().to().toString())
+        .startsWith("2026-12-01T15:11:15");
   }
 
   @Test

@@ -60,6 +60,16 @@ class ProblemTextTest {
   }
 
   @Test
+  void namesItsIncident() {
+    Problem alone =
+        text(Problem.Kind.DEGRADED, "m2", null, finding("m2", Cause.DISK_STALL, Severity.WARNING))
+            .problem();
+    Problem named = new Problem(alone.id(), LENGTH, 1, alone.report(), null, "20270101-0259-m2");
+
+    assertThat(new ProblemText(named, false).impact()).endsWith(". Incident 20270101-0259-m2.");
+  }
+
+  @Test
   void keepsItsWording() throws IOException {
     Finding stall = finding("m2", Cause.DISK_STALL, Severity.CRITICAL);
     Problem.Loss failing = new Problem.Loss(List.of("m2"), LENGTH);

@@ -331,11 +331,25 @@ public record Explanation(
     if (!incidents.isEmpty() || members.isEmpty() || measured) {
       return List.of();
     }
+    if (working == Working.NOT_SHOWN && onlyKnownLines()) {
+      return List.of(Step.check("To see whether the cluster works", Role.ANY_MEMBER));
+    }
     String names = WordList.of(others.stream().map(UnreadMember::name).toList());
     return List.of(
         Step.of(
             (names.isEmpty() ? "" : "Add the logs of " + Step.name(names) + ". ")
                 + "Logs do not show fsync delays under 1s. Add the metrics of all members."));
+  }
+
+  /** Returns whether every line of etcd is a warning whose meaning the result gives. */
+  private boolean onlyKnownLines() {
+    return sources.stream()
+        .allMatch(source ->
+            source.understood()
+                == source.warnings().stream()
+                    .filter(each -> each.meaning() != null)
+                    .mapToLong(each -> each.count())
+                    .sum());
   }
 
   private boolean historyUnread() {

@@ -143,6 +143,15 @@ class AlertDelaysTest {
         .build();
   }
 
+  @Test
+  void aTicketHasTheIdOfItsIncident() {
+    down("m2", 130, 300);
+
+    assertThat(due(new AlertDelays(), 250))
+        .map(Problem::incident)
+        .containsExactly("19700101-0002-m2");
+  }
+
   /** Returns each time in which a problem was open, such as "degraded m2 140-200". */
   private List<String> problems() {
     AlertDelays delays = new AlertDelays();
