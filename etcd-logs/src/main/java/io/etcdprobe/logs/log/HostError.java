@@ -4,6 +4,8 @@ import io.etcdprobe.core.incident.event.EventType;
 import io.etcdprobe.logs.catalog.ErrorEntry.Writer;
 import io.etcdprobe.logs.catalog.KernelErrors;
 import io.etcdprobe.logs.catalog.MessageCatalog;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +20,10 @@ record HostError(EventType type, String header, String quote) {
 
   private static final int MESSAGE_LENGTH = 300;
 
-  private static final String FATAL = " level=fatal msg=\"";
+  /** Since 1.34.2, k3s logs why it ends as a request to shut down (pkg/signals/signals.go). */
+  private static final Pattern LAST_WORDS =
+      Pattern.compile(" level=(?:fatal msg=\"|error msg=\"(?=Shutdown request received: ))");
+
   private static final String SYSLOG = "kernel: ";
   private static final String TALOS = "kern: ";
 
@@ -33,11 +38,12 @@ record HostError(EventType type, String header, String quote) {
             EventType.STORAGE_ERROR, line.substring(0, message), LogRecord.plain(text.strip()));
       }
     }
-    int fatal = header.indexOf(FATAL);
-    if (fatal < 0) {
+    Matcher last = LAST_WORDS.matcher(line).region(0, Math.min(line.length(), MESSAGE_LENGTH));
+    if (!header.contains(" level=") || !last.find() || last.start() != header.indexOf(" level=")) {
       return null;
     }
-    String text = JsonText.string(line, fatal + FATAL.length());
+    int fatal = last.start();
+    String text = JsonText.string(line, last.end());
     return MessageCatalog.contains(Writer.K3S, text)
         ? new HostError(EventType.DIED, line.substring(0, fatal), LogRecord.plain(text))
         : null;

@@ -97,7 +97,8 @@ public final class LogScrubber {
   private static final Pattern COLOR = Pattern.compile("\u001b\\[[0-9;]*m");
   private static final Pattern KLOG =
       Pattern.compile("[IWEF]\\d{4} [\\d:.]+ +\\d+ [\\w.-]+:\\d+] ");
-  private static final Pattern K3S_FATAL = Pattern.compile("time=\"\\S+\" level=fatal msg=");
+  private static final Pattern K3S_FATAL =
+      Pattern.compile("time=\"\\S+\" level=(?:fatal msg=|error msg=\"Shutdown request received: )");
 
   /**
    * Matches the phrases that show the impact on Kubernetes, which k3s logs together with etcd's own

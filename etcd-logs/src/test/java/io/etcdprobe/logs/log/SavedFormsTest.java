@@ -185,6 +185,21 @@ class SavedFormsTest {
         .anyMatch(each -> String.valueOf(each.problem()).contains("truncated or damaged"));
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"fatal msg=\"%s\"", "error msg=\"Shutdown request received: \\\"%s\\\"\""})
+  void readsWhyK3sEnded(String form) {
+    String error =
+        "etcd cluster join failed: duplicate node name found, please use a unique name for this"
+            + " node";
+
+    assertThat(
+            Answer.of(
+                "Mar 10 09:30:19 m2 k3s[7]: time=\"2026-03-10T09:30:19Z\" level="
+                    + form.replace("%s", error)))
+        .contains("m2: join-failed");
+  }
+
   static List<Path> faults() throws IOException {
     try (Stream<Path> files = Files.list(LOGS.resolve("faults"))) {
       return files.filter(each -> each.toString().endsWith(".tar.gz")).sorted().toList();

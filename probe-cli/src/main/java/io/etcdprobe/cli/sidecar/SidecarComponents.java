@@ -150,6 +150,14 @@ final class SidecarComponents implements AutoCloseable {
    * skipped if {@code data} has no {@code wal} subdirectory.
    */
   private static void checkVolumes(Path data, @Nullable Path probed) throws UsageException {
+    if (!Files.exists(data) && !Files.notExists(data)) {
+      // Another user owns the directory above it, as with RKE2's CIS profile.
+      throw new UsageException(
+          "this user may not open "
+              + data
+              + ". Create a directory on etcd's disk, and set probe-dir (Helm: etcd.probeDir) to"
+              + " it.");
+    }
     if (!Files.isDirectory(data)) {
       throw new UsageException(
           "the directory " + data + " does not exist. Check where etcd keeps its data.");

@@ -19,18 +19,15 @@ public enum InstallationKind {
           + " && sudo kubeadm certs renew etcd-healthcheck-client"
           + " && sudo kubeadm certs renew apiserver-etcd-client"),
 
-  /** A part of the k3s server, which has no etcdctl. Source: docs.k3s.io/cli/certificate. */
-  K3S(
-      "sudo systemctl restart k3s",
-      "",
-      "sudo systemctl stop k3s && sudo k3s certificate rotate && sudo systemctl start k3s"),
+  /**
+   * A part of the k3s server, which has no etcdctl. A start rewrites each certificate that has
+   * under 120 days left (pkg/daemons/control/deps). A rotation would delete the files that sidecars
+   * mount.
+   */
+  K3S("sudo systemctl restart k3s", "", "sudo systemctl restart k3s"),
 
-  /** A static pod that the RKE2 server writes. Source: docs.rke2.io/security/certificates. */
-  RKE2(
-      "sudo systemctl restart rke2-server",
-      "",
-      "sudo systemctl stop rke2-server && sudo rke2 certificate rotate"
-          + " && sudo systemctl start rke2-server"),
+  /** A static pod that the RKE2 server writes. It renews its certificates as k3s does. */
+  RKE2("sudo systemctl restart rke2-server", "", "sudo systemctl restart rke2-server"),
 
   /** A unit of its own, as from a Debian or Red Hat package, or kubespray. */
   SYSTEMD("sudo systemctl restart SERVICE", "", ""),
