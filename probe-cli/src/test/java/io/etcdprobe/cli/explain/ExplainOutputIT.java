@@ -23,13 +23,14 @@ class ExplainOutputIT {
 
   /** Matches the directories with several clusters, including the root, and the exports. */
   private static final Pattern REFUSED =
-      Pattern.compile("|faults|moves|one-log|reports|exports/.+|native/query.*");
+      Pattern.compile(
+          "|faults|moves|one-log|reports|exports/(.*\\.(xml|yaml|txt)|otlp.*|prometheus.*)|native/query.*");
 
   @TempDir Path scratch;
 
   /**
    * Runs {@code explain} on each fixture file and on each fixture directory. Some directories
-   * contain the logs of many clusters. They are refused in one line, and so are exports.
+   * contain the logs of many clusters. They are refused in one line, and so are some exports.
    */
   @Test
   void outputFitsOneScreenAndPrintedStatusMatchesExitCodeForEveryFixture() throws IOException {
@@ -47,7 +48,7 @@ class ExplainOutputIT {
         assertThat(result.errLines())
             .singleElement()
             .asString()
-            .containsAnyOf("different etcd clusters", "jq ", "python3 ", "--prometheus");
+            .containsAnyOf("different etcd clusters", "cannot be read", "--prometheus");
         assertThat(result.out()).isEmpty();
         continue;
       }
