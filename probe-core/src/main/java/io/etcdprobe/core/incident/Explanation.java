@@ -341,15 +341,14 @@ public record Explanation(
                 + "Logs do not show fsync delays under 1s. Add the metrics of all members."));
   }
 
-  /** Returns whether every line of etcd is a warning whose meaning the result gives. */
+  /** Returns whether the logs have only warnings, and the result gives the meaning of each. */
   private boolean onlyKnownLines() {
-    return sources.stream()
-        .allMatch(source ->
-            source.understood()
-                == source.warnings().stream()
-                    .filter(each -> each.meaning() != null)
-                    .mapToLong(each -> each.count())
-                    .sum());
+    return !electionsKnown
+        && slow == null
+        && sources.stream().noneMatch(each -> each.warnings().isEmpty())
+        && sources.stream()
+            .flatMap(each -> each.warnings().stream())
+            .allMatch(each -> each.meaning() != null);
   }
 
   private boolean historyUnread() {
