@@ -48,14 +48,18 @@ class WithoutOneCauseTest {
           "links/peers-off.trace.xz", List.of("cp-2", "cp-3"),
           "trials/quorum-lost/during.cp-1.trace.xz", List.of("cp-2", "cp-3"));
 
-  /** Without a link's detector, these still name the healthy members behind that link. */
+  /**
+   * Without a link's detector, these still name the healthy members behind that link. A
+   * defragmentation without its detector is taken for client load.
+   */
   private static final Map<String, List<String>> WRONG =
       Map.of(
           "links/cut-one-way.trace.xz", List.of("m3 not-reachable"),
           "links/cut-own.trace.xz", List.of("node1 member-down", "node3 member-down"),
           "links/flaps.trace.xz", List.of("node2 unresponsive"),
-          "links/loss-leader.trace.xz", List.of("node2 follower-lagging"),
-          "links/route-unreachable.trace.xz", List.of("node1 member-down", "node2 member-down"));
+          "links/route-unreachable.trace.xz", List.of("node1 member-down", "node2 member-down"),
+          "traces/defragmentation-large.3.5.30.1.trace.xz",
+              List.of("m1 client-load", "m2 client-load"));
 
   /** Leaves out the night on a saturated host, in which every member had every problem. */
   static Stream<Path> traces() throws IOException {
